@@ -1,13 +1,13 @@
 import Glibc
-import Units
+package import Units
 
 /// The system calls of this module. What fails is said in a sentence that names the file.
-enum FileSystem {
+package enum FileSystem {
   /// A certificate has some 700 bytes. Longer files are bundles of public authorities, none of
   /// which may be trusted here.
   static let mostBytes = 65_536
 
-  static func read(_ path: String) throws(CertificateProblem) -> Bytes {
+  package static func read(_ path: String) throws(CertificateProblem) -> Bytes {
     let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { throw problem(path, "cannot be read", errno) }
     defer { _ = close(descriptor) }
@@ -45,7 +45,7 @@ enum FileSystem {
   // MARK: Directories
 
   /// Creates a directory that only its owner can read. An existing one is fine.
-  static func makeDirectory(_ path: String) throws(CertificateProblem) {
+  package static func makeDirectory(_ path: String) throws(CertificateProblem) {
     if unsafe mkdir(path, 0o700) == 0 { return try syncDirectory(parent(of: path)) }
     guard errno == EEXIST else { throw problem(path, "cannot be made", errno) }
   }
@@ -67,7 +67,7 @@ enum FileSystem {
   }
 
   /// Waits for others that change this directory, for up to 10 s. Returns what `unlock` takes.
-  static func lock(_ directory: String) throws(CertificateProblem) -> Int32 {
+  package static func lock(_ directory: String) throws(CertificateProblem) -> Int32 {
     let path = directory + "/.lock"
     let descriptor = unsafe open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
     guard descriptor >= 0 else { throw problem(path, "cannot be written", errno) }
@@ -85,7 +85,7 @@ enum FileSystem {
       "another command changes \(directory)", hint: "try again when it has ended")
   }
 
-  static func unlock(_ lock: Int32) { _ = close(lock) }
+  package static func unlock(_ lock: Int32) { _ = close(lock) }
 
   /// `pki/` as `pki`, so that paths below it read well.
   static func trimmed(_ path: String) -> String {
@@ -94,7 +94,7 @@ enum FileSystem {
     return path
   }
 
-  static func parent(of path: String) -> String {
+  package static func parent(of path: String) -> String {
     guard let slash = path.lastIndex(of: "/") else { return "." }
     return slash == path.startIndex ? "/" : String(path[..<slash])
   }

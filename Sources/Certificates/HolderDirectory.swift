@@ -1,4 +1,4 @@
-import Units
+package import Units
 
 /// The directory of one node or client: `certificate.pem`, `key.pem` and `authority.pem`, of which
 /// some may be missing.
@@ -146,5 +146,5 @@ struct TrustedFile {
 
 extension [ParsedCertificate] {
   /// In PEM form.
-  var text: Bytes { flatMap { PEMPart.text("CERTIFICATE", $0.der) } }
+  package var text: Bytes { flatMap { PEMPart.text("CERTIFICATE", $0.der) } }
 }

@@ -92,7 +92,7 @@ public struct ParsedCertificate: Hashable, Sendable {
 
   /// Whether it may sign others. Certificates of version 1 cannot say so, and may if they signed
   /// themselves.
-  var isAuthority: Bool {
+  public var isAuthority: Bool {
     guard let certificate = parsed else { return false }
     // TLS follows no chain through a certificate whose key usage forbids this.
     if let usage = try? certificate.extensions.keyUsage, !usage.keyCertSign { return false }

@@ -55,7 +55,7 @@ extension ClientOptions {
     return options
   }
 
-  private static func environmentVariable(_ name: String) -> String? {
+  static func environmentVariable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe String(cString: value)
   }

@@ -24,5 +24,12 @@ public struct Address: Hashable, Sendable, CustomStringConvertible {
     self.init(host: String(host), port: port)
   }
 
+  /// Whether what is sent there stays on this machine. A name such as `127.example.org` does not count.
+  public var isLoopback: Bool {
+    let plain = host.hasPrefix("::ffff:") ? host.dropFirst(7) : host[...]
+    return host == "localhost" || host == "::1"
+      || plain.hasPrefix("127.") && plain.split(separator: ".").allSatisfy { UInt8($0) != nil }
+  }
+
   public var description: String { host.contains(":") ? "[\(host)]:\(port)" : "\(host):\(port)" }
 }

@@ -53,7 +53,8 @@ class CallStream: HTTP2.Stream {
   /// Bytes received while paused: at most one stream window, since the peer gets no window back for
   /// them.
   private final var heldInput: Bytes = []
-  private final var isPaused = false
+  private final var pauses: Pauses = []
+  private final var isPaused: Bool { !pauses.isEmpty }
   /// The peer's END_STREAM has arrived, but the owner has not yet received everything before it.
   final var isEndPending: Bool { hasPendingEnd }
   private final var isReading = false
@@ -328,12 +329,17 @@ class CallStream: HTTP2.Stream {
     connection?.consumeStream(self, count)
   }
 
-  final func pause() { isPaused = true }
+  /// Who holds back the messages. They flow again when nobody does.
+  struct Pauses: OptionSet {
+    let rawValue: UInt8
+    static let owner = Pauses(rawValue: 1)
+    static let throttle = Pauses(rawValue: 2)
+  }
 
-  final func resume() {
-    if !isPaused { return }
-    isPaused = false
-    if isReading || isEnded { return }
+  final func pause(for cause: Pauses = .owner) { pauses.insert(cause) }
+
+  final func resume(after cause: Pauses = .owner) {
+    if pauses.remove(cause) == nil || isPaused || isReading || isEnded { return }
     if !heldInput.isEmpty {
       let bytes = heldInput
       heldInput = []

@@ -374,6 +374,9 @@ public final class ClientConnection {
         ":authority": address.description, "te": "trailers", "content-type": "application/grpc",
         "user-agent": options.userAgent, "grpc-accept-encoding": "identity,gzip",
       ])
+      if let token = options.token, options.isConfidential(address) {
+        lastHeaders.add("authorization", "Bearer " + token.secret, isVolatile: true)
+      }
     }
     var headers = lastHeaders
     headers.append(metadata.block)

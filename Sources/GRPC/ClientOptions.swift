@@ -23,6 +23,8 @@ public struct ClientOptions: Sendable {
   public var keepalive = Timeout.seconds(20)
   public var keepaliveTimeout = Timeout.seconds(10)
   public var security = ClientSecurity.plaintext
+  /// Sent with each call as `authorization`, to addresses for which `isConfidential` holds.
+  public var token: AccessToken?
   /// Adds checksums to everything that is sent in plain text (`ChecksummedFrames`). Used between
   /// nodes.
   public var usesChecksums = false
@@ -36,4 +38,9 @@ public struct ClientOptions: Sendable {
   public var userAgent = "grpc-swift-carillon/1"
 
   public init() {}
+
+  /// Whether nobody on a network can read what is sent to the address.
+  public func isConfidential(_ address: Address) -> Bool {
+    !security.allowsPlaintext || address.isLoopback
+  }
 }

@@ -27,6 +27,9 @@ public struct ServerCall: Hashable {
   public var deadline: Monotonic { stream.deadline }
   /// The client's address, as `host:port`.
   public var peer: String { stream.peer }
+  /// The client's address without the port.
+  public var host: String { stream.owner.host }
+  public var isLoopback: Bool { stream.owner.isLoopback }
   /// The number of the connection that carries the call, unique within the server.
   public var connection: UInt64 { stream.connectionNumber }
   /// Whether the connection has checksums. Nodes use them, and standard clients do not.
@@ -102,6 +105,17 @@ public struct ServerCall: Hashable {
   public func pause() { stream.pause() }
   /// Continues to deliver messages, beginning at once with those that arrived during the pause.
   public func resume() { stream.resume() }
+
+  // MARK: From outside the handler
+
+  /// Ends the call with `status` and drops what is queued. The handler receives `onCancel`.
+  public func refuse(_ status: Status) { stream.refuse(status) }
+
+  /// `delay` gets the size of each message of a streaming request, and returns how long the next one
+  /// has to wait, if at all. That is independent of `pause`.
+  public func throttle(_ delay: @escaping (Int) -> Timeout?) {
+    if !stream.isEnded { stream.inputDelay = delay }
+  }
 
   public static func == (left: ServerCall, right: ServerCall) -> Bool {
     left.stream === right.stream

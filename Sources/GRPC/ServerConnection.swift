@@ -8,6 +8,8 @@ final class ServerConnection: Connection, SecuredConnection {
   let server: Server
   let number: UInt64
   let peer: String
+  let host: String
+  let isLoopback: Bool
   let maxMessage: Int
   let highWatermark: Int
   private(set) var usesChecksums = false
@@ -34,6 +36,9 @@ final class ServerConnection: Connection, SecuredConnection {
     self.server = server
     self.number = number
     self.peer = peer
+    let address = Address(peer)
+    host = address?.host ?? peer
+    isLoopback = address?.isLoopback ?? false
     let options = server.options
     maxMessage = Int(options.maxMessage.rawValue)
     highWatermark = Int(options.highWatermark.rawValue)

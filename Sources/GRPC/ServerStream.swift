@@ -1,4 +1,5 @@
 internal import HTTP2
+internal import NIOCore
 internal import Units
 
 /// One call on the server: the request, its handler and the response.
@@ -20,6 +21,7 @@ final class ServerStream: CallStream {
   private(set) var onHalfClose: (() -> Void)?
   var onCancel: ((Cancellation) -> Void)?
   var onWritable: (() -> Void)?
+  var inputDelay: ((Int) -> Timeout?)?
 
   private var route: Router.Handler?
   private var hasHead = false
@@ -117,6 +119,12 @@ final class ServerStream: CallStream {
       }
       message = bytes
     } else {
+      if let delay = inputDelay?(bytes.count) {
+        pause(for: .throttle)
+        turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(delay.microseconds)) {
+          [weak self] in self?.resume(after: .throttle)
+        }
+      }
       onMessage?(bytes)
     }
   }
@@ -312,6 +320,7 @@ final class ServerStream: CallStream {
     onHalfClose = nil
     onCancel = nil
     onWritable = nil
+    inputDelay = nil
     message = nil
     dropInput()
   }

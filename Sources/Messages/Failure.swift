@@ -80,6 +80,8 @@ public enum Reason: String, Hashable, Sendable, CaseIterable {
   case diverged = "DIVERGED"
   case unauthenticated = "UNAUTHENTICATED"
   case permissionDenied = "PERMISSION_DENIED"
+  case lastAdmin = "LAST_ADMIN"
+  case plaintextMember = "PLAINTEXT_MEMBER"
   case bundleCorrupt = "BUNDLE_CORRUPT"
   case bundleUnknown = "BUNDLE_UNKNOWN"
   case unimplemented = "UNIMPLEMENTED"

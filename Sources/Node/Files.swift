@@ -12,11 +12,16 @@ enum Files {
 
   /// Removes the directory and the plain files in it, as `remove` does.
   static func removeAll(_ directory: String) {
-    guard let listing = unsafe opendir(directory) else { return }
+    remove(names(in: directory), in: directory)
+  }
+
+  /// Empty if the directory cannot be read.
+  static func names(in directory: String) -> [String] {
+    guard let listing = unsafe opendir(directory) else { return [] }
     var names: [String] = []
     while let entry = unsafe readdir(listing) { unsafe names.append(name(of: entry)) }
     unsafe closedir(listing)
-    remove(names.filter { $0 != "." && $0 != ".." }, in: directory)
+    return names.filter { $0 != "." && $0 != ".." }
   }
 
   /// The whole file. Nil if it does not exist, is no plain file, or is larger than `limit`.

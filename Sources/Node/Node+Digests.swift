@@ -38,7 +38,7 @@ extension Node {
     isFull: Bool, for call: NodeCall,
     completion: @escaping (Result<ConsistencyReport, Failure>, LogPosition) -> Void
   ) {
-    let header = CommandHeader(.check, principal: call.requester.principal.name)
+    let header = header(.check, for: call)
     let command = Command(header, body: CheckCommand(isFull: isFull).encoded())
     submit(command, for: call) { [unowned self] answer in
       if case .failure(let failure) = answer.result {

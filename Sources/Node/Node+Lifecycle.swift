@@ -93,6 +93,8 @@ extension Node {
         "applied": "\(machine.index)",
         "last": "\(restored.entries.last?.index ?? restored.base.index)",
       ])
+    updateAccess()
+    watchAccess()
     step(.timer)
     notifyListeners()
     checkMembership()

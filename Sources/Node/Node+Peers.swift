@@ -167,6 +167,7 @@ extension Node {
     serve(into: &router, Method.replicate, .local) { [unowned self] in acceptPeer($0.call) }
     serve(into: &router, Method.sendSnapshot, .local) { [unowned self] in acceptSnapshot($0.call) }
     serveJoins(into: &router)
+    serveProposals(into: &router)
   }
 
   /// Checks who opened a stream; a failure says why it is refused.

@@ -91,7 +91,7 @@ extension Node {
     let command = ZonesCommand(
       bundle: encoded, replaces: replicaBox.read { $0.machine.zones.hash },
       moves: Array(moves.prefix(100_000)))
-    let header = CommandHeader(.setZones, principal: call.requester.principal.name)
+    let header = header(.setZones, for: call)
     submit(Command(header, body: command.encoded()), for: call) { answer in
       switch answer.result {
       case .success: completion(.success(update), answer.position)

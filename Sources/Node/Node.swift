@@ -68,6 +68,7 @@ public final class Node {
   private(set) lazy var pipeline = CallPipeline(self)
   /// Makes the failure that a client receives for a refusal; set by the services.
   package var clientFailure: (Refusal) -> Failure = { $0.failure() }
+  var accessWork = AccessWork()
   var sessions = WorkerSessions()
   var watchers: Watchers
   var listeners = Listeners()

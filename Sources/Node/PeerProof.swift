@@ -47,9 +47,7 @@ struct PeerProof: Hashable, Sendable {
 
 extension PeerProof {
   init(_ call: ServerCall) {
-    let peer = call.peer
     self.init(
-      isEncrypted: call.isEncrypted, node: call.certificate?.node,
-      isLoopback: peer.hasPrefix("127.") || peer.hasPrefix("[::1]") || peer.hasPrefix("localhost:"))
+      isEncrypted: call.isEncrypted, node: call.certificate?.node, isLoopback: call.isLoopback)
   }
 }

@@ -90,17 +90,29 @@ extension ClusterService {
     let node = context.node
     do throws(Failure) {
       let requested = try read()
-      node.changeMembers(
-        requested.change, basedOn: requested.basedOn, isDryRun: requested.isDryRun, for: call
-      ) {
-        answer in
-        if case .failure(let failure) = answer.result {
-          return call.fail(failure, at: answer.position)
+      let begin = {
+        node.changeMembers(
+          requested.change, basedOn: requested.basedOn, isDryRun: requested.isDryRun, for: call
+        ) {
+          answer in
+          if case .failure(let failure) = answer.result {
+            return call.fail(failure, at: answer.position)
+          }
+          call.respond(requested.response(), at: answer.position)
         }
-        call.respond(requested.response(), at: answer.position)
       }
+      if requested.isDryRun { return begin() }
+      node.audit(call, subject: subject(of: requested.change), then: begin)
     } catch {
       call.fail(error, at: node.appliedPosition)
+    }
+  }
+
+  private func subject(of change: MemberChange) -> String {
+    switch change {
+    case .announce(let name, let address, _): "\(name) address=\(address)"
+    case .promote(let id), .remove(let id): name(of: id)
+    case .replace(let old, let new, let address): "\(name(of: old)) by=\(new) address=\(address)"
     }
   }
 

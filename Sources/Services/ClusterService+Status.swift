@@ -16,7 +16,7 @@ extension ClusterService {
     _ isLocal: Bool, for call: NodeCall, _ completion: @escaping (ClusterStatus) -> Void
   ) {
     let node = context.node
-    let own = status()
+    let own = status(node.visibility(for: call))
     let others = isLocal ? [] : node.status().members.filter { $0.id != node.id }
     guard !others.isEmpty else { return node.turn.atEnd { completion(own) } }
     var merged = own
@@ -156,7 +156,7 @@ extension ClusterService {
     return status
   }
 
-  func status() -> ClusterStatus {
+  func status(_ visibility: Visibility?) -> ClusterStatus {
     let node = context.node
     let own = node.status()
     var status = ClusterStatus()
@@ -199,10 +199,12 @@ extension ClusterService {
       guard let why = member.connectFailure else { continue }
       status.warnings.append("\(status.node) cannot connect to \(name(of: member.id)): \(why)")
     }
+    if let warning = node.adminWarning { status.warnings.append(warning) }
     if node.hasPendingWork {
       for worker in node.idleWorkers {
+        let session = visibility?.showsSessions == false ? "" : " (\(worker.session))"
         status.warnings.append(
-          "work waits, and the worker \(worker.name) (\(worker.session)) has room and asks for none: its "
+          "work waits, and the worker \(worker.name)\(session) has room and asks for none: its "
             + "log says why")
       }
     }
@@ -216,7 +218,9 @@ extension ClusterService {
         "\(who) no new work: \(names)\(draining.count > 8 ? " and others" : ""); to take that back: "
           + "clusterctl worker drain \(draining[0]) --undo")
     }
-    if let totals = node.totals {
+    if let visibility, visibility.isLimited {
+      status.queues = node.totals?.queues.filter { visibility.shows(queue: $0.name) } ?? []
+    } else if let totals = node.totals {
       status.queues = totals.queues
       status.executions = totals.executions
       status.deadLetters = UInt64(totals.deadLetters)

@@ -33,17 +33,7 @@ struct ClusterService {
       do throws(Failure) {
         let request = try TransferLeadershipRequest(decoding: call.request)
         let target = request.member.isEmpty ? nil : try member(request.member)
-        let start = node.turn.now
-        node.transferLeadership(to: target) { answer in
-          if case .failure(let failure) = answer.result {
-            return call.fail(failure, at: answer.position)
-          }
-          call.respond(
-            TransferLeadershipResponse(
-              leader: node.leaderID.map { name(of: $0) } ?? "", term: node.term.rawValue,
-              took: node.turn.now - start
-            ).encoded(), at: answer.position)
-        }
+        node.audit(call, subject: request.member) { transferLeadership(to: target, call) }
       } catch {
         call.fail(error, at: node.appliedPosition)
       }
@@ -81,6 +71,21 @@ struct ClusterService {
           at: node.appliedPosition)
       }
       call.respond(ClusterService.describe(zones).encoded(), at: node.appliedPosition)
+    }
+  }
+
+  private func transferLeadership(to target: NodeID?, _ call: NodeCall) {
+    let node = context.node
+    let start = node.turn.now
+    node.transferLeadership(to: target) { answer in
+      if case .failure(let failure) = answer.result {
+        return call.fail(failure, at: answer.position)
+      }
+      call.respond(
+        TransferLeadershipResponse(
+          leader: node.leaderID.map { name(of: $0) } ?? "", term: node.term.rawValue,
+          took: node.turn.now - start
+        ).encoded(), at: answer.position)
     }
   }
 

@@ -104,7 +104,7 @@ struct ExecutionService {
           command.executions.allSatisfy(\.isWhole)
         else {
           let part = Command(
-            CommandHeader(.deleteExecution, principal: header.principal), body: body)
+            context.header(.deleteExecution, of: call), body: body)
           return context.node.submit(part, for: nil) { answer in
             if case .failure(let failure) = answer.result {
               return call.fail(failure, at: answer.position)

@@ -220,9 +220,14 @@ struct ServiceContext {
           "idempotency-key", .fieldInvalid,
           "a key has 1 to 128 printable ASCII characters, this one has \(key.utf8.count) bytes")
       }
-      idempotency = CommandHeader.Idempotency(
-        principal: principal, method: method.path, key: key,
-        hash: versionCheck?.hash ?? Hash128(of: call.request))
+      let hash = versionCheck?.hash ?? Hash128(of: call.request)
+      idempotency = .init(principal: principal, method: method.path, key: key, hash: hash)
+      if principal != BuiltInPrincipal.anonymous {
+        // A program that has got its token since the first call must not run the work twice.
+        let earlier = CommandHeader.Idempotency(
+          principal: BuiltInPrincipal.anonymous, method: method.path, key: key, hash: hash)
+        if node.isAnswered(earlier) { idempotency = earlier }
+      }
     }
     // A call that was answered before an upgrade gets the same answer again, so it is not checked.
     if idempotency.map(node.isAnswered) != true {
@@ -232,21 +237,35 @@ struct ServiceContext {
         try checkVersion(of: call.request, method)
       }
     }
-    return CommandHeader(
-      kind, principal: principal, session: session, idempotency: idempotency,
-      trace: call.requester.trace)
+    var header = header(kind, of: call, session: session)
+    header.idempotency = idempotency
+    header.trace = call.requester.trace
+    return header
   }
 
   /// The header of a command that a message of a stream becomes. The trace of the call is that of
   /// the whole stream, so the command has none.
-  static func header(
+  func header(
     _ kind: CommandKind, of stream: NodeCall, session: RecordID = .none
   ) -> CommandHeader {
-    CommandHeader(kind, principal: stream.requester.principal.name, session: session)
+    var header = node.header(kind, for: stream)
+    header.session = session
+    return header
   }
 
   func freshness(_ call: NodeCall) throws(Failure) -> Freshness {
     try Freshness(call.metadata)
+  }
+
+  /// Refuses another principal's session, for greetings, renewals and polls, which apply does not see.
+  func checkOwner(of session: RecordID, _ call: NodeCall) throws(Failure) {
+    switch node.standing(of: call, in: session) {
+    case .permitted: break
+    case .foreign: throw Refusal.foreignSession.clientFailure
+    case .claimable:
+      // If this fails, the next renewal tries again, or finds that another was faster.
+      node.submit(Command(header(.claimSession, of: call, session: session)), for: nil) { _ in }
+    }
   }
 
   /// Parses a session's id from a request.

@@ -20,6 +20,7 @@ public enum Services {
     ClusterService(context: context).register(into: &router)
     SettingsService(context: context).register(into: &router)
     MaintenanceService(context: context).register(into: &router)
+    AccessService(context: context).register(into: &router)
     HealthService(context: context).register(into: &router)
     ReflectionService(context: context).register(into: &router)
     refuseOthers(on: node, &router)
@@ -52,6 +53,6 @@ public enum Services {
     Methods.JobService.name, Methods.MaintenanceService.name, Methods.ModuleService.name,
     Methods.QueueService.name,
     Methods.ScheduleService.name, Methods.SettingsService.name, Methods.WorkerService.name,
-    Methods.Health.name, Methods.ServerReflection.name,
+    Methods.AccessService.name, Methods.Health.name, Methods.ServerReflection.name,
   ].sorted()
 }

@@ -54,6 +54,7 @@ public struct StateMachine: Sendable {
   var members: [MemberRecord] = []
   public internal(set) var settings = MachineSettings()
   public internal(set) var zones = ZoneState()
+  public internal(set) var access = AccessTable()
   public internal(set) var counts = Counts()
   /// Set after a restore, until an operator releases the cluster: timestamp of the backup. Until
   /// then no schedule fires and no lease is granted; requests are answered as usual.

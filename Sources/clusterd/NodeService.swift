@@ -74,6 +74,9 @@ struct NodeService: Service {
       // It accepts every node, because it follows the leader.
       client.security = .tls(credentials, expects: .node(nil), orPlaintext: false)
       options.hidden = settings.privateDirectories
+    } else {
+      // In plain text this is all that tells a node's own worker from a client.
+      client.usesChecksums = true
     }
     do {
       return try await RunningWorker.start(

@@ -161,9 +161,7 @@ struct NodeSettings {
   static func checkPlaintextIsAllowed(
     _ listen: Address, isAllowed: Bool, hasTLS: Bool
   ) throws(UsageFailure) {
-    let isLoopback =
-      listen.host == "localhost" || listen.host == "::1" || listen.host.hasPrefix("127.")
-    guard !isLoopback, !isAllowed, !hasTLS else { return }
+    guard !listen.isLoopback, !isAllowed, !hasTLS else { return }
     throw UsageFailure(
       .configuration,
       "\(listen) is not a loopback address, and this node has no certificates: name them with "

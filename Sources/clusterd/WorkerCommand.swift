@@ -20,7 +20,7 @@ struct WorkerCommand: AsyncParsableCommand {
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --slots 8 --queue nightly --label rack=b4
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --tls-authority pki/authority.pem
 
-      Exit status: 0 after a stop; 64 a flag is wrong; 78 the certificates cannot be used.
+      Exit status: 0 after a stop; 64 a flag is wrong; 78 the certificates or the token cannot be used.
       """)
 
   @Option(
@@ -64,6 +64,10 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(
     help: ArgumentHelp("The key of that certificate; else CARILLON_TLS_KEY.", valueName: "file"))
   var tlsKey: String?
+
+  @Option(
+    help: ArgumentHelp("A file with the worker's token; else CARILLON_TOKEN.", valueName: "file"))
+  var tokenFile: String?
 
   @Option(help: ArgumentHelp("How long running attempts may take to end.", valueName: "seconds"))
   var drain = 30
@@ -109,8 +113,9 @@ struct WorkerCommand: AsyncParsableCommand {
         return (String(parts[0]), String(parts[1]))
       }
       let addresses = endpoints.split(separator: ",").compactMap { Address(String($0)) }
-      let client = try ClientOptions.reading(
+      var client = try ClientOptions.reading(
         authority: tlsAuthority, certificate: tlsCertificate, key: tlsKey)
+      try client.setToken(AccessToken.reading(file: tokenFile), for: addresses)
       var watch: CertificateWatch?
       if case .tls(let credentials, _, _) = client.security, let files = certificateFiles {
         watch = CertificateWatch(files: files, credentials: credentials, logger: logger)

@@ -17,7 +17,7 @@ struct Clusterd: AsyncParsableCommand {
       configuration file.
       """,
     version: Version.text,
-    subcommands: [ServeCommand.self, WorkerCommand.self, DevCommand.self],
+    subcommands: [ServeCommand.self, WorkerCommand.self, DevCommand.self, AccessResetCommand.self],
     defaultSubcommand: ServeCommand.self)
 }
 

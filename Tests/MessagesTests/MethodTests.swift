@@ -22,7 +22,7 @@ import Units
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
       #expect(method.role != .unspecified, "\(method.path)")
     }
-    #expect(Methods.JobService.deleteJob.role == .operator)
+    #expect(Methods.JobService.deleteJob.role == .admin)
     #expect(Methods.WorkerService.work.role == .worker)
     #expect(Methods.PeerService.replicate.role == .unspecified)
   }

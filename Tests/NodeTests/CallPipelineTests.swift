@@ -1,6 +1,9 @@
+import Certificates
 import GRPC
 import Messages
 import NIOCore
+import Replica
+import StateMachine
 import TestKit
 import Testing
 import Units
@@ -10,14 +13,11 @@ import Units
 /// Calls to real nodes by principals with different roles.
 struct CallPipelineTests {
   static let echo = Methods.WorkerService.work
-  /// After this message the principal is only a viewer.
-  static let demotion: Bytes = [1]
 
   /// Serves a stream, for workers, that sends back each message.
   static func serveEcho(_ node: Node, _ router: inout Router) {
     node.serve(into: &router, echo, .leader) { call in
       call.onMessage { message in
-        if message == CallPipelineTests.demotion { call.requester.principal.scope.role = .viewer }
         call.send(message)
       } refused: { failure in
         call.fail(failure)
@@ -27,12 +27,31 @@ struct CallPipelineTests {
     }
   }
 
+  /// A principal's token is its name; the certificate with `subject` proves `ada` too.
   private func enableAccessControl(
-    _ cluster: NodeCluster, _ places: [Int], trustsPeers: Bool = true
-  ) async {
-    for place in places {
-      _ = await cluster.onLoop(place) { node in
-        node.pipeline.credentials = TestCredentials.source(trustsPeers: trustsPeers)
+    _ cluster: NodeCluster, subject: String = "CN=ada", quota: Binding.Quota? = nil
+  ) async throws {
+    let leader = try await cluster.leader()
+    try await cluster.eventually("the machine version") {
+      await cluster.machineVersion(leader) >= AccessTable.since
+    }
+    func hash(_ name: String) -> Bytes { ContentHash(of: Bytes(name.utf8)).bytes }
+    let tokens =
+      [("ada", Access.Role.operator), ("vic", .viewer), ("wanda", .worker)].map { name, role in
+        CreateTokenRequest(
+          token: Token(principal: name), secretHash: hash(name),
+          binding: Binding(principal: name, role: role, quota: quota))
+      } + [CreateTokenRequest(token: Token(principal: "ada", subject: subject))]
+    let enable = EnableAccessRequest(secretHash: hash("admin"))
+    let commands =
+      tokens.map { Command(CommandHeader(.createToken), body: $0.encoded()) }
+      + [Command(CommandHeader(.enableAccess), body: enable.encoded())]
+    _ = await cluster.onLoop(leader) { node in
+      for command in commands { node.submit(command, for: nil) { _ in } }
+    }
+    for place in cluster.nodes.indices {
+      try await cluster.eventually("it is on") {
+        await cluster.onLoop(place) { $0.access.isOn } == true
       }
     }
   }
@@ -49,31 +68,34 @@ struct CallPipelineTests {
   @Test("a call is permitted or refused by role, at every node")
   func unary() async throws {
     let cluster = try await NodeCluster.start(3)
-    await enableAccessControl(cluster, [0, 1, 2])
+    try await enableAccessControl(cluster)
     for place in 0..<3 {
-      #expect(try await cluster.code(place, ["authorization": "ada"]) == .ok)
-      #expect(try await cluster.code(place, ["authorization": "vic"]) == .permissionDenied)
+      #expect(try await cluster.code(place, ["authorization": "Bearer ada"]) == .ok)
+      #expect(try await cluster.code(place, ["authorization": "Bearer vic"]) == .permissionDenied)
       #expect(try await cluster.code(place, [:]) == .unauthenticated)
     }
     await cluster.stopAll()
     try await cluster.shutDown()
   }
 
-  /// Only the leader knows principals here, so that it must refuse the forwarded call.
-  @Test("the leader checks the role of a forwarded call")
-  func forwarded() async throws {
+  /// The others are gone, so the node cannot learn how much of its log is committed.
+  @Test("a node that restarts without a quorum still has access control on")
+  func restart() async throws {
     let cluster = try await NodeCluster.start(3)
-    let leader = try await cluster.leader()
-    await enableAccessControl(cluster, [leader])
-    let follower = (leader + 1) % 3
-    #expect(try await cluster.code(follower, ["authorization": "ada"]) == .ok)
-    #expect(try await cluster.code(follower, ["authorization": "vic"]) == .permissionDenied)
+    try await enableAccessControl(cluster)
+    let applied = await cluster.onLoop(1) { $0.appliedPosition.index } ?? .zero
+    try await eventually("a flush long before its time", within: .seconds(10)) {
+      await cluster.onLoop(1) { $0.replicaBox?.status.flushed ?? .zero } ?? .zero >= applied
+    }
+    await cluster.stopAll()
+    try await cluster.start(1)
+    #expect(await cluster.onLoop(1) { $0.access.isOn } == true)
     await cluster.stopAll()
     try await cluster.shutDown()
   }
 
   /// A node accepts headers of 16,384 bytes. With the fields of the protocol these have some 20
-  /// less, and a follower adds 51 when it forwards the call.
+  /// less, and a follower adds some 100 when it forwards the call.
   @Test("as much metadata as one node accepts works at every node")
   func largeMetadata() async throws {
     let cluster = try await NodeCluster.start(3)
@@ -85,32 +107,24 @@ struct CallPipelineTests {
     try await cluster.shutDown()
   }
 
-  /// The follower has to add the principal's name, which is longer than all headers may be.
-  @Test("a call that cannot be forwarded fails with the reason, not as if the leader were gone")
-  func unforwardable() async throws {
-    let cluster = try await NodeCluster.start(3)
-    let follower = (try await cluster.leader() + 1) % 3
-    _ = await cluster.onLoop(follower) { node in
-      let principal = Principal(String(repeating: "n", count: 20_000), Scope(role: .admin))
-      node.pipeline.credentials = CredentialSource(
-        authenticate: { _, _ in principal }, named: { _ in principal }, isNode: { _ in false })
-    }
-    #expect(try await cluster.code(follower, [:]) == .resourceExhausted)
-    let stream = try await cluster.client.echo(cluster.options[follower].listen, as: "ada")
-    #expect(stream.end == .resourceExhausted)
-    await cluster.stopAll()
-    try await cluster.shutDown()
-  }
-
-  @Test("a client that claims to be a node cannot name another principal")
+  @Test(
+    "a certificate proves its principal at every node, and a client that only names it does not")
   func impostor() async throws {
-    let cluster = try await NodeCluster.start(1)
-    var metadata: Metadata = ["authorization": "vic", "carillon-forwarded": "2"]
-    metadata.add(Trailers.principal, binary: Bytes("ada".utf8))
-    await enableAccessControl(cluster, [0], trustsPeers: false)
-    #expect(try await cluster.code(0, metadata) == .permissionDenied)
-    await enableAccessControl(cluster, [0], trustsPeers: true)
-    #expect(try await cluster.code(0, metadata) == .ok)
+    let certificates = try TestCertificates(nodes: ["n1", "n2"], clients: ["alice", "mallory"])
+    let cluster = try await NodeCluster.start(2, with: certificates)
+    let subject = try #require(try certificates.set("alice").own).subject
+    try await enableAccessControl(cluster, subject: subject)
+    var claim: Metadata = ["carillon-forwarded": "2"]
+    claim.add(Trailers.callerSubject, binary: Bytes(subject.utf8))
+    for place in 0..<2 {
+      try cluster.client.show("mallory", of: certificates)
+      #expect(try await cluster.code(place, claim) == .unauthenticated)
+      try cluster.client.show("alice", of: certificates)
+      // A follower that passed this on would make the call one of a worker.
+      #expect(try await cluster.code(place, [Trailers.callerNode: "n1"]) == .ok)
+      try cluster.client.show("n1", of: certificates)
+      #expect(try await cluster.code(place, [:]) == .permissionDenied)
+    }
     await cluster.stopAll()
     try await cluster.shutDown()
   }
@@ -144,39 +158,30 @@ struct CallPipelineTests {
 
   @Test("a quota counts what a client calls, and not again what a node has forwarded")
   func quota() async throws {
-    let cluster = try await NodeCluster.start(1)
-    _ = try await cluster.leader()
-    await enableAccessControl(cluster, [0], trustsPeers: false)
-    _ = await cluster.onLoop(0) { node in
-      guard let ada = try? node.pipeline.credentials?.named("ada") else { return }
-      // It does not fill again before an hour has passed.
-      ada.quota = Quota(callsPerSecond: 1, now: node.turn.now + .hours(1))
+    let cluster = try await NodeCluster.start(2)
+    try await enableAccessControl(cluster, quota: .init(callsPerSecond: 100))
+    let leader = try await cluster.leader()
+    _ = await cluster.onLoop(leader) { node in
+      let ada = try? node.pipeline.directory.principal(.token("Bearer ada"), at: .epoch)
+      // The next call is due in an hour.
+      try? ada?.quota?.countCall(bytes: 0, openStreams: nil, now: node.turn.now + .hours(1))
     }
-    for code in [.ok, .ok, .resourceExhausted] as [Status.Code] {
-      #expect(try await cluster.code(0, ["authorization": "ada"]) == code)
-    }
-    let forwarded: Metadata = ["authorization": "ada", "carillon-forwarded": "2"]
-    #expect(try await cluster.code(0, forwarded) == .resourceExhausted, "a client that claims it")
-    _ = await cluster.onLoop(0) { node in
-      guard var credentials = node.pipeline.credentials else { return }
-      credentials.isNode = { _ in true }
-      node.pipeline.credentials = credentials
-    }
-    #expect(try await cluster.code(0, forwarded) == .ok)
+    let claim: Metadata = ["authorization": "Bearer ada", "carillon-forwarded": "2"]
+    #expect(try await cluster.code(leader, claim) == .resourceExhausted)
+    #expect(try await cluster.code(1 - leader, ["authorization": "Bearer ada"]) == .ok)
     await cluster.stopAll()
     try await cluster.shutDown()
   }
 
-  @Test("a stream and each of its messages are checked, at the leader and through a follower")
+  @Test("a stream is checked at the leader and through a follower")
   func stream() async throws {
-    let cluster = try await NodeCluster.start(3)
-    let leader = try await cluster.leader()
-    for place in [leader, (leader + 1) % 3] {
-      await enableAccessControl(cluster, [0, 1, 2])
+    let cluster = try await NodeCluster.start(2)
+    try await enableAccessControl(cluster)
+    for place in 0..<2 {
       let refused = try await cluster.client.echo(cluster.options[place].listen, as: "vic")
       #expect(refused.count == 0 && refused.end == .permissionDenied, "\(refused)")
-      let demoted = try await cluster.client.echo(cluster.options[place].listen, as: "wanda")
-      #expect(demoted.count == 2 && demoted.end == .permissionDenied, "\(demoted)")
+      let served = try await cluster.client.echo(cluster.options[place].listen, as: "wanda")
+      #expect(served.count == 1 && served.end == .ok, "\(served)")
     }
     await cluster.stopAll()
     try await cluster.shutDown()
@@ -208,8 +213,8 @@ struct CallPipelineTests {
     try await cluster.eventually("the cancelled stream is counted") {
       await cluster.count(CallPipelineTests.echo, .cancelled) == 1
     }
-    await enableAccessControl(cluster, [0])
-    #expect(try await cluster.code(0, ["authorization": "vic"]) == .permissionDenied)
+    try await enableAccessControl(cluster)
+    #expect(try await cluster.code(0, ["authorization": "Bearer vic"]) == .permissionDenied)
     let counts = await cluster.onLoop(0) { node in
       node.methodCounts.first { $0.method.path == ClusterTests.writeMethod.path }
     }
@@ -266,7 +271,7 @@ extension TestClient {
     var end: Status.Code
   }
 
-  /// Sends a message, and `demotion` after each one that comes back.
+  /// Sends a message, and ends its side when that comes back.
   fileprivate func echo(_ address: Address, as principal: String) async throws -> EchoResult {
     try await loop.flatSubmit { [loop, options] in
       let promise = loop.makePromise(of: EchoResult.self)
@@ -276,12 +281,12 @@ extension TestClient {
       var count = 0
       var call: ClientCall?
       call = connection.stream(
-        CallPipelineTests.echo.path, metadata: ["authorization": principal],
+        CallPipelineTests.echo.path, metadata: ["authorization": "Bearer \(principal)"],
         deadline: turn.now + .seconds(30), waitForReady: true,
         handlers: ClientStreamHandlers(
           onMessage: { _ in
             count += 1
-            call?.send(CallPipelineTests.demotion)
+            call?.halfClose()
           },
           onEnd: { reply in
             promise.succeed(EchoResult(count: count, end: reply.status.code))

@@ -1,6 +1,7 @@
 import GRPC
 import Messages
 import Replica
+import StateMachine
 import Testing
 import Units
 
@@ -24,57 +25,68 @@ struct CallStepTests {
     }
   }
 
-  @Test("a refusal names the method, the principal and both roles")
-  func refusalText() {
-    let failure = Permission.denied(Methods.JobService.createJob, "vic", .viewer)
-    #expect(failure.code == .permissionDenied && failure.reason == .permissionDenied)
-    #expect(failure.message == "CreateJob needs the role operator, and vic has viewer")
+  private static func quota(calls: UInt64 = 0, bytes: UInt64 = 0) -> Quota {
+    var limits = QuotaLimits()
+    (limits.callsPerSecond, limits.bytesPerSecond) = (calls, bytes)
+    return Quota(limits, of: "ci")
   }
 
-  @Test("a principal named in metadata counts only on forwarded calls")
-  func namedPrincipal() throws {
-    var metadata: Metadata = ["authorization": "vic"]
-    metadata.add(Trailers.principal, binary: Bytes("ada".utf8))
-    let source = TestCredentials.source(trustsPeers: true)
-    for (isForwarded, name) in [(true, "ada"), (false, "vic")] {
-      let principal = try source.principal(
-        of: metadata, from: "10.0.0.2:7600", isForwarded: isForwarded)
-      #expect(principal.name == name)
-    }
-  }
-
-  @Test("a quota refuses calls above its limit, and says when to call again")
-  func quota() throws {
+  @Test(
+    "a quota lets a second's worth through at once, and says exactly when to call again",
+    arguments: [(100, 0, 10, 100), (1, 0, 10, 1), (0, 1_000, 100, 10), (0, 1_024, 4 << 20, 1)])
+  func quota(calls: UInt64, bytes: UInt64, size: Int, accepted: Int) throws {
     let start = Monotonic(nanoseconds: 1_000_000_000)
-    var quota = Quota(callsPerSecond: 100, now: start)
-    var accepted = 0
-    var wait: Timeout?
-    while wait == nil, accepted < 1_000 {
-      do throws(Failure) {
-        try quota.countCall(now: start)
-        accepted += 1
-      } catch {
-        #expect(error.code == .resourceExhausted && error.reason == .rateLimited)
-        wait = error.retryAfter
-      }
+    var quota = CallStepTests.quota(calls: calls, bytes: bytes)
+    func call(after span: Timeout) throws {
+      try quota.countCall(bytes: size, openStreams: nil, now: start + span)
     }
-    #expect((10...12).contains(accepted), "a tenth of a second's calls at once: \(accepted)")
-    let pause = try #require(wait)
-    try quota.countCall(now: start + pause)
+    for _ in 0..<accepted { try call(after: .zero) }
+    let refusal = try #require(throws: Failure.self) { try call(after: .zero) }
+    #expect(
+      refusal.code == .resourceExhausted && refusal.metadata.last?.value == "\(calls + bytes)")
+    let wait = try #require(refusal.retryAfter)
+    #expect(throws: Failure.self) { try call(after: wait - .milliseconds(1)) }
+    try call(after: wait)
   }
 
   @Test("a quota refills while its principal keeps calling")
   func quotaUnderLoad() {
-    let start = Monotonic(nanoseconds: 1_000_000_000)
-    var quota = Quota(callsPerSecond: 100, now: start)
-    var accepted = 0
-    for millisecond in 0..<10_000 as Range<Int64> {
-      do throws(Failure) {
-        try quota.countCall(now: start + .milliseconds(millisecond))
-        accepted += 1
-      } catch {}
+    var quota = CallStepTests.quota(calls: 100)
+    let accepted = (0..<10_000 as Range<Int64>).count {
+      (try? quota.countCall(bytes: 0, openStreams: nil, now: .zero + .milliseconds($0))) != nil
     }
-    #expect((1_000...1_015).contains(accepted), "\(accepted) calls in ten seconds")
+    #expect((1_099...1_101).contains(accepted), "\(accepted) calls in ten seconds")
+  }
+
+  @Test("strangers from ever new hosts get few audit events, hide nobody, and are all counted")
+  func refusalSums() {
+    var pending = PendingAudit()
+    func refuse(_ principal: String, from host: Int64) {
+      var record = AuditRecord(principal: principal, origin: "\(host)", method: "GetJob")
+      record.code = .unauthenticated
+      pending.add(record)
+    }
+    var written: [AuditRecord] = []
+    for second in 0..<2_400 as Range<Int64> {
+      for host in 0..<50 as Range<Int64> where second < 600 {
+        refuse("anonymous", from: second * 50 + host)
+      }
+      if second == 300 { refuse("ada", from: 1) }
+      written += pending.removeDue(now: .zero + .seconds(second))
+      if second == 310 { #expect(written.contains { $0.principal == "ada" }) }
+      if second == 600 { #expect(written.count <= PendingAudit.burst + 60) }
+    }
+    #expect(written.reduce(0) { $0 + $1.count } == 30_001 && pending.isEmpty)
+  }
+
+  @Test("callers are remembered for an hour, and only so many")
+  func recentCallers() {
+    var callers = RecentCallers()
+    for host in 0..<1_500 { callers.add(.init(host: "\(host)", proof: .nothing), now: .zero) }
+    callers.add(.init(host: "1", proof: .nothing), now: .zero + .minutes(30))
+    let counts = callers.counts(now: .zero + .minutes(59))
+    #expect(counts.count == RecentCallers.most + 1 && counts[RecentCallers.others] == 500)
+    #expect(Array(callers.counts(now: .zero + .minutes(66)).values) == [1])
   }
 
   /// Node 1 decides, with the leader and what it reaches.
@@ -135,27 +147,5 @@ struct CallStepTests {
     let stale = table.remove(first) != nil
     #expect(!stale)
     #expect(table.removeAll().count == 2)
-  }
-}
-
-/// Principals by name. A call proves one by sending its name as `authorization`.
-enum TestCredentials {
-  static let roles: [String: Access.Role] = ["ada": .operator, "vic": .viewer, "wanda": .worker]
-
-  /// - Parameter trustsPeers: whether everybody who is connected passes for a node.
-  static func source(trustsPeers: Bool) -> CredentialSource {
-    var principals: [String: Principal] = [:]
-    for (name, role) in roles { principals[name] = Principal(name, Scope(role: role)) }
-    let known = principals
-    let find = { (name: String) throws(Failure) -> Principal in
-      guard let principal = known[name] else {
-        throw Failure(.unauthenticated, .unauthenticated, "there is no '\(name)'")
-      }
-      return principal
-    }
-    return CredentialSource(
-      authenticate: { (metadata, _) throws(Failure) -> Principal in
-        try find(metadata["authorization"] ?? "")
-      }, named: find, isNode: { _ in trustsPeers })
   }
 }

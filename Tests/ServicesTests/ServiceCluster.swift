@@ -102,15 +102,15 @@ final class ServiceCluster: Sendable {
   ///
   /// - Parameters:
   ///   - key: the idempotency key.
-  ///   - principal: sent as the credentials.
+  ///   - token: a bearer token.
   ///   - trace: a W3C `traceparent`.
   func call(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage, key: String? = nil,
-    as principal: String? = nil, trace: String? = nil, timeout: Timeout = .seconds(30)
+    as token: String? = nil, trace: String? = nil, timeout: Timeout = .seconds(30)
   ) async throws -> Answer {
     var metadata = Metadata()
     if let key { metadata.add("idempotency-key", key) }
-    if let principal { metadata.add("authorization", principal) }
+    if let token { metadata.add("authorization", "Bearer \(token)") }
     if let trace { metadata.add("traceparent", trace) }
     var answer = Answer(code: .unavailable, text: "", body: [])
     try await eventually("a leader that is ready") {
@@ -143,22 +143,24 @@ final class ServiceCluster: Sendable {
   /// The decoded answer. A failure is recorded as an issue.
   func ask<Response: WireMessage>(
     _ node: Int, _ method: Messages.Method, _ request: some WireMessage,
-    as type: Response.Type = Response.self, key: String? = nil
+    as type: Response.Type = Response.self, key: String? = nil, by token: String? = nil
   ) async throws -> Response {
-    let answer = try await call(node, method, request, key: key)
+    let answer = try await call(node, method, request, key: key, as: token)
     #expect(answer.code == .ok, "\(method.path): \(answer.text)")
     return try Response(decoding: answer.body)
   }
 
   func open(
-    _ node: Int, _ method: Messages.Method, _ first: Bytes, closes: Bool = false
+    _ node: Int, _ method: Messages.Method, _ first: Bytes, closes: Bool = false,
+    by token: String? = nil
   ) async throws -> Stream {
     let (connections, loop, path) = (connections, loop, method.path)
     return try await loop.submit {
       let stream = Stream(loop)
       let connection = connections.value.all[node]
       let call = connection.stream(
-        path, metadata: Metadata(), deadline: connection.turn.now + .seconds(3_600),
+        path, metadata: token.map { ["authorization": "Bearer \($0)"] } ?? [:],
+        deadline: connection.turn.now + .seconds(3_600),
         waitForReady: true,
         handlers: ClientStreamHandlers(
           onMessage: { stream.add($0) }, onEnd: { stream.end($0.status) }))

@@ -17,7 +17,7 @@ import Units
     var refused = 0
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
       let known =
-        method.path.contains("AccessService") || method.path.contains("ConsumerService")
+        method.path.contains("SecretService") || method.path.contains("ConsumerService")
         || method.path.contains("Pool")
       guard known else { continue }
       if method.isClientStreaming {

@@ -23,9 +23,9 @@ import Units
   }
 
   static func open(
-    _ cluster: ServiceCluster, _ node: Int, _ first: WorkRequest = hello()
+    _ cluster: ServiceCluster, _ node: Int, _ first: WorkRequest = hello(), by token: String? = nil
   ) async throws -> (stream: Stream, welcome: Welcome) {
-    let stream = try await cluster.open(node, method, first.encoded())
+    let stream = try await cluster.open(node, method, first.encoded(), by: token)
     let welcome = try await stream.next("Welcome") { bytes -> Welcome? in
       guard case .welcome(let welcome)? = try? WorkResponse(decoding: bytes).message else {
         return nil

@@ -497,6 +497,20 @@ MEMBERS: list[Case] = [
     ("ClusterService.Release", "UNIMPLEMENTED?", {"validate_only": True}),
 ]
 
+# Served from machine version 5 on. Access control stays off, because the other blocks have no token.
+ACCESS: list[Case] = [
+    ("AccessService.CreateToken", "|UNIMPLEMENTED", {"token": {"principal": "ci-~", "subject": "CN=ci-~"}}),
+    ("AccessService.CreateToken", "FIELD_INVALID|UNIMPLEMENTED", {"token": {"principal": "ci-~"}}),
+    ("AccessService.CreateBinding", "|UNIMPLEMENTED", {"binding": {"principal": "ci-~", "role": "VIEWER"}}),
+    ("AccessService.CreateBinding", "NOT_FOUND|UNIMPLEMENTED", {"binding": {
+        "principal": "ci-~", "role": "OPERATOR", "modules": ["none-~"]}}),
+    ("AccessService.RotateToken", "NOT_FOUND|UNIMPLEMENTED", {"token": "none-~", "secret_hash": Text("x" * 32)}),
+    ("AccessService.DeleteBinding", "|NOT_FOUND|UNIMPLEMENTED", {"binding": "ci-~-viewer"}),
+    ("AccessService.RevokeToken", "|NOT_FOUND|UNIMPLEMENTED", {"principal": "ci-~"}),
+    ("AccessService.EnableAccess", "FIELD_INVALID|QUORUM_AT_RISK|UNIMPLEMENTED", {}),
+    ("AccessService.DisableAccess", "|UNIMPLEMENTED", {}),
+]
+
 # Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
@@ -509,9 +523,12 @@ NOT_KEPT = {
     # Served from machine version 3 on; before that, the refusal is not stored.
     ("ModuleService.RollbackModule", "UNIMPLEMENTED"),
     ("ModuleService.RollbackModule", "VERSION_MISMATCH"),
+    ("AccessService.EnableAccess", "QUORUM_AT_RISK"),
+    # Release 0.1.0 gives no reason for a method that it has never heard of.
+    *((case[0], reason) for case in ACCESS for reason in ("UNIMPLEMENTED", "")),
 }
 
 BLOCKS = {
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
-    "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS,
+    "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
 }

@@ -4,10 +4,10 @@
 #include "carillon/internal/v1/peer.pb-c.h"
 #include "carillon/v1/options.pb-c.h"
 #include "google/protobuf/duration.pb-c.h"
-#include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
-#include "carillon/v1/access.pb-c.h"
 #include "carillon/v1/types.pb-c.h"
+#include "google/protobuf/empty.pb-c.h"
+#include "carillon/v1/access.pb-c.h"
 #include "carillon/v1/operations.pb-c.h"
 #include "carillon/v1/executions.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
@@ -27,6 +27,8 @@
 #include "google/rpc/status.pb-c.h"
 #include "grpc/health/v1/health.pb-c.h"
 #include "grpc/reflection/v1/reflection.pb-c.h"
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__propose_request(void) { return &carillon__internal__v1__propose_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__propose_response(void) { return &carillon__internal__v1__propose_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__log_position(void) { return &carillon__internal__v1__log_position__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__peer_message(void) { return &carillon__internal__v1__peer_message__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__peer_acknowledgement(void) { return &carillon__internal__v1__peer_acknowledgement__descriptor; }
@@ -60,27 +62,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__internal__v1__join_response(void) { return &carillon__internal__v1__join_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access(void) { return &carillon__v1__access__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__duration(void) { return &google__protobuf__duration__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__empty(void) { return &google__protobuf__empty__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__timestamp(void) { return &google__protobuf__timestamp__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token__labels_entry(void) { return &carillon__v1__token__labels_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token(void) { return &carillon__v1__token__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_request(void) { return &carillon__v1__create_token_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_response(void) { return &carillon__v1__create_token_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_tokens_request(void) { return &carillon__v1__list_tokens_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_tokens_response(void) { return &carillon__v1__list_tokens_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__rotate_token_request(void) { return &carillon__v1__rotate_token_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__revoke_token_request(void) { return &carillon__v1__revoke_token_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__binding__labels_entry(void) { return &carillon__v1__binding__labels_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__binding(void) { return &carillon__v1__binding__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_binding_request(void) { return &carillon__v1__create_binding_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_bindings_request(void) { return &carillon__v1__list_bindings_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_bindings_response(void) { return &carillon__v1__list_bindings_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_binding_request(void) { return &carillon__v1__delete_binding_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_irequest(void) { return &carillon__v1__who_am_irequest__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_iresponse(void) { return &carillon__v1__who_am_iresponse__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__audit_event(void) { return &carillon__v1__audit_event__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_request(void) { return &carillon__v1__list_audit_events_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_response(void) { return &carillon__v1__list_audit_events_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__selection(void) { return &carillon__v1__selection__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__count(void) { return &carillon__v1__count__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_note(void) { return &carillon__v1__list_note__descriptor; }
@@ -104,6 +86,36 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__event_draft__headers_entry(void) { return &carillon__v1__event_draft__headers_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__event_draft(void) { return &carillon__v1__event_draft__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__item_error(void) { return &carillon__v1__item_error__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__protobuf__empty(void) { return &google__protobuf__empty__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token__labels_entry(void) { return &carillon__v1__token__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__token(void) { return &carillon__v1__token__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_request(void) { return &carillon__v1__create_token_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_token_response(void) { return &carillon__v1__create_token_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_tokens_request(void) { return &carillon__v1__list_tokens_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_tokens_response(void) { return &carillon__v1__list_tokens_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__rotate_token_request(void) { return &carillon__v1__rotate_token_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__revoke_token_request(void) { return &carillon__v1__revoke_token_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__binding__quota(void) { return &carillon__v1__binding__quota__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__binding__labels_entry(void) { return &carillon__v1__binding__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__binding(void) { return &carillon__v1__binding__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_binding_request(void) { return &carillon__v1__create_binding_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_bindings_request(void) { return &carillon__v1__list_bindings_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_bindings_response(void) { return &carillon__v1__list_bindings_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_binding_request(void) { return &carillon__v1__delete_binding_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_irequest(void) { return &carillon__v1__who_am_irequest__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__who_am_iresponse(void) { return &carillon__v1__who_am_iresponse__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__enable_access_request(void) { return &carillon__v1__enable_access_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__disable_access_request(void) { return &carillon__v1__disable_access_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access_status(void) { return &carillon__v1__access_status__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__check_access_request(void) { return &carillon__v1__check_access_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__check_access_response(void) { return &carillon__v1__check_access_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_access_report_request(void) { return &carillon__v1__get_access_report_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access_report__caller(void) { return &carillon__v1__access_report__caller__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access_report__session(void) { return &carillon__v1__access_report__session__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__access_report(void) { return &carillon__v1__access_report__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__audit_event(void) { return &carillon__v1__audit_event__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_request(void) { return &carillon__v1__list_audit_events_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_audit_events_response(void) { return &carillon__v1__list_audit_events_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__operation__labels_entry(void) { return &carillon__v1__operation__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__operation(void) { return &carillon__v1__operation__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_operation_request(void) { return &carillon__v1__get_operation_request__descriptor; }

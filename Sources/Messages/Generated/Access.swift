@@ -4,21 +4,27 @@ internal import CMessages
 internal import CProtobufC
 public import Units
 
+/// What proves a principal: a bearer token, or a client's certificate with `subject`.
 public struct Token: WireMessage {
   public var name: String = ""
   public var id: String = ""
   public var version: UInt64 = 0
   public var principal: String = ""
   public var role: Access.Role = .unspecified
+  /// Absent for a subject without a lifetime: its certificate has an end.
   public var expireTime: Instant?
   public var useTime: Instant?
   public var revoked: Bool = false
+  /// As `clusterctl cert show -o json` prints it.
+  public var subject: String = ""
+  /// After a rotation: until when the secret before it serves.
+  public var previousExpireTime: Instant?
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -27,6 +33,8 @@ public struct Token: WireMessage {
     self.expireTime = expireTime
     self.useTime = useTime
     self.revoked = revoked
+    self.subject = subject
+    self.previousExpireTime = previousExpireTime
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -38,16 +46,21 @@ public struct Token: WireMessage {
 
 public struct CreateTokenRequest: WireMessage {
   public var token: Token?
+  /// 90 days by default, ten years at most.
   public var lifetime: Timeout?
   public var validateOnly: Bool = false
-  /// Drawn and hashed by the leader; never sent by callers.
+  /// SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes
+  /// no second token. Empty with `token.subject`.
   public var secretHash: Bytes = []
+  /// Made in the same step, or neither is.
+  public var binding: Binding?
 
-  public init(token: Token? = nil, lifetime: Timeout? = nil, validateOnly: Bool = false, secretHash: Bytes = []) {
+  public init(token: Token? = nil, lifetime: Timeout? = nil, validateOnly: Bool = false, secretHash: Bytes = [], binding: Binding? = nil) {
     self.token = token
     self.lifetime = lifetime
     self.validateOnly = validateOnly
     self.secretHash = secretHash
+    self.binding = binding
   }
 
   public init() {}
@@ -55,12 +68,14 @@ public struct CreateTokenRequest: WireMessage {
 
 public struct CreateTokenResponse: WireMessage {
   public var token: Token?
-  /// Shown once.
+  /// Always empty: only the caller knows the secret.
   public var secret: String = ""
+  public var binding: Binding?
 
-  public init(token: Token? = nil, secret: String = "") {
+  public init(token: Token? = nil, secret: String = "", binding: Binding? = nil) {
     self.token = token
     self.secret = secret
+    self.binding = binding
   }
 
   public init() {}
@@ -95,9 +110,11 @@ public struct ListTokensResponse: WireMessage {
 }
 
 public struct RotateTokenRequest: WireMessage {
+  /// The id of a token, or a principal that has only one.
   public var token: String = ""
   /// How long the old one still serves.
   public var overlap: Timeout?
+  /// By default the one that the token had.
   public var lifetime: Timeout?
   /// As in `CreateTokenRequest`.
   public var secretHash: Bytes = []
@@ -113,30 +130,55 @@ public struct RotateTokenRequest: WireMessage {
 }
 
 public struct RevokeTokenRequest: WireMessage {
+  /// The id of a token.
   public var token: String = ""
+  /// Instead: all tokens, subjects and bindings of this principal.
+  public var principal: String = ""
 
-  public init(token: String = "") {
+  public init(token: String = "", principal: String = "") {
     self.token = token
+    self.principal = principal
   }
 
   public init() {}
 }
 
+/// Gives a principal a role. A record has to match each list that is not empty.
 public struct Binding: WireMessage {
+  /// Limits at each node; 0 sets none. Of a principal's bindings the lowest limit counts.
+  public struct Quota: WireMessage {
+    public var callsPerSecond: UInt32 = 0
+    /// Open streams and long polls.
+    public var streams: UInt32 = 0
+    /// Of what the principal sends.
+    public var bytesPerSecond: UInt64 = 0
+
+    public init(callsPerSecond: UInt32 = 0, streams: UInt32 = 0, bytesPerSecond: UInt64 = 0) {
+      self.callsPerSecond = callsPerSecond
+      self.streams = streams
+      self.bytesPerSecond = bytesPerSecond
+    }
+
+    public init() {}
+  }
+
+  /// `PRINCIPAL-ROLE` by default.
   public var name: String = ""
   public var id: String = ""
   public var version: UInt64 = 0
   public var principal: String = ""
   public var role: Access.Role = .unspecified
   public var modules: [String] = []
-  /// Patterns over jobs, queues and event names.
+  /// Patterns over the names of jobs and events; for a worker, of handlers. `*` stands for any text.
   public var names: [String] = []
+  public var queues: [String] = []
+  public var quota: Binding.Quota?
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, modules: [String] = [], names: [String] = [], queues: [String] = [], quota: Binding.Quota? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -144,6 +186,8 @@ public struct Binding: WireMessage {
     self.role = role
     self.modules = modules
     self.names = names
+    self.queues = queues
+    self.quota = quota
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -154,6 +198,7 @@ public struct Binding: WireMessage {
 }
 
 public struct CreateBindingRequest: WireMessage {
+  /// Replaces the principal's binding of the same name.
   public var binding: Binding?
   public var validateOnly: Bool = false
 
@@ -212,18 +257,149 @@ public struct WhoAmIRequest: WireMessage {
 
 public struct WhoAmIResponse: WireMessage {
   public var principal: String = ""
-  /// By what: `token`, `certificate`, `loopback`.
+  /// By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
   public var means: String = ""
   public var role: Access.Role = .unspecified
   public var bindings: [Binding] = []
   public var expireTime: Instant?
+  public var accessEnabled: Bool = false
 
-  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil) {
+  public init(principal: String = "", means: String = "", role: Access.Role = .unspecified, bindings: [Binding] = [], expireTime: Instant? = nil, accessEnabled: Bool = false) {
     self.principal = principal
     self.means = means
     self.role = role
     self.bindings = bindings
     self.expireTime = expireTime
+    self.accessEnabled = accessEnabled
+  }
+
+  public init() {}
+}
+
+public struct EnableAccessRequest: WireMessage {
+  /// Becomes an admin; `admin` by default.
+  public var principal: String = ""
+  /// Of that admin's token, as in `CreateTokenRequest`.
+  public var secretHash: Bytes = []
+  public var lifetime: Timeout?
+
+  public init(principal: String = "", secretHash: Bytes = [], lifetime: Timeout? = nil) {
+    self.principal = principal
+    self.secretHash = secretHash
+    self.lifetime = lifetime
+  }
+
+  public init() {}
+}
+
+public struct DisableAccessRequest: WireMessage {
+
+  public init() {}
+}
+
+public struct AccessStatus: WireMessage {
+  public var enabled: Bool = false
+  /// What `EnableAccess` made.
+  public var token: Token?
+
+  public init(enabled: Bool = false, token: Token? = nil) {
+    self.enabled = enabled
+    self.token = token
+  }
+
+  public init() {}
+}
+
+public struct CheckAccessRequest: WireMessage {
+  /// `ExecuteJob`, or `JobService.ExecuteJob`.
+  public var method: String = ""
+  /// By the method's service: a job (also for schedules and executions), a queue (also for workers), a
+  /// module, or the name of an event. Empty asks whether there is any for which the call is permitted.
+  public var resource: String = ""
+  /// Only admins may ask for others.
+  public var principal: String = ""
+
+  public init(method: String = "", resource: String = "", principal: String = "") {
+    self.method = method
+    self.resource = resource
+    self.principal = principal
+  }
+
+  public init() {}
+}
+
+public struct CheckAccessResponse: WireMessage {
+  public var allowed: Bool = false
+  /// The binding that permits it.
+  public var binding: String = ""
+  /// Why it is not permitted.
+  public var reason: String = ""
+  public var accessEnabled: Bool = false
+
+  public init(allowed: Bool = false, binding: String = "", reason: String = "", accessEnabled: Bool = false) {
+    self.allowed = allowed
+    self.binding = binding
+    self.reason = reason
+    self.accessEnabled = accessEnabled
+  }
+
+  public init() {}
+}
+
+public struct GetAccessReportRequest: WireMessage {
+
+  public init() {}
+}
+
+public struct AccessReport: WireMessage {
+  /// Calls of the last hour.
+  public struct Caller: WireMessage {
+    /// `anonymous` without valid credentials.
+    public var principal: String = ""
+    public var peer: String = ""
+    public var methods: [String] = []
+    public var calls: UInt64 = 0
+    public var openStreams: UInt32 = 0
+
+    public init(principal: String = "", peer: String = "", methods: [String] = [], calls: UInt64 = 0, openStreams: UInt32 = 0) {
+      self.principal = principal
+      self.peer = peer
+      self.methods = methods
+      self.calls = calls
+      self.openStreams = openStreams
+    }
+
+    public init() {}
+  }
+
+  public struct Session: WireMessage {
+    public var worker: String = ""
+    public var principal: String = ""
+    public var host: String = ""
+
+    public init(worker: String = "", principal: String = "", host: String = "") {
+      self.worker = worker
+      self.principal = principal
+      self.host = host
+    }
+
+    public init() {}
+  }
+
+  public var enabled: Bool = false
+  public var callers: [AccessReport.Caller] = []
+  public var workers: [AccessReport.Session] = []
+  /// Nodes whose callers are missing.
+  public var silentNodes: [String] = []
+  /// Why access control cannot be switched on.
+  public var obstacles: [String] = []
+
+  public init(enabled: Bool = false, callers: [AccessReport.Caller] = [], workers: [AccessReport.Session] = [], silentNodes: [String] = [], obstacles: [String] = []) {
+    self.enabled = enabled
+    self.callers = callers
+    self.workers = workers
+    self.silentNodes = silentNodes
+    self.obstacles = obstacles
   }
 
   public init() {}
@@ -240,8 +416,10 @@ public struct AuditEvent: WireMessage {
   public var reason: String = ""
   public var peer: String = ""
   public var note: String = ""
+  /// How many calls it stands for.
+  public var count: UInt64 = 0
 
-  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "") {
+  public init(id: String = "", time: Instant? = nil, principal: String = "", method: String = "", subject: String = "", code: UInt32 = 0, reason: String = "", peer: String = "", note: String = "", count: UInt64 = 0) {
     self.id = id
     self.time = time
     self.principal = principal
@@ -251,6 +429,7 @@ public struct AuditEvent: WireMessage {
     self.reason = reason
     self.peer = peer
     self.note = note
+    self.count = count
   }
 
   public init() {}
@@ -275,10 +454,12 @@ public struct ListAuditEventsRequest: WireMessage {
 public struct ListAuditEventsResponse: WireMessage {
   public var events: [AuditEvent] = []
   public var nextPageToken: String = ""
+  public var note: ListNote?
 
-  public init(events: [AuditEvent] = [], nextPageToken: String = "") {
+  public init(events: [AuditEvent] = [], nextPageToken: String = "", note: ListNote? = nil) {
     self.events = events
     self.nextPageToken = nextPageToken
+    self.note = note
   }
 
   public init() {}
@@ -288,7 +469,7 @@ public struct ListAuditEventsResponse: WireMessage {
 extension Token: @unsafe Carried {
   typealias Carrier = Carillon__V1__Token
   public static var typeName: String { "carillon.v1.Token" }
-  public static var rules: MessageRules { MessageRules(2) }
+  public static var rules: MessageRules { MessageRules(24) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__token()
   }
@@ -313,6 +494,8 @@ extension Token: @unsafe Carried {
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
     if unsafe c.pointee.use_time != nil { self.useTime = try unsafe Reading.instant(c.pointee.use_time, "use_time") }
     self.revoked = unsafe c.pointee.revoked != 0
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    if unsafe c.pointee.previous_expire_time != nil { self.previousExpireTime = try unsafe Reading.instant(c.pointee.previous_expire_time, "previous_expire_time") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -341,6 +524,12 @@ extension Token: @unsafe Carried {
       unsafe c.pointee.use_time = Writing.instant(useTime)
     }
     unsafe c.pointee.revoked = revoked ? 1 : 0
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
+    if let previousExpireTime {
+      unsafe c.pointee.previous_expire_time = Writing.instant(previousExpireTime)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -370,6 +559,8 @@ extension Token: @unsafe Carried {
     writer.field("expireTime", expireTime)
     writer.field("useTime", useTime)
     writer.field("revoked", revoked)
+    writer.field("subject", subject)
+    writer.field("previousExpireTime", previousExpireTime)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -381,7 +572,7 @@ extension Token: @unsafe Carried {
 extension CreateTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(3) }
+  public static var rules: MessageRules { MessageRules(25) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_request()
   }
@@ -404,6 +595,9 @@ extension CreateTokenRequest: @unsafe Carried {
     if unsafe c.pointee.lifetime != nil { self.lifetime = try unsafe Reading.timeout(c.pointee.lifetime, "lifetime") }
     self.validateOnly = unsafe c.pointee.validate_only != 0
     if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
+    if unsafe c.pointee.binding != nil {
+      self.binding = try unsafe Reading.message(c.pointee.binding, "binding")
+    }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -418,6 +612,9 @@ extension CreateTokenRequest: @unsafe Carried {
     if !secretHash.isEmpty {
       unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
     }
+    if let binding {
+      unsafe c.pointee.binding = Writing.message(binding)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -425,6 +622,7 @@ extension CreateTokenRequest: @unsafe Carried {
     writer.field("token", token)
     writer.field("lifetime", lifetime)
     writer.field("validateOnly", validateOnly)
+    writer.field("binding", binding)
     writer.endObject()
   }
 }
@@ -432,7 +630,7 @@ extension CreateTokenRequest: @unsafe Carried {
 extension CreateTokenResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
-  public static var rules: MessageRules { MessageRules(4) }
+  public static var rules: MessageRules { MessageRules(26) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_response()
   }
@@ -453,6 +651,9 @@ extension CreateTokenResponse: @unsafe Carried {
       self.token = try unsafe Reading.message(c.pointee.token, "token")
     }
     if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
+    if unsafe c.pointee.binding != nil {
+      self.binding = try unsafe Reading.message(c.pointee.binding, "binding")
+    }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -463,12 +664,16 @@ extension CreateTokenResponse: @unsafe Carried {
     if !secret.isEmpty {
       unsafe c.pointee.secret = Writing.bytes(secret)
     }
+    if let binding {
+      unsafe c.pointee.binding = Writing.message(binding)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("token", token)
     writer.field("secret", secret)
+    writer.field("binding", binding)
     writer.endObject()
   }
 }
@@ -476,7 +681,7 @@ extension CreateTokenResponse: @unsafe Carried {
 extension ListTokensRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
-  public static var rules: MessageRules { MessageRules(5) }
+  public static var rules: MessageRules { MessageRules(27) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_request()
   }
@@ -526,7 +731,7 @@ extension ListTokensRequest: @unsafe Carried {
 extension ListTokensResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
-  public static var rules: MessageRules { MessageRules(6) }
+  public static var rules: MessageRules { MessageRules(28) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_response()
   }
@@ -571,7 +776,7 @@ extension ListTokensResponse: @unsafe Carried {
 extension RotateTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(7) }
+  public static var rules: MessageRules { MessageRules(29) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_token_request()
   }
@@ -622,7 +827,7 @@ extension RotateTokenRequest: @unsafe Carried {
 extension RevokeTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(8) }
+  public static var rules: MessageRules { MessageRules(30) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__revoke_token_request()
   }
@@ -640,6 +845,7 @@ extension RevokeTokenRequest: @unsafe Carried {
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.token.len > 0 { self.token = try unsafe Reading.text(c.pointee.token, "token") }
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -647,11 +853,15 @@ extension RevokeTokenRequest: @unsafe Carried {
     if !token.isEmpty {
       unsafe c.pointee.token = Writing.bytes(token)
     }
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("token", token)
+    writer.field("principal", principal)
     writer.endObject()
   }
 }
@@ -659,7 +869,7 @@ extension RevokeTokenRequest: @unsafe Carried {
 extension Binding: @unsafe Carried {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
-  public static var rules: MessageRules { MessageRules(9) }
+  public static var rules: MessageRules { MessageRules(31) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding()
   }
@@ -686,6 +896,12 @@ extension Binding: @unsafe Carried {
     }
     if unsafe c.pointee.n_names > 0 {
       self.names = try unsafe Reading.texts(c.pointee.n_names, c.pointee.names, "names")
+    }
+    if unsafe c.pointee.n_queues > 0 {
+      self.queues = try unsafe Reading.texts(c.pointee.n_queues, c.pointee.queues, "queues")
+    }
+    if unsafe c.pointee.quota != nil {
+      self.quota = try unsafe Reading.message(c.pointee.quota, "quota")
     }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
@@ -716,6 +932,13 @@ extension Binding: @unsafe Carried {
       unsafe c.pointee.n_names = names.count
       unsafe c.pointee.names = Writing.all(names)
     }
+    if !queues.isEmpty {
+      unsafe c.pointee.n_queues = queues.count
+      unsafe c.pointee.queues = Writing.all(queues)
+    }
+    if let quota {
+      unsafe c.pointee.quota = Writing.message(quota)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -744,6 +967,8 @@ extension Binding: @unsafe Carried {
     writer.field("role", role)
     writer.field("modules", modules)
     writer.field("names", names)
+    writer.field("queues", queues)
+    writer.field("quota", quota)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -752,10 +977,51 @@ extension Binding: @unsafe Carried {
   }
 }
 
+extension Binding.Quota: @unsafe Carried {
+  typealias Carrier = Carillon__V1__Binding__Quota
+  public static var typeName: String { "carillon.v1.Binding.Quota" }
+  public static var rules: MessageRules { MessageRules(32) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__binding__quota()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.callsPerSecond = unsafe c.pointee.calls_per_second
+    self.streams = unsafe c.pointee.streams
+    self.bytesPerSecond = unsafe c.pointee.bytes_per_second
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__binding__quota__init(c)
+    unsafe c.pointee.calls_per_second = callsPerSecond
+    unsafe c.pointee.streams = streams
+    unsafe c.pointee.bytes_per_second = bytesPerSecond
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("callsPerSecond", callsPerSecond)
+    writer.field("streams", streams)
+    writer.field("bytesPerSecond", bytesPerSecond)
+    writer.endObject()
+  }
+}
+
 extension CreateBindingRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
-  public static var rules: MessageRules { MessageRules(10) }
+  public static var rules: MessageRules { MessageRules(33) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_binding_request()
   }
@@ -797,7 +1063,7 @@ extension CreateBindingRequest: @unsafe Carried {
 extension ListBindingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
-  public static var rules: MessageRules { MessageRules(11) }
+  public static var rules: MessageRules { MessageRules(34) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_request()
   }
@@ -847,7 +1113,7 @@ extension ListBindingsRequest: @unsafe Carried {
 extension ListBindingsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
-  public static var rules: MessageRules { MessageRules(12) }
+  public static var rules: MessageRules { MessageRules(35) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_response()
   }
@@ -892,7 +1158,7 @@ extension ListBindingsResponse: @unsafe Carried {
 extension DeleteBindingRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
-  public static var rules: MessageRules { MessageRules(13) }
+  public static var rules: MessageRules { MessageRules(36) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_binding_request()
   }
@@ -932,7 +1198,7 @@ extension DeleteBindingRequest: @unsafe Carried {
 extension WhoAmIRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(14) }
+  public static var rules: MessageRules { MessageRules(37) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -964,7 +1230,7 @@ extension WhoAmIRequest: @unsafe Carried {
 extension WhoAmIResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(15) }
+  public static var rules: MessageRules { MessageRules(38) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -988,6 +1254,7 @@ extension WhoAmIResponse: @unsafe Carried {
       self.bindings = try unsafe Reading.messages(c.pointee.n_bindings, c.pointee.bindings, "bindings")
     }
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
+    self.accessEnabled = unsafe c.pointee.access_enabled != 0
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -1006,6 +1273,7 @@ extension WhoAmIResponse: @unsafe Carried {
     if let expireTime {
       unsafe c.pointee.expire_time = Writing.instant(expireTime)
     }
+    unsafe c.pointee.access_enabled = accessEnabled ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1015,6 +1283,424 @@ extension WhoAmIResponse: @unsafe Carried {
     writer.field("role", role)
     writer.field("bindings", bindings)
     writer.field("expireTime", expireTime)
+    writer.field("accessEnabled", accessEnabled)
+    writer.endObject()
+  }
+}
+
+extension EnableAccessRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__EnableAccessRequest
+  public static var typeName: String { "carillon.v1.EnableAccessRequest" }
+  public static var rules: MessageRules { MessageRules(39) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+    if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
+    if unsafe c.pointee.lifetime != nil { self.lifetime = try unsafe Reading.timeout(c.pointee.lifetime, "lifetime") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__enable_access_request__init(c)
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+    if !secretHash.isEmpty {
+      unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
+    }
+    if let lifetime {
+      unsafe c.pointee.lifetime = Writing.timeout(lifetime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("principal", principal)
+    writer.field("lifetime", lifetime)
+    writer.endObject()
+  }
+}
+
+extension DisableAccessRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__DisableAccessRequest
+  public static var typeName: String { "carillon.v1.DisableAccessRequest" }
+  public static var rules: MessageRules { MessageRules(40) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__disable_access_request__init(c)
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
+}
+
+extension AccessStatus: @unsafe Carried {
+  typealias Carrier = Carillon__V1__AccessStatus
+  public static var typeName: String { "carillon.v1.AccessStatus" }
+  public static var rules: MessageRules { MessageRules(41) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__access_status()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.enabled = unsafe c.pointee.enabled != 0
+    if unsafe c.pointee.token != nil {
+      self.token = try unsafe Reading.message(c.pointee.token, "token")
+    }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__access_status__init(c)
+    unsafe c.pointee.enabled = enabled ? 1 : 0
+    if let token {
+      unsafe c.pointee.token = Writing.message(token)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("enabled", enabled)
+    writer.field("token", token)
+    writer.endObject()
+  }
+}
+
+extension CheckAccessRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CheckAccessRequest
+  public static var typeName: String { "carillon.v1.CheckAccessRequest" }
+  public static var rules: MessageRules { MessageRules(42) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__check_access_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.method.len > 0 { self.method = try unsafe Reading.text(c.pointee.method, "method") }
+    if unsafe c.pointee.resource.len > 0 { self.resource = try unsafe Reading.text(c.pointee.resource, "resource") }
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__check_access_request__init(c)
+    if !method.isEmpty {
+      unsafe c.pointee.method = Writing.bytes(method)
+    }
+    if !resource.isEmpty {
+      unsafe c.pointee.resource = Writing.bytes(resource)
+    }
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("method", method)
+    writer.field("resource", resource)
+    writer.field("principal", principal)
+    writer.endObject()
+  }
+}
+
+extension CheckAccessResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CheckAccessResponse
+  public static var typeName: String { "carillon.v1.CheckAccessResponse" }
+  public static var rules: MessageRules { MessageRules(43) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__check_access_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.allowed = unsafe c.pointee.allowed != 0
+    if unsafe c.pointee.binding.len > 0 { self.binding = try unsafe Reading.text(c.pointee.binding, "binding") }
+    if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    self.accessEnabled = unsafe c.pointee.access_enabled != 0
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__check_access_response__init(c)
+    unsafe c.pointee.allowed = allowed ? 1 : 0
+    if !binding.isEmpty {
+      unsafe c.pointee.binding = Writing.bytes(binding)
+    }
+    if !reason.isEmpty {
+      unsafe c.pointee.reason = Writing.bytes(reason)
+    }
+    unsafe c.pointee.access_enabled = accessEnabled ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("allowed", allowed)
+    writer.field("binding", binding)
+    writer.field("reason", reason)
+    writer.field("accessEnabled", accessEnabled)
+    writer.endObject()
+  }
+}
+
+extension GetAccessReportRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__GetAccessReportRequest
+  public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
+  public static var rules: MessageRules { MessageRules(44) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_access_report_request__init(c)
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
+}
+
+extension AccessReport: @unsafe Carried {
+  typealias Carrier = Carillon__V1__AccessReport
+  public static var typeName: String { "carillon.v1.AccessReport" }
+  public static var rules: MessageRules { MessageRules(45) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__access_report()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.enabled = unsafe c.pointee.enabled != 0
+    if unsafe c.pointee.n_callers > 0 {
+      self.callers = try unsafe Reading.messages(c.pointee.n_callers, c.pointee.callers, "callers")
+    }
+    if unsafe c.pointee.n_workers > 0 {
+      self.workers = try unsafe Reading.messages(c.pointee.n_workers, c.pointee.workers, "workers")
+    }
+    if unsafe c.pointee.n_silent_nodes > 0 {
+      self.silentNodes = try unsafe Reading.texts(c.pointee.n_silent_nodes, c.pointee.silent_nodes, "silent_nodes")
+    }
+    if unsafe c.pointee.n_obstacles > 0 {
+      self.obstacles = try unsafe Reading.texts(c.pointee.n_obstacles, c.pointee.obstacles, "obstacles")
+    }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__access_report__init(c)
+    unsafe c.pointee.enabled = enabled ? 1 : 0
+    if !callers.isEmpty {
+      unsafe c.pointee.n_callers = callers.count
+      unsafe c.pointee.callers = Writing.messages(callers)
+    }
+    if !workers.isEmpty {
+      unsafe c.pointee.n_workers = workers.count
+      unsafe c.pointee.workers = Writing.messages(workers)
+    }
+    if !silentNodes.isEmpty {
+      unsafe c.pointee.n_silent_nodes = silentNodes.count
+      unsafe c.pointee.silent_nodes = Writing.all(silentNodes)
+    }
+    if !obstacles.isEmpty {
+      unsafe c.pointee.n_obstacles = obstacles.count
+      unsafe c.pointee.obstacles = Writing.all(obstacles)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("enabled", enabled)
+    writer.field("callers", callers)
+    writer.field("workers", workers)
+    writer.field("silentNodes", silentNodes)
+    writer.field("obstacles", obstacles)
+    writer.endObject()
+  }
+}
+
+extension AccessReport.Caller: @unsafe Carried {
+  typealias Carrier = Carillon__V1__AccessReport__Caller
+  public static var typeName: String { "carillon.v1.AccessReport.Caller" }
+  public static var rules: MessageRules { MessageRules(46) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+    if unsafe c.pointee.peer.len > 0 { self.peer = try unsafe Reading.text(c.pointee.peer, "peer") }
+    if unsafe c.pointee.n_methods > 0 {
+      self.methods = try unsafe Reading.texts(c.pointee.n_methods, c.pointee.methods, "methods")
+    }
+    self.calls = unsafe c.pointee.calls
+    self.openStreams = unsafe c.pointee.open_streams
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__access_report__caller__init(c)
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+    if !peer.isEmpty {
+      unsafe c.pointee.peer = Writing.bytes(peer)
+    }
+    if !methods.isEmpty {
+      unsafe c.pointee.n_methods = methods.count
+      unsafe c.pointee.methods = Writing.all(methods)
+    }
+    unsafe c.pointee.calls = calls
+    unsafe c.pointee.open_streams = openStreams
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("principal", principal)
+    writer.field("peer", peer)
+    writer.field("methods", methods)
+    writer.field("calls", calls)
+    writer.field("openStreams", openStreams)
+    writer.endObject()
+  }
+}
+
+extension AccessReport.Session: @unsafe Carried {
+  typealias Carrier = Carillon__V1__AccessReport__Session
+  public static var typeName: String { "carillon.v1.AccessReport.Session" }
+  public static var rules: MessageRules { MessageRules(47) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__access_report__session()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.worker.len > 0 { self.worker = try unsafe Reading.text(c.pointee.worker, "worker") }
+    if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__access_report__session__init(c)
+    if !worker.isEmpty {
+      unsafe c.pointee.worker = Writing.bytes(worker)
+    }
+    if !principal.isEmpty {
+      unsafe c.pointee.principal = Writing.bytes(principal)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("worker", worker)
+    writer.field("principal", principal)
+    writer.field("host", host)
     writer.endObject()
   }
 }
@@ -1022,7 +1708,7 @@ extension WhoAmIResponse: @unsafe Carried {
 extension AuditEvent: @unsafe Carried {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(16) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -1048,6 +1734,7 @@ extension AuditEvent: @unsafe Carried {
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
     if unsafe c.pointee.peer.len > 0 { self.peer = try unsafe Reading.text(c.pointee.peer, "peer") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.count = unsafe c.pointee.count
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -1077,6 +1764,7 @@ extension AuditEvent: @unsafe Carried {
     if !note.isEmpty {
       unsafe c.pointee.note = Writing.bytes(note)
     }
+    unsafe c.pointee.count = count
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1090,6 +1778,7 @@ extension AuditEvent: @unsafe Carried {
     writer.field("reason", reason)
     writer.field("peer", peer)
     writer.field("note", note)
+    writer.field("count", count)
     writer.endObject()
   }
 }
@@ -1097,7 +1786,7 @@ extension AuditEvent: @unsafe Carried {
 extension ListAuditEventsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(17) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -1147,7 +1836,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
 extension ListAuditEventsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(18) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }
@@ -1168,6 +1857,9 @@ extension ListAuditEventsResponse: @unsafe Carried {
       self.events = try unsafe Reading.messages(c.pointee.n_events, c.pointee.events, "events")
     }
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+    if unsafe c.pointee.note != nil {
+      self.note = try unsafe Reading.message(c.pointee.note, "note")
+    }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -1179,12 +1871,16 @@ extension ListAuditEventsResponse: @unsafe Carried {
     if !nextPageToken.isEmpty {
       unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
     }
+    if let note {
+      unsafe c.pointee.note = Writing.message(note)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("events", events)
     writer.field("nextPageToken", nextPageToken)
+    writer.field("note", note)
     writer.endObject()
   }
 }

@@ -1251,7 +1251,7 @@ public struct RefuseExecutionRequest: WireMessage {
 extension Execution: @unsafe Carried {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -1596,7 +1596,7 @@ extension Execution: @unsafe Carried {
 extension Waiting: @unsafe Carried {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -1657,7 +1657,7 @@ extension Waiting: @unsafe Carried {
 extension Attempt: @unsafe Carried {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(59) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -1771,7 +1771,7 @@ extension Attempt: @unsafe Carried {
 extension DueTime: @unsafe Carried {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(60) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -1854,7 +1854,7 @@ extension DueTime: @unsafe Carried {
 extension ExecutionProgress: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(61) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -1899,7 +1899,7 @@ extension ExecutionProgress: @unsafe Carried {
 extension ApprovalState: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -1954,7 +1954,7 @@ extension ApprovalState: @unsafe Carried {
 extension EnqueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -2132,7 +2132,7 @@ extension EnqueueRequest: @unsafe Carried {
 extension EnqueueResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -2192,7 +2192,7 @@ extension EnqueueResponse: @unsafe Carried {
 extension EnqueueBatchRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -2233,7 +2233,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
 extension EnqueueBatchResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -2274,7 +2274,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
 extension GetExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(57) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -2314,7 +2314,7 @@ extension GetExecutionRequest: @unsafe Carried {
 extension ListExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(58) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -2388,7 +2388,7 @@ extension ListExecutionsRequest: @unsafe Carried {
 extension ListExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(59) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -2448,7 +2448,7 @@ extension ListExecutionsResponse: @unsafe Carried {
 extension AwaitExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(60) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -2485,7 +2485,7 @@ extension AwaitExecutionRequest: @unsafe Carried {
 extension CancelExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(61) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -2535,7 +2535,7 @@ extension CancelExecutionRequest: @unsafe Carried {
 extension DeleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -2575,7 +2575,7 @@ extension DeleteExecutionRequest: @unsafe Carried {
 extension RequeueExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -2633,7 +2633,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
 extension RequeueExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -2683,7 +2683,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
 extension RequeueExecutionsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -2743,7 +2743,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
 extension DiscardExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -2785,7 +2785,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
 extension CancelExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -2837,7 +2837,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
 extension LogLine: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -2891,7 +2891,7 @@ extension LogLine: @unsafe Carried {
 extension ListLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -2945,7 +2945,7 @@ extension ListLogsRequest: @unsafe Carried {
 extension ListLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3004,7 +3004,7 @@ extension ListLogsResponse: @unsafe Carried {
 extension FollowExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3052,7 +3052,7 @@ extension FollowExecutionRequest: @unsafe Carried {
 extension FollowExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3124,7 +3124,7 @@ extension FollowExecutionResponse: @unsafe Carried {
 extension GetFlowRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3172,7 +3172,7 @@ extension GetFlowRequest: @unsafe Carried {
 extension FlowNode: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3222,7 +3222,7 @@ extension FlowNode: @unsafe Carried {
 extension GetFlowResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3267,7 +3267,7 @@ extension GetFlowResponse: @unsafe Carried {
 extension ApproveExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3309,7 +3309,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
 extension RefuseExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

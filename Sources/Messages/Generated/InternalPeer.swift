@@ -5,6 +5,28 @@ internal import CProtobufC
 public import Units
 
 extension Internal {
+  public struct ProposeRequest: WireMessage {
+    /// The name of the node.
+    public var node: String = ""
+    /// An encoded `AuditCommand`.
+    public var audit: Bytes = []
+    /// Instead: the hash of an admin token that the owner of the node's data directory has drawn.
+    public var adminTokenHash: Bytes = []
+
+    public init(node: String = "", audit: Bytes = [], adminTokenHash: Bytes = []) {
+      self.node = node
+      self.audit = audit
+      self.adminTokenHash = adminTokenHash
+    }
+
+    public init() {}
+  }
+
+  public struct ProposeResponse: WireMessage {
+
+    public init() {}
+  }
+
   public struct LogPosition: WireMessage {
     public var term: UInt64 = 0
     public var index: UInt64 = 0
@@ -554,6 +576,83 @@ extension Internal {
     public init() {}
   }
 
+}
+
+extension Internal.ProposeRequest: @unsafe Carried {
+  typealias Carrier = Carillon__Internal__V1__ProposeRequest
+  public static var typeName: String { "carillon.internal.v1.ProposeRequest" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__propose_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
+    if unsafe c.pointee.audit.len > 0 { self.audit = unsafe Reading.bytes(c.pointee.audit) }
+    if unsafe c.pointee.admin_token_hash.len > 0 { self.adminTokenHash = unsafe Reading.bytes(c.pointee.admin_token_hash) }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__propose_request__init(c)
+    if !node.isEmpty {
+      unsafe c.pointee.node = Writing.bytes(node)
+    }
+    if !audit.isEmpty {
+      unsafe c.pointee.audit = Writing.bytes(audit)
+    }
+    if !adminTokenHash.isEmpty {
+      unsafe c.pointee.admin_token_hash = Writing.bytes(adminTokenHash)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("node", node)
+    writer.field("audit", audit)
+    writer.field("adminTokenHash", adminTokenHash)
+    writer.endObject()
+  }
+}
+
+extension Internal.ProposeResponse: @unsafe Carried {
+  typealias Carrier = Carillon__Internal__V1__ProposeResponse
+  public static var typeName: String { "carillon.internal.v1.ProposeResponse" }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__internal__v1__propose_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__internal__v1__propose_response__init(c)
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
 }
 
 extension Internal.LogPosition: @unsafe Carried {

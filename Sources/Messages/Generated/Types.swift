@@ -572,7 +572,7 @@ public struct ItemError: WireMessage {
 extension Selection: @unsafe Carried {
   typealias Carrier = Carillon__V1__Selection
   public static var typeName: String { "carillon.v1.Selection" }
-  public static var rules: MessageRules { MessageRules(19) }
+  public static var rules: MessageRules { MessageRules(2) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__selection()
   }
@@ -617,7 +617,7 @@ extension Selection: @unsafe Carried {
 extension Count: @unsafe Carried {
   typealias Carrier = Carillon__V1__Count
   public static var typeName: String { "carillon.v1.Count" }
-  public static var rules: MessageRules { MessageRules(20) }
+  public static var rules: MessageRules { MessageRules(3) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__count()
   }
@@ -657,7 +657,7 @@ extension Count: @unsafe Carried {
 extension ListNote: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNote
   public static var typeName: String { "carillon.v1.ListNote" }
-  public static var rules: MessageRules { MessageRules(21) }
+  public static var rules: MessageRules { MessageRules(4) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_note()
   }
@@ -695,7 +695,7 @@ extension ListNote: @unsafe Carried {
 extension TimeRange: @unsafe Carried {
   typealias Carrier = Carillon__V1__TimeRange
   public static var typeName: String { "carillon.v1.TimeRange" }
-  public static var rules: MessageRules { MessageRules(22) }
+  public static var rules: MessageRules { MessageRules(5) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__time_range()
   }
@@ -737,7 +737,7 @@ extension TimeRange: @unsafe Carried {
 extension RetryPolicy: @unsafe Carried {
   typealias Carrier = Carillon__V1__RetryPolicy
   public static var typeName: String { "carillon.v1.RetryPolicy" }
-  public static var rules: MessageRules { MessageRules(23) }
+  public static var rules: MessageRules { MessageRules(6) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retry_policy()
   }
@@ -807,7 +807,7 @@ extension RetryPolicy: @unsafe Carried {
 extension Timeouts: @unsafe Carried {
   typealias Carrier = Carillon__V1__Timeouts
   public static var typeName: String { "carillon.v1.Timeouts" }
-  public static var rules: MessageRules { MessageRules(24) }
+  public static var rules: MessageRules { MessageRules(7) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__timeouts()
   }
@@ -869,7 +869,7 @@ extension Timeouts: @unsafe Carried {
 extension Concurrency: @unsafe Carried {
   typealias Carrier = Carillon__V1__Concurrency
   public static var typeName: String { "carillon.v1.Concurrency" }
-  public static var rules: MessageRules { MessageRules(25) }
+  public static var rules: MessageRules { MessageRules(8) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__concurrency()
   }
@@ -912,7 +912,7 @@ extension Concurrency: @unsafe Carried {
 extension RateLimit: @unsafe Carried {
   typealias Carrier = Carillon__V1__RateLimit
   public static var typeName: String { "carillon.v1.RateLimit" }
-  public static var rules: MessageRules { MessageRules(26) }
+  public static var rules: MessageRules { MessageRules(9) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rate_limit()
   }
@@ -960,7 +960,7 @@ extension RateLimit: @unsafe Carried {
 extension Deduplication: @unsafe Carried {
   typealias Carrier = Carillon__V1__Deduplication
   public static var typeName: String { "carillon.v1.Deduplication" }
-  public static var rules: MessageRules { MessageRules(27) }
+  public static var rules: MessageRules { MessageRules(10) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__deduplication()
   }
@@ -1005,7 +1005,7 @@ extension Deduplication: @unsafe Carried {
 extension Placement: @unsafe Carried {
   typealias Carrier = Carillon__V1__Placement
   public static var typeName: String { "carillon.v1.Placement" }
-  public static var rules: MessageRules { MessageRules(28) }
+  public static var rules: MessageRules { MessageRules(11) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__placement()
   }
@@ -1047,7 +1047,7 @@ extension Placement: @unsafe Carried {
 extension Target: @unsafe Carried {
   typealias Carrier = Carillon__V1__Target
   public static var typeName: String { "carillon.v1.Target" }
-  public static var rules: MessageRules { MessageRules(29) }
+  public static var rules: MessageRules { MessageRules(12) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__target()
   }
@@ -1096,7 +1096,7 @@ extension Target: @unsafe Carried {
 extension PoolClaim: @unsafe Carried {
   typealias Carrier = Carillon__V1__PoolClaim
   public static var typeName: String { "carillon.v1.PoolClaim" }
-  public static var rules: MessageRules { MessageRules(30) }
+  public static var rules: MessageRules { MessageRules(13) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool_claim()
   }
@@ -1136,7 +1136,7 @@ extension PoolClaim: @unsafe Carried {
 extension ResourceLimits: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResourceLimits
   public static var typeName: String { "carillon.v1.ResourceLimits" }
-  public static var rules: MessageRules { MessageRules(31) }
+  public static var rules: MessageRules { MessageRules(14) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resource_limits()
   }
@@ -1197,7 +1197,7 @@ extension ResourceLimits: @unsafe Carried {
 extension Approval: @unsafe Carried {
   typealias Carrier = Carillon__V1__Approval
   public static var typeName: String { "carillon.v1.Approval" }
-  public static var rules: MessageRules { MessageRules(32) }
+  public static var rules: MessageRules { MessageRules(15) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval()
   }
@@ -1240,7 +1240,7 @@ extension Approval: @unsafe Carried {
 extension Retention: @unsafe Carried {
   typealias Carrier = Carillon__V1__Retention
   public static var typeName: String { "carillon.v1.Retention" }
-  public static var rules: MessageRules { MessageRules(33) }
+  public static var rules: MessageRules { MessageRules(16) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retention()
   }
@@ -1293,7 +1293,7 @@ extension Retention: @unsafe Carried {
 extension Retention.Rule: @unsafe Carried {
   typealias Carrier = Carillon__V1__Retention__Rule
   public static var typeName: String { "carillon.v1.Retention.Rule" }
-  public static var rules: MessageRules { MessageRules(34) }
+  public static var rules: MessageRules { MessageRules(17) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__retention__rule()
   }
@@ -1336,7 +1336,7 @@ extension Retention.Rule: @unsafe Carried {
 extension SecretReference: @unsafe Carried {
   typealias Carrier = Carillon__V1__SecretReference
   public static var typeName: String { "carillon.v1.SecretReference" }
-  public static var rules: MessageRules { MessageRules(35) }
+  public static var rules: MessageRules { MessageRules(18) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret_reference()
   }
@@ -1396,7 +1396,7 @@ extension SecretReference: @unsafe Carried {
 extension LogPolicy: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogPolicy
   public static var typeName: String { "carillon.v1.LogPolicy" }
-  public static var rules: MessageRules { MessageRules(36) }
+  public static var rules: MessageRules { MessageRules(19) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_policy()
   }
@@ -1434,7 +1434,7 @@ extension LogPolicy: @unsafe Carried {
 extension ExclusionWindow: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExclusionWindow
   public static var typeName: String { "carillon.v1.ExclusionWindow" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(20) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exclusion_window()
   }
@@ -1486,7 +1486,7 @@ extension ExclusionWindow: @unsafe Carried {
 extension TraceContext: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceContext
   public static var typeName: String { "carillon.v1.TraceContext" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(21) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_context()
   }
@@ -1528,7 +1528,7 @@ extension TraceContext: @unsafe Carried {
 extension EventDraft: @unsafe Carried {
   typealias Carrier = Carillon__V1__EventDraft
   public static var typeName: String { "carillon.v1.EventDraft" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(22) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_draft()
   }
@@ -1612,7 +1612,7 @@ extension EventDraft: @unsafe Carried {
 extension ItemError: @unsafe Carried {
   typealias Carrier = Carillon__V1__ItemError
   public static var typeName: String { "carillon.v1.ItemError" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(23) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__item_error()
   }

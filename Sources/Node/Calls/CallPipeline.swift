@@ -10,12 +10,9 @@ final class CallPipeline {
 
   // MARK: Who may call what
 
-  /// Nil until there is access control.
-  var credentials: CredentialSource? {
-    didSet { anonymous.scope.role = credentials == nil ? .admin : .unspecified }
-  }
-  /// Whoever has shown no credentials.
-  let anonymous = Principal("anonymous", Scope(role: .admin))
+  let directory = AccessDirectory()
+  /// Refused calls that wait for this node to catch up.
+  var rechecks = (calls: 0, bytes: 0)
 
   // MARK: Calls under way
 
@@ -44,7 +41,7 @@ final class CallPipeline {
     answersLocally: ((NodeCall) -> Bool)? = nil, _ handler: @escaping (NodeCall) -> Void
   ) {
     let method = ServedMethod(
-      definition, kind, turn: node.turn, answersLocally: answersLocally, handler)
+      definition, kind, in: self, answersLocally: answersLocally, handler)
     methods.append(method)
     guard method.isStream else {
       router.unary(method.path) { [unowned self] request, call in receive(call, request, method) }
@@ -55,30 +52,14 @@ final class CallPipeline {
     router.stream(method.path) { [unowned self] call in receive(call, [], method) }
   }
 
-  private func receive(_ incoming: ServerCall, _ request: Bytes, _ method: ServedMethod) {
-    do throws(Failure) {
-      let call = NodeCall(try requester(of: incoming, method), method, request)
-      if let refusal = call.refusal { throw refusal }
-      // The node that forwarded the call has counted it.
-      if !call.requester.isForwarded {
-        try call.requester.principal.quota?.countCall(now: node.turn.now)
-      }
-      if let answersLocally = method.answersLocally, answersLocally(call) { return }
-      route(call, as: method.kind)
-    } catch {
-      let status = Status(error)
-      method.count(status.code, incoming)
-      incoming.fail(status)
-    }
-  }
-
   /// Routes a call again that certainly changed nothing or may be repeated.
   func route(_ call: NodeCall) {
     if call.isEnded { return call.release() }
+    if let refusal = call.refusal { return call.fail(refusal) }
     route(call, as: .leader)
   }
 
-  private func route(_ call: NodeCall, as kind: MethodKind) {
+  func route(_ call: NodeCall, as kind: MethodKind) {
     let node = node
     let route = CallRoute(
       kind, isForwarded: call.requester.isForwarded, at: node.id, hasJoined: node.hasJoined,

@@ -1,68 +1,67 @@
+import Certificates
 import GRPC
-import Messages
+import StateMachine
 import Units
 
-/// The step "who asks". Everybody is anonymous and may do everything until access control sets
-/// `CallPipeline.credentials`.
-extension CallPipeline {
-  func requester(
-    of call: ServerCall, _ method: ServedMethod
-  ) throws(Failure) -> Requester {
+/// The step "who asks": what a call shows to say who makes it. `AccessDirectory` knows whom that
+/// proves.
+///
+/// A node forwards the proof and not its own verdict, so the leader, whose state is the newest,
+/// decides on every write.
+enum CallerProof: Hashable {
+  case nothing
+  /// The value of `authorization`. It counts before a certificate.
+  case token(String)
+  /// The subject of a client's certificate.
+  case certificate(String)
+  /// A node's own worker.
+  case node(String)
+
+  init(_ call: ServerCall, isForwarded: Bool) {
     let metadata = call.metadata
-    let forwarder = metadata.isEmpty ? nil : forwardingNode(metadata, of: call)
-    var principal = anonymous
-    if let credentials, method.role != .unspecified {
-      principal = try credentials.principal(
-        of: metadata, from: call.peer, isForwarded: forwarder != nil)
+    if !metadata.isEmpty, let text = metadata[Trailers.authorization] {
+      self = .token(text)
+    } else if isForwarded {
+      // The connection is the other node's, and proves nothing about the client.
+      if let name = metadata[Trailers.callerNode] {
+        self = .node(name)
+      } else if let subject = metadata.binaryValues(Trailers.callerSubject).first {
+        self = .certificate(String(decoding: subject, as: UTF8.self))
+      } else {
+        self = .nothing
+      }
+    } else if let certificate = call.certificate {
+      self = certificate.node.map { .node($0) } ?? .certificate(certificate.subject)
+    } else {
+      self = call.isFromNode && call.isLoopback ? .node("local") : .nothing
     }
-    return Requester(principal: principal, call: call, forwarder: forwarder)
-  }
-
-  /// The node that forwarded a call with this metadata; nil if a client is connected.
-  private func forwardingNode(_ metadata: Metadata, of call: ServerCall) -> NodeID? {
-    guard let id = metadata[Trailers.forwarded] else { return nil }
-    // A client could otherwise name any principal, and make calls that no quota counts. Without
-    // access control there are neither, and in plain text checksums are enough to tell a node from a
-    // client.
-    let isNode = credentials?.isNode(call.peer) ?? call.isFromNode
-    return isNode ? NodeID(UInt64(id) ?? 0) : nil
-  }
-
-  /// The metadata for a call to another node that `requester` causes: marked with this node's id
-  /// and, under access control, with the principal that this node has identified.
-  func forwarded(_ metadata: Metadata, for requester: Requester) -> Metadata {
-    var metadata = metadata
-    // The client may have sent these fields, too.
-    if metadata[Trailers.forwarded] != nil || metadata[Trailers.principal] != nil {
-      metadata = metadata.removing([Trailers.principal, Trailers.forwarded])
-    }
-    if credentials != nil {
-      metadata.add(Trailers.principal, binary: Bytes(requester.principal.name.utf8))
-    }
-    metadata.add(Trailers.forwarded, String(node.id.rawValue))
-    return metadata
   }
 }
 
-/// Identifies principals by what a call brings. Each function returns the same object for the same
-/// principal.
-struct CredentialSource {
-  /// The principal whose credentials are in the metadata. Throws UNAUTHENTICATED.
-  var authenticate: (_ metadata: Metadata, _ peer: String) throws(Failure) -> Principal
-  /// The principal of that name, whom another node has identified.
-  var named: (_ name: String) throws(Failure) -> Principal
-  /// Whether the connection from this address is another node's.
-  var isNode: (_ peer: String) -> Bool
+extension ServerCall {
+  /// Only a node is believed. A client could otherwise name any certificate, and make calls that no
+  /// quota counts.
+  var isForwarded: Bool { isFromNode && metadata[Trailers.forwarded] != nil }
+}
 
-  /// - Parameters:
-  ///   - peer: the address from which the call arrived.
-  ///   - isForwarded: whether another node forwarded the call, and so has identified the principal.
-  func principal(
-    of metadata: Metadata, from peer: String, isForwarded: Bool
-  ) throws(Failure) -> Principal {
-    if isForwarded, let name = metadata.binaryValues(Trailers.principal).last {
-      return try named(String(decoding: name, as: UTF8.self))
+extension CallPipeline {
+  /// The metadata for a call to another node that `requester` causes: marked with this node's id, and
+  /// with what the client has shown.
+  func forwarded(_ metadata: Metadata, for requester: Requester) -> Metadata {
+    var metadata = metadata
+    // The client may have sent these fields, too.
+    if !metadata.isEmpty, Trailers.aboutCaller.contains(where: { metadata[$0] != nil }) {
+      metadata = metadata.removing(Trailers.aboutCaller)
     }
-    return try authenticate(metadata, peer)
+    switch requester.proof {
+    case .token(let text): metadata.add(Trailers.authorization, text, isVolatile: true)
+    case .node(let name): metadata.add(Trailers.callerNode, name)
+    case .certificate(let subject) where subject.utf8.count <= Credential.longestSubject:
+      metadata.add(Trailers.callerSubject, binary: Bytes(subject.utf8))
+    case .certificate, .nothing: break
+    }
+    metadata.add(Trailers.origin, requester.origin)
+    metadata.add(Trailers.forwarded, String(node.id.rawValue))
+    return metadata
   }
 }

@@ -8,6 +8,15 @@ import Units
 
 /// Commands and queries that services send to the replica, and its answers.
 extension Node {
+  /// The header of a command that a call causes, with who makes it and from where.
+  public func header(_ kind: CommandKind, for call: NodeCall) -> CommandHeader {
+    var header = CommandHeader(kind, principal: call.requester.principal.name)
+    if pipeline.directory.table.revision > 0 || kind.changesAccess {
+      header.origin = call.requester.origin
+    }
+    return header
+  }
+
   /// Proposes a command. All commands of one turn become one log entry.
   ///
   /// - Parameter call: the client's call. If this node turns out not to lead, the call is forwarded
@@ -29,7 +38,16 @@ extension Node {
     _ query: Query, _ freshness: Freshness = .linearizable, for call: NodeCall?,
     completion: @escaping NodeCompletion
   ) {
-    if let refusal = call?.refusal { return turn.atEnd { completion(.failure(refusal)) } }
+    var (query, completion) = (query, completion)
+    if let call {
+      if let refusal = call.refusal {
+        return turn.atEnd { [completion] in completion(.failure(refusal)) }
+      }
+      query.principal = call.requester.principal.name
+      // This node may apply a revocation while it catches up for the read.
+      completion = { [completion] answer in completion(call.refusal.map { .failure($0) } ?? answer)
+      }
+    }
     guard let id = reserveCallID(completion, nil) else { return }
     let consistency: ReadConsistency =
       switch freshness {

@@ -1,5 +1,6 @@
 public import GRPC
 public import Messages
+import StateMachine
 public import Units
 
 /// A call that came through `CallPipeline`, for its handler.
@@ -41,7 +42,13 @@ public struct NodeCall {
 
   /// Why the principal may not make this call now; nil if it may. The pipeline checks it before the
   /// handler, `onMessage` for each message, and `Node.query` for each read of a long call.
-  public var refusal: Failure? { Permission.refusal(of: method, to: requester.principal) }
+  public var refusal: Failure? { method.pipeline?.refusal(of: self) }
+
+  func auditRecord(subject: String = "") -> AuditRecord {
+    AuditRecord(
+      principal: requester.principal.name, origin: requester.origin,
+      method: String(method.definition.name), subject: subject)
+  }
 
   // MARK: Answers
 
@@ -72,11 +79,14 @@ public struct NodeCall {
 
   func respond(_ response: Bytes, trailers: Metadata) {
     method.count(.ok, call)
+    if method.isLong { requester.principal.ended(self) }
     call.respond(response, trailers: trailers)
   }
 
   func finish(_ status: Status, trailers: Metadata) {
     method.count(status.code, call)
+    if method.isLong { requester.principal.ended(self) }
+    if !status.isOK { method.pipeline?.countRefusal(of: self, status) }
     call.finish(status, trailers: trailers)
   }
 

@@ -1,41 +1,29 @@
-import Messages
+public import Messages
+public import StateMachine
 
-/// The step "may they call this": compares the principal's role with the one that the proto demands.
-enum Permission {
+/// The step "may they call this": compares a principal's roles with the one that the proto demands.
+/// Whether a role covers the record in question is decided where the record is.
+public struct Permission: Sendable {
+  let role: Access.Role
+  /// Whether the method is about the cluster itself, which no narrowed binding covers.
+  public let isClusterWide: Bool
+  private let method: String
+
+  public init(_ method: Messages.Method) {
+    role = method.role
+    self.method = String(method.name)
+    let aboutOneRecord = [
+      Methods.JobService.deleteJob.path, Methods.ModuleService.deleteModule.path,
+    ]
+    isClusterWide =
+      role == .admin && !aboutOneRecord.contains(method.path)
+      || method.path == Methods.WorkerService.drainWorker.path
+  }
+
   /// Why the principal may not call the method; nil if it may.
-  static func refusal(of method: ServedMethod, to principal: Principal) -> Failure? {
-    let role = principal.scope.role
-    return role.covers(method.role) ? nil : denied(method.definition, principal.name, role)
-  }
-
-  static func denied(_ method: Messages.Method, _ name: String, _ role: Access.Role) -> Failure {
-    Failure(
-      .permissionDenied, .permissionDenied,
-      "\(method.name) needs the role \(method.role.text), and \(name) has \(role.text)",
-      metadata: [
-        Failure.Entry("method", method.path), Failure.Entry("role", method.role.text),
-        Failure.Entry("principal", name),
-      ])
-  }
-}
-
-extension Access.Role {
-  /// Whether a principal with this role may call a method whose least role is `least`. Publishers
-  /// and workers are programs, which get nothing but their own methods.
-  func covers(_ least: Access.Role) -> Bool {
-    switch (self, least) {
-    // Health, reflection and the calls between nodes have no role: who cannot prove anything yet
-    // has to reach them. Nodes check each other's handshake.
-    case (_, .unspecified), (.admin, _): true
-    case (.unspecified, _): false
-    case (_, .anyone): true
-    case (.operator, .viewer), (.operator, .operator), (.operator, .publisher): true
-    case (.viewer, .viewer), (.publisher, .publisher), (.worker, .worker): true
-    default: false
-    }
-  }
-
-  fileprivate var text: String {
-    self == .unspecified ? "none" : protoName?.lowercased() ?? "\(rawValue)"
+  public func denial(of principal: String, _ rights: AccessRights) -> Denial? {
+    if role == .unspecified || role == .anyone { return nil }
+    if isClusterWide ? rights.hasEverywhere(role) : rights.has(role) { return nil }
+    return Denial(principal, rights, method: method, needs: role)
   }
 }

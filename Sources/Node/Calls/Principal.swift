@@ -1,23 +1,28 @@
-public import Messages
+import GRPC
+public import StateMachine
 
-/// Somebody who makes calls. All calls with the same credentials share one object, so that a change
-/// of its scope also reaches the streams that are open.
+/// Somebody who makes calls. All their calls at a node share one object, whichever of their
+/// credentials they show.
 public final class Principal {
   public let name: String
-  public internal(set) var scope: Scope
+  public internal(set) var rights = AccessRights.all
   /// Nil sets no limit.
   var quota: Quota?
+  /// Streams and long polls, which end when the right to them does.
+  private(set) var openCalls: [ServerCall: NodeCall] = [:]
+  /// Those of them whose client is connected to this node.
+  private(set) var directCalls = 0
 
-  init(_ name: String, _ scope: Scope, quota: Quota? = nil) {
-    self.name = name
-    self.scope = scope
-    self.quota = quota
+  init(_ name: String) { self.name = name }
+
+  func opened(_ call: NodeCall) {
+    openCalls[call.call] = call
+    if !call.requester.isForwarded { directCalls += 1 }
   }
-}
 
-/// What a principal may do. Access control will add which modules and names it may see.
-public struct Scope: Hashable, Sendable {
-  public var role: Access.Role
-
-  public init(role: Access.Role) { self.role = role }
+  func ended(_ call: NodeCall) {
+    if openCalls.removeValue(forKey: call.call) != nil, !call.requester.isForwarded {
+      directCalls -= 1
+    }
+  }
 }

@@ -1,19 +1,21 @@
 import GRPC
-public import Units
+import Units
 
 /// Who makes a call, with what rights, and from where. It goes with everything that the call
 /// causes: the call that is forwarded, each message of a stream, each command and each query.
 public struct Requester {
   public let principal: Principal
   let call: ServerCall
-  /// The node that forwarded the call; nil if the client itself is connected.
-  let forwarder: NodeID?
-
   /// Whether another node forwarded the call. It is then not forwarded again.
-  public var isForwarded: Bool { forwarder != nil }
+  public let isForwarded: Bool
+  /// `AccessDirectory.epoch` when the principal was identified.
+  let epoch: UInt64
 
-  public var origin: CallOrigin {
-    if let forwarder { .node(forwarder) } else { .client(call.peer) }
+  var proof: CallerProof { CallerProof(call, isForwarded: isForwarded) }
+
+  /// The client's host, also where another node forwarded the call.
+  public var origin: String {
+    (isForwarded ? call.metadata[Trailers.origin]?.prefix(bytes: 64) : nil) ?? call.host
   }
 
   /// The call's W3C `traceparent`; empty if it is too long to be one.
@@ -24,12 +26,4 @@ public struct Requester {
     }
     return trace
   }
-}
-
-/// Where a call comes from.
-public enum CallOrigin: Hashable, Sendable {
-  /// A client, by its address.
-  case client(String)
-  /// Another node, which forwarded a client's call. `#0` if it did not give its id.
-  case node(NodeID)
 }

@@ -6,8 +6,12 @@ import Units
 /// and all calls share it.
 final class ServedMethod {
   let definition: Messages.Method
-  /// The least role that may call it. Kept here because every call reads it.
-  let role: Access.Role
+  let permission: Permission
+  /// Whether a call may stay open: a stream or a long poll of the public API.
+  let isLong: Bool
+  /// Weak, because a handler may end its call after the node has gone.
+  private(set) weak var pipeline: CallPipeline?
+  var callers = RecentCallers()
   let kind: MethodKind
   /// Answers some calls at the node that received them, whatever the kind, and returns whether it
   /// did.
@@ -19,19 +23,27 @@ final class ServedMethod {
   private var lastTrailers = Metadata()
 
   init(
-    _ definition: Messages.Method, _ kind: MethodKind, turn: Turn,
+    _ definition: Messages.Method, _ kind: MethodKind, in pipeline: CallPipeline,
     answersLocally: ((NodeCall) -> Bool)?, _ handler: @escaping (NodeCall) -> Void
   ) {
     self.definition = definition
-    role = definition.role
+    permission = Permission(definition)
+    let polls = [Methods.WorkerService.leaseExecutions, Methods.ExecutionService.awaitExecution]
+    isLong =
+      definition.role != .unspecified
+      && (!definition.isUnary || polls.contains { $0.path == definition.path })
+    self.pipeline = pipeline
     self.kind = kind
-    self.turn = turn
+    turn = pipeline.node.turn
     self.answersLocally = answersLocally
     self.handler = handler
     counts = MethodCounts(definition)
   }
 
   var path: String { definition.path }
+
+  /// Whether it is part of the public API, and so needs credentials.
+  var isAPI: Bool { permission.role != .unspecified }
 
   /// Whether the client sends a stream of messages.
   var isStream: Bool { definition.isClientStreaming }

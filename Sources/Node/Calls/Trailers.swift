@@ -12,8 +12,12 @@ enum Trailers {
   static let leader = "carillon-leader"
   /// On calls between nodes: the id of the node that forwarded the call.
   static let forwarded = "carillon-forwarded"
-  /// On forwarded calls, under access control: the principal that the forwarding node identified.
-  static let principal = "carillon-principal-bin"
+  /// On forwarded calls: the client's host, and what its certificate has proved.
+  static let origin = "carillon-origin"
+  static let callerSubject = "carillon-caller-subject-bin"
+  static let callerNode = "carillon-caller-node"
+  static let authorization = "authorization"
+  static let aboutCaller = [authorization, forwarded, origin, callerSubject, callerNode]
 
   /// Between nodes, on failures only: `none` if the call certainly changed nothing, `unknown` if it
   /// may have taken effect.

@@ -45,7 +45,9 @@ extension Replica {
     guard let payload = payloadToApply(header) else { return false }
     let entry = removeProposed(header)
     output.wantsAnswers = entry?.hasCallers ?? false
+    let accessRevision = machine.access.revision
     machine.apply(index: index, term: header.term, batch: payload, into: &output)
+    if machine.access.revision != accessRevision { store.accessIndex = index }
     if let unknown = output.unknown {
       stop(before: index, unknown)
       return false

@@ -27,6 +27,9 @@ struct StoreProgress: Sendable {
   /// The end of the log at the start: entries up to there are replayed.
   let replayEnd: LogIndex
   var isCompacting = false
+  /// The last entry that changed access control. It is flushed at once: a node that restarts
+  /// without a leader serves its flushed state, in which a revoked token would be valid again.
+  var accessIndex = LogIndex.zero
 
   init(index: LogIndex, replayEnd: LogIndex = .zero) {
     requestedIndex = index
@@ -77,6 +80,7 @@ extension Replica {
       || store.logged - store.loggedAtFlush >= limits.flushLogBytes.rawValue
       || isLogLong
       || isReplayed
+      || store.flushedIndex < store.accessIndex
       || now >= since + flushAge
   }
 

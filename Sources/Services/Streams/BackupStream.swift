@@ -29,6 +29,7 @@ final class BackupStream {
     {
       return BackupStream(backup, call, node, request.rate, request.offset).sendNext()
     }
+    node.auditLater(call)
     // If the client disconnects meanwhile, the backup is kept for a while and then dropped.
     node.beginBackup { result in
       switch result {

@@ -168,7 +168,7 @@ final class BundleUpload {
   }
 
   private func submit(_ command: BundleChunkCommand, completion: @escaping NodeCompletion) {
-    let header = ServiceContext.header(.putBundleChunk, of: call)
+    let header = context.header(.putBundleChunk, of: call)
     context.node.submit(Command(header, body: command.encoded()), for: nil, completion: completion)
   }
 

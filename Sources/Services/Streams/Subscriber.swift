@@ -1,6 +1,7 @@
 internal import GRPC
 internal import Messages
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// Streams events from an offset, a time or now, without a gap between history and present:
@@ -173,12 +174,7 @@ final class Subscriber {
     case .mark: return
     }
     guard !isOver, let feedID, offset >= next ?? 0 else { return }
-    // The feed has read the event for all subscribers.
-    if let refusal = call.refusal { return fail(refusal, .zero) }
-    if call.isWritable {
-      call.send(encoded)
-      return
-    }
+    if call.isWritable { return send(item, encoded: encoded) }
     feed.leave(feedID)
     self.feedID = nil
     next = offset
@@ -190,8 +186,14 @@ final class Subscriber {
 
   // MARK: Ends
 
-  private func send(_ item: SubscribeResponse.Item) {
-    call.send(SubscribeResponse(item: item).encoded())
+  /// Events are read for all subscribers alike, so this is where each gets only what it may see.
+  private func send(_ item: SubscribeResponse.Item, encoded: Bytes? = nil) {
+    var (item, encoded) = (item, encoded)
+    if case .event(let event) = item, let visibility = node.visibility(for: call) {
+      guard let shown = visibility.view(of: event) else { return }
+      if visibility.redacts(event) { (item, encoded) = (.event(shown), nil) }
+    }
+    call.send(encoded ?? SubscribeResponse(item: item).encoded())
   }
 
   func fail(_ failure: Failure, _ position: LogPosition) {

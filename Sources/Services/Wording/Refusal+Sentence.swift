@@ -10,6 +10,21 @@ extension Refusal {
 
   var sentence: String {
     switch self {
+    // Access control.
+    case .denied(let denial): denial.sentence
+    case .foreignSession: "this session belongs to another principal: open one of your own"
+    case .lastAdmin:
+      "this would leave no admin of the whole cluster with a token for another hour: make one first, "
+        + "with 'clusterctl access grant NAME admin'"
+    case .belongsToAnother(.binding, let principal):
+      "\(principal) has a binding of this name: choose another name"
+    case .belongsToAnother(_, let principal):
+      "this secret or subject proves \(principal) already: use another one, or revoke that"
+    case .badSecretHash(let bytes):
+      "it has \(bytes) bytes: draw a secret, and send the 32 bytes of its SHA-256"
+    case .publisherScope:
+      "published events have no module and no queue: narrow a publisher by names, as 'deploy.*'"
+
     // A field of the request.
     case .required: "it is required"
     case .unreadable:
@@ -53,6 +68,8 @@ extension Refusal {
 
     // Resources that the request names.
     case .notFound(let kind, let name): "there is no \(kind.name) \(quoted(name))"
+    case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
+      "there is no \(kind.name) \(quoted(name)): name one that 'clusterctl \(kind.name) list' shows"
     case .unknownReference(_, let kind, let name):
       "there is no \(kind.name) \(quoted(name)), or it is being deleted"
     case .ambiguous(_, .schedule, let name, let count):
@@ -60,6 +77,8 @@ extension Refusal {
     case .ambiguous(_, .worker, let name, let count):
       "\(count) workers are named \(quoted(name)): "
         + "give the session's id, which 'clusterctl worker list' shows"
+    case .ambiguous(_, .token, let name, let count):
+      "\(quoted(name)) has \(count) tokens: give the id, which 'clusterctl access tokens' shows"
     case .ambiguous(_, let kind, let name, let count):
       "\(count) \(kind.plural) are named \(quoted(name)): give the id"
     case .exists(let kind, let name, _): "there is a \(kind.name) \(quoted(name)) already"
@@ -111,6 +130,8 @@ extension Refusal {
     case .entryFull: "too many records in one batch of commands: try again, with less at once"
     case .queueFull(let queue, let waiting, let most):
       "queue \(quoted(queue)) holds \(waiting) of at most \(most) waiting executions"
+    case .quota(let kind, let count) where kind == .token || kind == .binding:
+      "there are \(count) \(kind.plural), as many as may be: revoke some"
     case .quota(let kind, let count):
       "there are \(count) \(kind.plural), as many as may be: delete some, or raise the setting"
     case .idempotencyKeysFull(let count):
@@ -149,6 +170,10 @@ extension Refusal {
     case .pattern:
       "\(quoted(name)) is no pattern: parts of a name or '*', and '**' at the end, as 'vm.**'"
     case .worker: "\(quoted(name)) cannot name a worker"
+    case .principal: "\(quoted(name)) stands for callers without credentials: choose another name"
+    case .glob:
+      "\(quoted(name)) is no pattern: letters, digits, '.', '_', '-', '/', and '*' for any text"
+    case .subject: "\(quoted(name)) is no subject of a certificate, as 'CN=ci,O=Example'"
     }
   }
 
@@ -162,7 +187,7 @@ extension Refusal {
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "
-          + "catch_up_window, chain_depth, chain_budget, retention, event_retention"
+          + "catch_up_window, chain_depth, chain_budget, retention, event_retention, audit_age"
       default: ""
       }
     return "\(quoted(path)) is no field that can be updated"

@@ -40,6 +40,7 @@ final class LeasePoll {
             "\(request.count) leases, a poll takes 1 to \(LeasePoll.leaseLimit)")
         }
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
+        try context.checkOwner(of: session, call)
         LeasePoll(call, node, session, max(1, Int(request.count))).start(request)
       } catch {
         call.fail(error, at: node.appliedPosition)
@@ -119,8 +120,10 @@ final class LeasePoll {
   private func answer() {
     guard !isOver else { return }
     close()
-    // The worker may have lost its role while it waited.
-    if let refusal = call.refusal { return call.fail(refusal, at: node.appliedPosition) }
+    // The poll may have begun in another's session before access control was on.
+    guard node.standing(of: call, in: session) != .foreign else {
+      return call.fail(Refusal.foreignSession.clientFailure, at: node.appliedPosition)
+    }
     var response = LeaseExecutionsResponse(leases: leases)
     response.cancels = LeasePoll.cancels(node, session)
     if node.isDraining(session: session) { response.drain = WorkResponse.Drain() }

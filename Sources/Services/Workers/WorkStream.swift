@@ -61,6 +61,7 @@ final class WorkStream {
           .failedPrecondition, .sessionExpired, "say Hello, and wait for Welcome, before anything")
       }
       if let refusal { return answer(refusal, request.sequence) }
+      if !message.hasResult { try context.checkOwner(of: session, call) }
       do throws(Failure) {
         try handle(message, request, session)
       } catch {
@@ -123,7 +124,7 @@ final class WorkStream {
       submit(.extendLease, ExtendLeaseRequest(extend: extend).encoded(), request.sequence, session)
     case .goodbye(let goodbye):
       let request = CloseSessionRequest(returned: goodbye.returned, reason: goodbye.reason)
-      let header = ServiceContext.header(.closeSession, of: call, session: session)
+      let header = context.header(.closeSession, of: call, session: session)
       let command = Command(header, body: request.encoded())
       node.submit(command, for: nil) { [self] answer in
         if case .failure(let failure) = answer.result { finish(failure) } else { finish(.ok) }
@@ -134,7 +135,7 @@ final class WorkStream {
   private func submit(_ kind: CommandKind, _ body: Bytes, _ sequence: UInt64, _ session: RecordID) {
     unanswered += 1
     if unanswered >= WorkStream.unansweredLimit { call.pause() }
-    let header = ServiceContext.header(kind, of: call, session: session)
+    let header = context.header(kind, of: call, session: session)
     node.submit(Command(header, body: body), for: nil) { [self] answer in
       unanswered -= 1
       // Messages that were held back arrive at once, and may reach the limit again.
@@ -170,7 +171,7 @@ final class WorkStream {
     let known = try ServiceContext.session(hello.session)
     // A linearizable read, so that a session that was lost a moment ago does not seem to live.
     let get = Query(.getWorker, GetWorkerRequest(worker: known.text).encoded())
-    node.query(get, for: call) { [self] answer in
+    node.query(get, for: nil) { [self] answer in
       guard !isOver else { return }
       switch answer.result {
       case .failure(let failure) where failure.reason == .notFound: open(hello)
@@ -178,14 +179,18 @@ final class WorkStream {
       case .success(let bytes):
         // The name of another worker may equal the id of the lost session.
         let isKnown = (try? Worker(decoding: bytes))?.id == known.text
-        if isKnown { attach(known, hello) } else { open(hello) }
+        guard isKnown else { return open(hello) }
+        do throws(Failure) { try context.checkOwner(of: known, call) } catch {
+          return finish(error)
+        }
+        attach(known, hello)
       }
     }
   }
 
   private func open(_ hello: Hello) {
     let command = Command(
-      ServiceContext.header(.openSession, of: call),
+      context.header(.openSession, of: call),
       body: OpenSessionRequest(hello: hello).encoded())
     node.submit(command, for: nil) { [self] answer in
       guard !isOver else { return }
@@ -236,8 +241,10 @@ final class WorkStream {
     SessionSink(
       lease: { [self] lease, _ in
         guard !isOver else { return }
-        // The worker may have lost its role since its last message.
-        if let refusal = call.refusal { return finish(refusal) }
+        // The stream may have attached to another's session before access control was on.
+        if let session, node.standing(of: call, in: session) == .foreign {
+          return finish(Refusal.foreignSession.clientFailure)
+        }
         // The lease is encoded already: it becomes field 1 of the response as it is.
         call.send(WorkStream.wrap(lease))
       },

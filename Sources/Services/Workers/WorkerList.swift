@@ -22,8 +22,13 @@ struct WorkerList {
           guard case .success(let bytes) = answer.result,
             let list = try? ListWorkersResponse(decoding: bytes)
           else { return call.finish(answer) }
-          addSeenTimes(list, call) {
-            call.finish(NodeAnswer(.success($0.encoded()), at: answer.position))
+          addSeenTimes(list, call) { list in
+            var list = list
+            // A node that asks needs the ids, and hides them itself.
+            if !call.requester.isForwarded, let visibility = node.visibility(for: call) {
+              list.workers = list.workers.map { visibility.view(of: $0) }
+            }
+            call.respond(list.encoded(), at: answer.position)
           }
         }
       } catch {

@@ -50,6 +50,7 @@ struct WorkerService {
         let request = try KeepAliveRequest(decoding: call.request)
         let session = try ServiceContext.session(request.session)
         guard node.hasSession(session) else { throw WorkerService.unknownSession }
+        try context.checkOwner(of: session, call)
         node.renew(
           session: session, lastGrant: request.lastGrant,
           held: request.held.map { RecordID($0.token) }

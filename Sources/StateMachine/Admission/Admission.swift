@@ -77,6 +77,11 @@ enum Admission {
     guard machine.executions[slot].phase == .waiting, machine.executions[slot].isReady,
       machine.sessions[place].room > 0, waitReason(of: slot, in: machine) == nil
     else { return false }
+    if machine.access.isOn,
+      !permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
+    {
+      return false
+    }
     // Taking single fields avoids a copy of the session and one of the definition.
     let queues = machine.sessions[place].queues
     let handlers = machine.sessions[place].handlers
@@ -90,11 +95,22 @@ enum Admission {
 
   // MARK: Workers
 
+  /// Whether a worker with these rights may get an execution.
+  static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
+    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
+    return rights.serves(
+      queue: machine.queues[machine.executions[slot].queue].name,
+      module: machine.jobs[version: version].definition.module,
+      handler: machine.jobs[version: version].definition.handler)
+  }
+
   /// The workers that run an execution, each list in the order of their sessions.
   struct Workers {
     var free: [SessionState] = []
     var busy: [SessionState] = []
     var draining: [SessionState] = []
+    /// Their principals may not serve it.
+    var forbidden: [SessionState] = []
 
     /// Why none of them takes the execution; nil if one may.
     var waitReason: WaitReason? {
@@ -111,7 +127,11 @@ enum Admission {
     var workers = Workers()
     for session in machine.sessions.sessions
     where session.runs(queue: queue, module: definition.module, handler: definition.handler) {
-      if session.isDraining {
+      if machine.access.isOn,
+        !permits(machine.access.rights(of: session.principal), slot, in: machine)
+      {
+        workers.forbidden.append(session)
+      } else if session.isDraining {
         workers.draining.append(session)
       } else if session.room > 0 {
         workers.free.append(session)

@@ -1,5 +1,6 @@
 import DequeModule
 import HeapModule
+import Messages
 public import Units
 
 /// A session and the number of further leases that its worker requested.
@@ -55,6 +56,8 @@ private struct Dispatch {
   private struct SessionGroup {
     var queues: [String]
     var handlers: [String]
+    /// Nil if they may serve everything.
+    var rights: AccessRights?
     var sessions: [Free] = []
     /// The index of the next session.
     var position = 0
@@ -117,13 +120,16 @@ private struct Dispatch {
       let room = min(session.credits, machine.sessions[place].room)
       guard room > 0 else { continue }
       let state = machine.sessions[place]
+      var rights = machine.access.isOn ? machine.access.rights(of: state.principal) : nil
+      if rights?.hasEverywhere(.worker) == true { rights = nil }
       var sessionGroup = sessionGroups.count
       if let known = sessionGroups.firstIndex(where: {
-        $0.queues == state.queues && $0.handlers == state.handlers
+        $0.queues == state.queues && $0.handlers == state.handlers && $0.rights == rights
       }) {
         sessionGroup = known
       } else {
-        sessionGroups.append(SessionGroup(queues: state.queues, handlers: state.handlers))
+        sessionGroups.append(
+          SessionGroup(queues: state.queues, handlers: state.handlers, rights: rights))
       }
       sessionGroups[sessionGroup].sessions.append(Free(id: session.session, credits: room))
       credits += room
@@ -132,6 +138,7 @@ private struct Dispatch {
 
   mutating func run(_ machine: StateMachine) {
     findMatches(machine)
+    if sessionGroups.contains(where: { $0.rights != nil }) { removeForbiddenMatches(machine) }
     for priority in UInt8(1)...9 where !matches.isEmpty {
       var round = firstRound(machine, priority)
       while !round.isEmpty {
@@ -156,7 +163,8 @@ private struct Dispatch {
     where Admission.waitReason(ofQueue: queue, in: machine.queues) == nil {
       let name = machine.queues[queue].name
       let serving = sessionGroups.indices.filter {
-        sessionGroups[$0].queues.isEmpty || sessionGroups[$0].queues.contains(name)
+        (sessionGroups[$0].queues.isEmpty || sessionGroups[$0].queues.contains(name))
+          && sessionGroups[$0].rights.map { $0.grant(serving: name) != nil } ?? true
       }
       let selective = serving.filter { !sessionGroups[$0].handlers.isEmpty }
       let others =
@@ -178,6 +186,18 @@ private struct Dispatch {
         }
       }
     }
+  }
+
+  private mutating func removeForbiddenMatches(_ machine: StateMachine) {
+    let rights = sessionGroups.map(\.rights)
+    for place in matches.indices {
+      let kind = machine.jobs.ready[kind: matches[place].kind].name
+      let queue = machine.queues[kind.queue].name
+      matches[place].sessionGroups.removeAll {
+        rights[$0]?.serves(queue: queue, module: kind.module, handler: kind.handler) == false
+      }
+    }
+    matches.removeAll { $0.sessionGroups.isEmpty }
   }
 
   /// The kinds that `SessionState.runs` accepts for these handler names, found without a search

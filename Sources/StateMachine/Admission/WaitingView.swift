@@ -45,7 +45,7 @@ extension Rendering {
         detail: "\(queue.running) of the queue '\(queue.name)' run, as many as may at a time",
         on: [queue.name])
     case .noWorker:
-      return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers.draining))
+      return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
     case .workersBusy, nil:
       let behind = machine.jobs.readyBefore(
         ReadyQueue.Item(due: live.due, id: live.id, slot: slot), priority: live.priority,
@@ -86,12 +86,17 @@ extension Rendering {
 
   /// Explains what would have to change for a worker to run it.
   private static func noWorker(
-    _ machine: StateMachine, _ live: LiveExecution, _ draining: [SessionState]
+    _ machine: StateMachine, _ live: LiveExecution, _ workers: Admission.Workers
   ) -> String {
+    let draining = workers.draining
     if let first = draining.first {
       return draining.count == 1
         ? "the worker '\(first.name)' could run it, and drains"
         : "\(draining.count) workers could run it, and drain"
+    }
+    if let first = workers.forbidden.first {
+      return
+        "the worker '\(first.name)' could run it, and no binding of \(first.principal) permits that"
     }
     if machine.sessions.sessions.isEmpty {
       return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"

@@ -31,6 +31,8 @@ public struct MachineSettings: Hashable, Sendable {
   public var deadLetters: UInt64 = 1_000_000
   /// The most executions that one root may lead to.
   public var chainBudget: UInt64 = 10_000
+  /// Audit events are kept for at least this long, in milliseconds.
+  public var keepAudit: UInt64 = 90 * 86_400_000
 
   /// Grows with every change.
   public var number: UInt64 = 1
@@ -66,6 +68,7 @@ public struct MachineSettings: Hashable, Sendable {
       ("chain_depth", \.chainDepth, 1...1_000),
       ("dead_letters", \.deadLetters, 0...10_000_000),
       ("chain_budget", \.chainBudget, 1...1_000_000),
+      ("keep_audit_ms", \.keepAudit, 3_600_000...(3_660 * 86_400_000)),
     ]
 
   /// Names and values, in the order of the record.
@@ -76,8 +79,10 @@ public struct MachineSettings: Hashable, Sendable {
   func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
-    record.number(MachineSettings.fields.count)
-    for field in MachineSettings.fields { record.number(self[keyPath: field.path]) }
+    // Earlier machine versions know neither the last setting nor a way to change it.
+    let fields = MachineSettings.fields.dropLast(keepAudit == MachineSettings().keepAudit ? 1 : 0)
+    record.number(fields.count)
+    for field in fields { record.number(self[keyPath: field.path]) }
     record.number(number)
     record.time(updated)
     record.text(author)

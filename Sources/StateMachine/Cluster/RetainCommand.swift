@@ -31,6 +31,8 @@ public struct RetainCommand: Hashable, Sendable {
   public var eventKeys: [Bytes]
   /// Where the next retention step continues; `none` for the beginning. Apply does not use it.
   public var next: RecordID
+  /// Audit events to delete.
+  var audit: [RecordID] = []
 
   public init(
     executions: [Item] = [], firstEvent: UInt64 = 0, eventKeys: [Bytes] = [],
@@ -43,7 +45,7 @@ public struct RetainCommand: Hashable, Sendable {
   }
 
   /// Whether there is nothing to delete.
-  public var isEmpty: Bool { executions.isEmpty && firstEvent == 0 }
+  public var isEmpty: Bool { executions.isEmpty && firstEvent == 0 && audit.isEmpty }
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 32 + 24 * executions.count)
@@ -60,6 +62,10 @@ public struct RetainCommand: Hashable, Sendable {
     record.number(eventKeys.count)
     for key in eventKeys { record.blob(key) }
     record.id(next)
+    if !audit.isEmpty {
+      record.number(audit.count)
+      for id in audit { record.id(id) }
+    }
     return record.bytes
   }
 
@@ -78,6 +84,10 @@ public struct RetainCommand: Hashable, Sendable {
     eventKeys = []
     for _ in 0..<record.items() { eventKeys.append(record.blob()) }
     next = record.id()
+    if !record.isAtEnd {
+      audit = (0..<record.items()).map { _ in record.id() }
+      if audit.isEmpty { return nil }
+    }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

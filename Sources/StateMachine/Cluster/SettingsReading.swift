@@ -4,7 +4,7 @@ import Units
 /// Reads settings. A value that is 0 or absent stands for the default.
 enum SettingsReading {
   static func read(
-    _ message: Settings, over settings: MachineSettings, _ mask: [String]
+    _ message: Settings, over settings: MachineSettings, _ mask: [String], version: UInt32
   ) throws(Refusal) -> MachineSettings {
     // The option in proto/ cannot refuse this field: `retention` has fields of the same type, and
     // release 0.1.0 accepted the value there silently.
@@ -13,7 +13,7 @@ enum SettingsReading {
     }
     var new = settings
     let plain = MachineSettings()
-    let wanted: [(name: String, key: String, value: UInt64)] = [
+    var wanted: [(name: String, key: String, value: UInt64)] = [
       ("payload_bytes", "payload_limit", message.payloadBytes),
       ("result_bytes", "result_limit", message.resultBytes),
       ("event_bytes", "event_limit", message.eventBytes),
@@ -37,6 +37,9 @@ enum SettingsReading {
       ("retention.failed.age", "keep_failed_ms", milliseconds(message.retention?.failed?.age)),
       ("event_retention.age", "keep_events_ms", milliseconds(message.eventRetention?.age)),
     ]
+    if version >= AccessTable.since {
+      wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
+    }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
       throw .notUpdatable(.settings, path: path)
     }

@@ -11,6 +11,7 @@ extension StateMachine {
     let completed = time - .milliseconds(Int64(settings.keepCompleted))
     let failed = time - .milliseconds(Int64(settings.keepFailed))
     let oldest = time - .milliseconds(Int64(settings.keepEvents))
+    let oldestAudit = time - .milliseconds(Int64(settings.keepAudit))
     let ended = Keys.Range(
       lower: Keys.key(.finished, start), upper: Keys.all(.finished).upper)
     let events = Keys.Range(
@@ -23,9 +24,13 @@ extension StateMachine {
         .scan(ended, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
         .scan(events, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
         .scan(letters, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
+        .scan(Keys.all(.audit), reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
       ],
       QueryRun { found in
         var command = RetentionReads.events(found.count > 1 ? found[1] : [], before: oldest)
+        command.audit = (found.count > 3 ? found[3] : [])
+          .prefix { AuditRecord($0.value).map { $0.time < oldestAudit } ?? false }
+          .compactMap { Keys.id($0.key) }
         var old: [(id: RecordID, ended: FinishedExecution)] = []
         var last = RecordID.none
         var isOver = false
@@ -153,6 +158,7 @@ extension StateMachine {
     for item in command.executions.prefix(RetainCommand.mostExecutions) {
       deleteRecords(of: item, &output)
     }
+    for id in command.audit.prefix(StateMachine.mostScanned) { output.delete(Keys.key(.audit, id)) }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
       let passed = events.trim(
         below: command.firstEvent, most: StateMachine.eventsPerRetention)

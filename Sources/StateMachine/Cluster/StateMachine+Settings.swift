@@ -12,8 +12,11 @@ extension StateMachine {
       throw .versionMismatch(
         .settings, name: "cluster", has: settings.number, expected: request.expectedVersion)
     }
-    var new = try SettingsReading.read(message, over: settings, request.updateMask)
-    if request.validateOnly { return answer(output) { Rendering.settings(new).encoded() } }
+    var new = try SettingsReading.read(
+      message, over: settings, request.updateMask, version: version)
+    if request.validateOnly {
+      return answer(output) { Rendering.settings(new, at: version).encoded() }
+    }
     if new != settings {
       new.number += 1
       new.updated = time
@@ -26,12 +29,12 @@ extension StateMachine {
       text.member("principal", new.author)
       announce("settings.updated", key: "settings", text, principal: new.author, &output)
     }
-    return answer(output) { Rendering.settings(settings).encoded() }
+    return answer(output) { Rendering.settings(settings, at: version).encoded() }
   }
 }
 
 extension Rendering {
-  static func settings(_ own: MachineSettings) -> Settings {
+  static func settings(_ own: MachineSettings, at version: UInt32) -> Settings {
     func span(_ value: UInt64) -> Timeout { .milliseconds(Int64(clamping: value)) }
     var settings = Settings(version: own.number)
     settings.updateTime = time(own.updated)
@@ -57,6 +60,8 @@ extension Rendering {
     retention.failed = Retention.Rule(age: span(own.keepFailed))
     settings.retention = retention
     settings.eventRetention = Retention.Rule(age: span(own.keepEvents))
+    // A client that sends back what it has read must not be refused.
+    if version >= AccessTable.since { settings.auditAge = span(own.keepAudit) }
     return settings
   }
 }

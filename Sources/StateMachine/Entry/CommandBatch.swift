@@ -6,9 +6,9 @@ public import Units
 /// version u8 = 1 | flags u8 = 0 | time i64 | seed u64 | count u32 | command × count
 /// command: kind u16 | flags u8 | principal: u8 length, bytes
 ///        | [session u64] | [scope 2 × u64, body 2 × u64] | [trace: u8 length, bytes]
-///        | body: u32 length, bytes
+///        | [origin: u8 length, bytes] | body: u32 length, bytes
 /// ```
-/// Little-endian. Flags of a command: 1 session, 2 idempotency, 4 trace.
+/// Little-endian. Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin.
 public struct CommandBatch: Sendable {
   /// A batch grows no further than this many bytes, unless its first command is larger.
   public static let softLimit = 1 << 20
@@ -49,7 +49,7 @@ public struct CommandBatch: Sendable {
     count += 1
     let flags: UInt8 =
       (header.session == .none ? 0 : 1) | (header.idempotency == nil ? 0 : 2)
-      | (header.trace.isEmpty ? 0 : 4)
+      | (header.trace.isEmpty ? 0 : 4) | (header.origin.isEmpty ? 0 : 8)
     bytes.append(littleEndian: header.kind.rawValue)
     bytes.append(flags)
     appendShort(header.principal)
@@ -61,6 +61,7 @@ public struct CommandBatch: Sendable {
       bytes.append(littleEndian: key.body.low)
     }
     if !header.trace.isEmpty { appendShort(header.trace) }
+    if !header.origin.isEmpty { appendShort(header.origin) }
     bytes.append(littleEndian: UInt32(body.count))
     bytes.append(contentsOf: body)
   }
@@ -101,6 +102,7 @@ public struct CommandBatchReader: Sendable {
     public var session: RecordID
     public var idempotency: CommandHeader.Idempotency?
     public var trace: ArraySlice<UInt8>
+    public var origin: ArraySlice<UInt8> = []
     public var body: ArraySlice<UInt8>
   }
 
@@ -137,6 +139,10 @@ public struct CommandBatchReader: Sendable {
     if flags & 4 != 0 {
       guard let trace = short() else { return nil }
       item.trace = trace
+    }
+    if flags & 8 != 0 {
+      guard let origin = short() else { return nil }
+      item.origin = origin
     }
     guard let length = reader.littleEndian(UInt32.self), let body = reader.take(Int(length)) else {
       return nil

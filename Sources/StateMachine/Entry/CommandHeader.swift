@@ -10,6 +10,9 @@ public struct CommandHeader: Hashable, Sendable {
   public var idempotency: Idempotency?
   /// A W3C `traceparent`, empty if none came; at most 255 bytes.
   public var trace: String
+  /// The caller's host, for the audit event; at most 255 bytes. It has to be empty before
+  /// `AccessTable.since`, because older builds cannot read an entry that has one.
+  public var origin = ""
 
   /// Identifies one request of one principal, so that a repeat is recognized.
   public struct Idempotency: Hashable, Sendable {
@@ -69,7 +72,10 @@ public struct Command: Hashable, Sendable {
   }
 
   /// An upper bound for its size in a batch, in bytes.
-  public var size: Int { 64 + header.principal.utf8.count + header.trace.utf8.count + body.count }
+  public var size: Int {
+    64 + header.principal.utf8.count + header.trace.utf8.count + header.origin.utf8.count
+      + body.count
+  }
 
   /// About how many records the command makes. For a command with many items it is estimated from
   /// the size.

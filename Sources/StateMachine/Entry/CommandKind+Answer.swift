@@ -28,9 +28,13 @@ extension CommandKind {
     case .updateQueue, .pauseQueue, .resumeQueue: Queue.rules
     case .updateSettings: Settings.rules
     case .release: ReleaseResponse.rules
+    case .createToken, .rotateToken: CreateTokenResponse.rules
+    case .createBinding: Binding.rules
+    case .enableAccess, .disableAccess: AccessStatus.rules
     case .deleteJob, .deleteSchedule, .deleteExecution, .closeSession, .deleteModule, .fire,
       .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost, .setZones,
-      .setMember, .recover, .check, .raiseVersion:
+      .setMember, .recover, .check, .raiseVersion, .claimSession, .revokeToken, .deleteBinding,
+      .recordAudit:
       nil
     }
   }

@@ -59,6 +59,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case reportProgress = 86
   case extendLease = 87
   case drainWorker = 88
+  /// No body: a session that was opened without credentials becomes the principal's.
+  case claimSession = 89
 
   // Events.
   case publishEvents = 100
@@ -89,6 +91,17 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case check = 165
   /// `RaiseVersionCommand`, by the leader.
   case raiseVersion = 166
+
+  // Access control.
+  case createToken = 180
+  case rotateToken = 181
+  case revokeToken = 182
+  case createBinding = 183
+  case deleteBinding = 184
+  case enableAccess = 185
+  case disableAccess = 186
+  /// `AuditCommand`, by any node.
+  case recordAudit = 187
 }
 
 extension CommandKind {
@@ -105,7 +118,8 @@ extension CommandKind {
       .returnLeases, .timeoutAttempts, .retain, .tick, .closeSession, .sessionLost, .complete,
       .fail, .reportProgress, .extendLease, .drainWorker, .disableModule, .deleteModule,
       .pauseQueue, .resumeQueue, .updateSettings, .setMember, .recover, .release, .check,
-      .raiseVersion:
+      .raiseVersion, .claimSession, .createToken, .rotateToken, .revokeToken, .createBinding,
+      .deleteBinding, .enableAccess, .disableAccess, .recordAudit:
       false
     }
   }

@@ -20,6 +20,7 @@ struct EntryContext: Sendable {
   var prefixes: NewExecutionPrefixes?
   /// The state of the execution that ended last.
   var lastState = ExecutionState.completed
+  var audit = EntryAudit()
 
   /// How many more record ids the entry has.
   var room: Int { 65_535 - Int(position) + 1 }

@@ -76,6 +76,8 @@ extension StateMachine {
     case .refused(let refusal):
       // Clients repeat such a call under the same key, and the next attempt may succeed.
       if splitsLongWork && refusal.retryAfter != nil { return }
+      // The right may be granted a moment later.
+      if refusal.reason == .permissionDenied { return }
       answer = StoredAnswer.encode(refusal)
     case .failure, .deferred: return
     }

@@ -8,6 +8,7 @@ struct Invocation {
 
   var principal: String { String(decoding: item.principal, as: UTF8.self) }
   var trace: String { String(decoding: item.trace, as: UTF8.self) }
+  var origin: String { String(decoding: item.origin, as: UTF8.self) }
   var body: Bytes { Bytes(item.body) }
 }
 

@@ -12,7 +12,12 @@ extension StateMachine {
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     do throws(Refusal) {
-      return try dispatch(command, &output)
+      guard access.isOn || command.kind.changesAccess else { return try dispatch(command, &output) }
+      let audit = try authorize(command)
+      let before = output.changes.count
+      let outcome = try dispatch(command, &output)
+      if let audit, output.changes.count > before { entry.audit.add(audit) }
+      return outcome
     } catch {
       return .refused(error)
     }
@@ -44,7 +49,7 @@ extension StateMachine {
     case .enqueueBatch: try enqueueBatch(command, &output)
     case .enqueueItems:
       try enqueueItems(command.decode(EnqueueItemsCommand.init), command, &output)
-    case .cancelExecution: try cancelExecution(command.request(), &output)
+    case .cancelExecution: try cancelExecution(command.request(), command, &output)
     case .deleteExecution: try deleteExecution(command.decode(RetainCommand.init), &output)
     case .requeue: try requeueExecutions(command.decode(RequeueCommand.init), command, &output)
     case .discardExecutions: try discardExecutions(command.request(), &output)
@@ -64,6 +69,7 @@ extension StateMachine {
     case .reportProgress: try reportProgress(command.request(), command, &output)
     case .extendLease: try extendLease(command.request(), command, &output)
     case .drainWorker: try drainWorker(command.request(), &output)
+    case .claimSession: try claimSession(command, &output)
 
     case .publishEvents: try publishEvents(command.request(), command, &output)
 
@@ -84,6 +90,15 @@ extension StateMachine {
     case .release: try release(command.request(), command, &output)
     case .check: check(try command.decode(CheckCommand.init), &output)
     case .raiseVersion: raiseVersion(try command.decode(RaiseVersionCommand.init), command, &output)
+
+    case .createToken: try createToken(command.request(), command, &output)
+    case .rotateToken: try rotateToken(command.request(), &output)
+    case .revokeToken: try revokeToken(command.request(), &output)
+    case .createBinding: try createBinding(command.request(), command, &output)
+    case .deleteBinding: try deleteBinding(command.request(), &output)
+    case .enableAccess: try enableAccess(command.request(), command, &output)
+    case .disableAccess: try disableAccess(command.request(), &output)
+    case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
     }
   }
 

@@ -74,7 +74,7 @@ extension StateMachine {
     while let item = deadlines.first, !executions.isDue(item) { deadlines.removeFirst() }
   }
 
-  /// Writes what is collected during an entry: the counts of jobs, and the range of its events.
+  /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
     removeStaleTimers()
     removeFinishedSweeps()
@@ -83,6 +83,7 @@ extension StateMachine {
       jobs[job: job].isTouched = false
       output.put(Keys.key(.jobCounts, jobs[job: job].id), jobs[job: job].counts.encoded())
     }
+    if !entry.audit.isEmpty { writeAudit(&output) }
     guard events.next > entry.firstEvent else { return }
     var record = RecordWriter(capacity: 16)
     record.number(entry.firstEvent)

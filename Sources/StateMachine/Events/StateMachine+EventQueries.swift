@@ -2,7 +2,7 @@ import Messages
 import Units
 
 extension StateMachine {
-  func getEvent(_ request: GetEventRequest) throws(Failure) -> QueryStep {
+  func getEvent(_ request: GetEventRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     if request.event.hasPrefix("#") {
       guard let offset = UInt64(request.event.dropFirst()), offset > 0 else {
         throw .field("event", .idInvalid, "'\(request.event)' is no offset, as '#42'")
@@ -16,9 +16,10 @@ extension StateMachine {
         [.get(Keys.key(.event, offset))],
         QueryRun { found throws(Failure) in
           guard let record = found.first?.first,
-            let event = EventRecord(offset: offset, record.value)
+            let event = EventRecord(offset: offset, record.value),
+            let shown = visibility.view(of: Rendering.event(event))
           else { throw .notFound("event", "#\(offset)") }
-          return .answer(Rendering.event(event).encoded())
+          return .answer(shown.encoded())
         })
     }
     let id = try queriedID(request.event, "event", "event")
@@ -32,8 +33,10 @@ extension StateMachine {
           [range],
           QueryRun { found throws(Failure) in
             for record in found.first ?? [] {
-              if let event = EventReads.event(record), event.id == id {
-                return .answer(Rendering.event(event).encoded())
+              if let event = EventReads.event(record), event.id == id,
+                let shown = visibility.view(of: Rendering.event(event))
+              {
+                return .answer(shown.encoded())
               }
             }
             throw .notFound("event", id.text)
@@ -41,7 +44,9 @@ extension StateMachine {
       })
   }
 
-  func listEvents(_ request: ListEventsRequest) throws(Failure) -> QueryStep {
+  func listEvents(_ request: ListEventsRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
     if !request.name.isEmpty, let refusal = Names.refuse(pattern: request.name, "name") {
       return .refused(refusal)
     }
@@ -52,7 +57,7 @@ extension StateMachine {
         "labels.",
       ], path: request.name)
     let list = EventList(
-      request: request, page: page, first: events.first, last: events.next - 1)
+      request: request, page: page, visibility, first: events.first, last: events.next - 1)
     return list.step(from: page.after)
   }
 }
@@ -61,6 +66,7 @@ extension StateMachine {
 private struct EventList: Sendable {
   var request: ListEventsRequest
   var page: Page
+  var visibility: Visibility
   var first: UInt64
   var last: UInt64
   private var found: [Event] = []
@@ -68,14 +74,19 @@ private struct EventList: Sendable {
   private var rounds = 0
   private var room = Page.mostBytes
 
-  init(request: ListEventsRequest, page: Page, first: UInt64, last: UInt64) {
+  init(
+    request: ListEventsRequest, page: Page, _ visibility: Visibility, first: UInt64, last: UInt64
+  ) {
+    self.visibility = visibility
     self.request = request
     self.page = page
     self.first = first
     self.last = last
   }
 
-  private var isFiltered: Bool { !page.filter.terms.isEmpty || !request.name.isEmpty }
+  private var isFiltered: Bool {
+    !page.filter.terms.isEmpty || !request.name.isEmpty || visibility.isLimited
+  }
   private var limit: Int { isFiltered ? 1_000 : page.size }
 
   /// `after` is the offset of the last event that was examined, 0 for none.
@@ -86,7 +97,7 @@ private struct EventList: Sendable {
       if page.isDescending {
         range.upper = Keys.key(.event, max(after, first))
       } else {
-        range.lower = Keys.key(.event, after + 1)
+        range.lower = Keys.key(.event, min(after, last) + 1)
       }
     }
     return .read(
@@ -104,8 +115,9 @@ private struct EventList: Sendable {
       guard let event = EventReads.event(record) else { continue }
       scanned += 1
       at = event.offset
-      guard isWanted(event) else { continue }
-      var message = Rendering.event(event)
+      guard isWanted(event), var message = visibility.view(of: Rendering.event(event)) else {
+        continue
+      }
       if request.omitPayloads { message.payload = [] }
       room -= message.payload.count + 1_000
       if room < 0, !found.isEmpty {

@@ -20,10 +20,13 @@ struct ListedExecution: Sendable {
 struct ExecutionFilter: Sendable {
   private let request: ListExecutionsRequest
   private let time: Instant
+  private let visibility: Visibility
   private var early = Filter()
   private var late = Filter()
 
-  init(_ request: ListExecutionsRequest, _ filter: Filter, time: Instant) {
+  init(_ request: ListExecutionsRequest, _ filter: Filter, _ visibility: Visibility, time: Instant)
+  {
+    self.visibility = visibility
     self.request = request
     self.time = time
     early.replaceTerms(with: filter.terms.filter { ExecutionFilter.isEarly($0.field) })
@@ -42,7 +45,7 @@ struct ExecutionFilter: Sendable {
   /// Whether the filter can exclude an execution.
   var isSelective: Bool {
     needsCreationRecord || !early.terms.isEmpty || request.state != .unspecified
-      || request.deadLettersOnly
+      || request.deadLettersOnly || visibility.isLimited
   }
 
   var needsDeadLetters: Bool { late.terms.contains { $0.field == "dead_letter" } }
@@ -57,6 +60,7 @@ struct ExecutionFilter: Sendable {
   }
 
   func passes(_ execution: ListedExecution) -> Bool {
+    guard visibility.shows(job: execution.job) else { return false }
     let state = execution.state(at: time)
     if request.state != .unspecified && request.state != Rendering.state(state) { return false }
     if request.deadLettersOnly && !(execution.ended?.isDeadLetter ?? false) { return false }

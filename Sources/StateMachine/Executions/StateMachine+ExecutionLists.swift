@@ -2,7 +2,9 @@ import Messages
 import Units
 
 extension StateMachine {
-  func listExecutions(_ request: ListExecutionsRequest) throws(Failure) -> QueryStep {
+  func listExecutions(_ request: ListExecutionsRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
@@ -21,13 +23,17 @@ extension StateMachine {
     if !request.job.isEmpty {
       // By name or id; a deleted job is found only by its id.
       job = jobs.slot(nameOrID: request.job).map { jobs[job: $0].id } ?? RecordID(text: request.job)
-      guard let job, job.index <= index else { throw .notFound("job", request.job) }
+      guard let job, job.index <= index, visibility.shows(job: job) else {
+        throw .notFound("job", request.job)
+      }
     }
-    let filter = ExecutionFilter(request, page.filter, time: time)
+    let filter = ExecutionFilter(request, page.filter, visibility, time: time)
     let source: ExecutionList.Source =
       filter.wantsDeadLetters ? .deadLetters(job) : job.map { .job($0) } ?? .all
     var list = ExecutionList(
       source, filter, page, withPayloads: request.includePayloads, time: time)
+    // The counts are those of the whole cluster.
+    if visibility.isLimited { return list.read(below: page.after) }
     for state in ExecutionState.allCases {
       let count = state.isTerminal ? counts.ended(state) : 0
       if count > 0 { list.counts.append(Count(name: state.name, count: count)) }

@@ -79,7 +79,7 @@ extension StateMachine {
   // MARK: Existing executions
 
   mutating func cancelExecution(
-    _ request: CancelExecutionRequest, _ output: inout ApplyOutput
+    _ request: CancelExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.reason, "reason")
     let id = try id(request.execution, "execution")
@@ -92,7 +92,7 @@ extension StateMachine {
       answered.state = .cancelled
       answered.endTime = time
     }
-    return answer(output) { answered.encoded() }
+    return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
 
   private func notLive(_ id: RecordID, _ text: String) -> Refusal {

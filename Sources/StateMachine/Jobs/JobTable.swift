@@ -25,6 +25,7 @@ struct JobTable: Sendable {
   /// Sorted by id: the order in which the scheduler and lists visit the jobs.
   private(set) var order: [Int32] = []
   private(set) var ready = ReadyIndex()
+  private(set) var directory = JobDirectory()
   /// Set up to machine version 2, whose answers count the items of `JobVersion.ready`, stale ones
   /// included.
   var countsByVersion = true {
@@ -54,9 +55,15 @@ struct JobTable: Sendable {
       defer {
         let after = ReadyInputs(jobs[Int(slot)])
         if after != before { updateReady(slot, isRenamed: after.current != before.current) }
+        if after.current != before.current { updateDirectory(slot) }
       }
       yield &jobs[Int(slot)]
     }
+  }
+
+  private mutating func updateDirectory(_ slot: Int32) {
+    let current = Int(jobs[Int(slot)].current)
+    if current >= 0 { directory.put(jobs[Int(slot)].id, versions[current].definition) }
   }
 
   /// The parts of a job that determine where its ready executions are in the index.
@@ -99,6 +106,7 @@ struct JobTable: Sendable {
     let job = jobs[Int(slot)]
     names[job.name] = nil
     ids[job.id] = nil
+    directory.remove(job.id)
     let place = order.lowerBound(where: { jobs[Int($0)].id < job.id })
     if place < order.count && order[place] == slot { order.remove(at: place) }
     for version in job.versions { free(version: version) }

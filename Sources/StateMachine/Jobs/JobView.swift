@@ -74,14 +74,16 @@ extension Rendering {
 }
 
 extension StateMachine {
-  func listJobs(_ request: ListJobsRequest) throws(Failure) -> QueryStep {
+  func listJobs(_ request: ListJobsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
         "labels.",
       ])
-    let shown = jobs.order.filter { !jobs[job: $0].isHidden }
+    let shown = jobs.order.filter {
+      !jobs[job: $0].isHidden && visibility.shows(job: jobs[job: $0].id)
+    }
     let selected = page.select(
       shown, key: { self.jobs[job: $0].id.rawValue }, { Rendering.job(self, $0) },
       { slot, field in

@@ -24,17 +24,9 @@ extension StateMachine {
       }
       plans.append(try plan(job, path))
     }
-    var pruned: [Int32] = []
-    if request.prune {
-      for slot in jobs.order
-      where jobs[job: slot].owner == request.owner && !jobs[job: slot].isDeleting
-        && named[jobs[job: slot].name] == nil
-      {
-        guard jobs[job: slot].live == 0 else {
-          throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: jobs[job: slot].live)
-        }
-        pruned.append(slot)
-      }
+    let pruned = prunedJobs(request)
+    for slot in pruned where jobs[job: slot].live > 0 {
+      throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: jobs[job: slot].live)
     }
     let each = recordsPerEvent(
       of: "job.created", "job.updated", "job.deleted", "schedule.created", "schedule.updated",
@@ -66,6 +58,16 @@ extension StateMachine {
       }
     }
     return answer(output) { response.encoded() }
+  }
+
+  /// The jobs that the request deletes.
+  func prunedJobs(_ request: ApplyJobsRequest) -> [Int32] {
+    guard request.prune, !request.owner.isEmpty else { return [] }
+    let named = Set(request.jobs.map(\.name))
+    return jobs.order.filter {
+      jobs[job: $0].owner == request.owner && !jobs[job: $0].isDeleting
+        && !named.contains(jobs[job: $0].name)
+    }
   }
 
   /// The planned change of one job in a set.

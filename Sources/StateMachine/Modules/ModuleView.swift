@@ -42,12 +42,15 @@ extension Rendering {
 }
 
 extension StateMachine {
-  func listModules(_ request: ListModulesRequest) throws(Failure) -> QueryStep {
+  func listModules(_ request: ListModulesRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("enabled", .flag), .init("create_time", .time)])
     let selected = page.select(
-      modules.modules, key: { $0.id.rawValue }, { Rendering.module($0) },
+      modules.modules.filter { visibility.shows(module: $0.name) }, key: { $0.id.rawValue },
+      { Rendering.module($0) },
       { module, field in
         switch field {
         case "name": return .text(module.name)

@@ -22,9 +22,7 @@ extension StateMachine {
   mutating func applyModule(
     _ request: ApplyModuleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let manifest = try Manifest(parsing: request.manifest) { name in
-      modules.place(ofName: name).map { modules.modules[$0].subscriptions } ?? []
-    }
+    let manifest = try manifest(of: request)
     let hash = try bundle(request.bundle, isDryRun: request.validateOnly)
     let known = modules.place(ofName: manifest.name)
     if let known {
@@ -78,6 +76,12 @@ extension StateMachine {
     }
     response.module = Rendering.module(module)
     return answer(output) { response.encoded() }
+  }
+
+  func manifest(of request: ApplyModuleRequest) throws(Refusal) -> Manifest {
+    try Manifest(parsing: request.manifest) { name in
+      modules.place(ofName: name).map { modules.modules[$0].subscriptions } ?? []
+    }
   }
 
   /// Whether all jobs of the module exist. A job that was deleted by hand does not count, even

@@ -8,6 +8,8 @@ public import Units
 public struct Query: Hashable, Sendable {
   public var kind: QueryKind
   public var body: Bytes
+  /// Who asks; nil for the node itself. Its rights are those of the state that answers.
+  public var principal: String?
 
   public init(_ kind: QueryKind, _ body: Bytes) {
     self.kind = kind
@@ -41,6 +43,9 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// but without the kind; answers the chunk's bytes.
   case bundleChunk
   case getSettings
+  case listTokens, listBindings, listAudit
+  /// Answers nothing. A linearizable one waits until this node has applied all that is committed.
+  case barrier
   /// Body: the id to continue from (big-endian), or empty. Answers a `RetainCommand` that deletes
   /// expired records; the answer is empty if there are none and the scan has reached the end.
   case retention
@@ -73,4 +78,22 @@ public enum QueryStep: Sendable {
   /// Perform these reads in order and pass their results to `resume`. The number of rounds is
   /// bounded.
   case read([StoreRead], QueryRun)
+
+  /// Continues with `next` when this query has its answer or has failed.
+  func then(_ next: @escaping @Sendable (QueryStep) -> QueryStep) -> QueryStep {
+    guard case .read(let reads, let run) = self else { return next(self) }
+    return .read(reads, QueryRun { run.resume($0).then(next) })
+  }
+
+  /// Changes the answer.
+  func map<Answer: WireMessage>(_ change: @escaping @Sendable (Answer) -> Answer) -> QueryStep {
+    then { end in
+      guard case .answer(let bytes) = end else { return end }
+      do throws(Failure) {
+        return .answer(change(try Answer(decoding: bytes)).encoded())
+      } catch {
+        return .failure(error)
+      }
+    }
+  }
 }

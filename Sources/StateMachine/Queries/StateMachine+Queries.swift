@@ -12,49 +12,82 @@ extension StateMachine {
   }
 
   private func step(_ query: Query) throws(Failure) -> QueryStep {
+    let visibility = visibility(for: query.principal)
     switch query.kind {
     case .getJob:
       let request = try GetJobRequest(decoding: query.body)
+      guard shows(job: request.job, to: visibility) else {
+        return .refused(.notFound(.job, name: request.job))
+      }
       return found({ () throws(Refusal) in try shownJob(request.job) }) {
         Rendering.job(self, $0).encoded()
       }
-    case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body))
+    case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body), visibility)
     case .getSchedule:
       let request = try GetScheduleRequest(decoding: query.body)
+      guard shows(schedule: request.schedule, to: visibility) else {
+        return .refused(.notFound(.schedule, name: request.schedule))
+      }
       return found({ () throws(Refusal) in try schedulePlace(request.schedule) }) {
         Rendering.schedule(self, $0).encoded()
       }
-    case .listSchedules: return try listSchedules(ListSchedulesRequest(decoding: query.body))
-    case .getExecution: return try getExecution(GetExecutionRequest(decoding: query.body))
-    case .listExecutions: return try listExecutions(ListExecutionsRequest(decoding: query.body))
-    case .listLogs: return try listLogs(ListLogsRequest(decoding: query.body))
-    case .requeueSource: return try requeueSource(GetExecutionRequest(decoding: query.body))
-    case .deletion: return try deletion(GetExecutionRequest(decoding: query.body))
+    case .listSchedules:
+      return try listSchedules(ListSchedulesRequest(decoding: query.body), visibility)
+    case .getExecution:
+      let request = try GetExecutionRequest(decoding: query.body)
+      let step = try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try getExecution(request)
+      }
+      return visibility.showsSessions ? step : step.map { visibility.view(of: $0 as Execution) }
+    case .listExecutions:
+      return try listExecutions(ListExecutionsRequest(decoding: query.body), visibility)
+    case .listLogs:
+      let request = try ListLogsRequest(decoding: query.body)
+      return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try listLogs(request)
+      }
+    case .requeueSource, .deletion:
+      let request = try GetExecutionRequest(decoding: query.body)
+      return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try query.kind == .deletion ? deletion(request) : requeueSource(request)
+      }
     case .getQueue:
       let request = try GetQueueRequest(decoding: query.body)
-      guard let slot = queues.slot(named: request.queue) else {
-        throw .notFound("queue", request.queue)
-      }
+      guard let slot = queues.slot(named: request.queue), visibility.shows(queue: request.queue)
+      else { throw .notFound("queue", request.queue) }
       return .answer(Rendering.queue(self, slot).encoded())
-    case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body))
+    case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body), visibility)
+    // `Services` adds what only the leader knows by the ids of sessions, and hides them afterwards.
     case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))
     case .getWorker:
       let request = try GetWorkerRequest(decoding: query.body)
       return found({ () throws(Refusal) in try workerPlace(request.worker) }) {
-        Rendering.worker(self, $0).encoded()
+        visibility.view(of: Rendering.worker(self, $0)).encoded()
       }
-    case .getEvent: return try getEvent(GetEventRequest(decoding: query.body))
-    case .listEvents: return try listEvents(ListEventsRequest(decoding: query.body))
+    case .getEvent: return try getEvent(GetEventRequest(decoding: query.body), visibility)
+    case .listEvents: return try listEvents(ListEventsRequest(decoding: query.body), visibility)
+    // Subscribers share a range, and each checks the events before it sends them.
     case .eventRange: return try eventRange(query.body)
-    case .traceEvent: return try traceEvent(TraceEventRequest(decoding: query.body))
+    case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
     case .getModule:
       let request = try GetModuleRequest(decoding: query.body)
+      guard shows(module: request.module, to: visibility) else {
+        return .refused(.notFound(.module, name: request.module))
+      }
       return found({ () throws(Refusal) in try modulePlace(request.module) }) {
         Rendering.module(modules.modules[$0]).encoded()
       }
-    case .rollback: return rollback(try RollbackModuleRequest(decoding: query.body))
+    case .rollback:
+      let request = try RollbackModuleRequest(decoding: query.body)
+      return shows(module: request.module, to: visibility)
+        ? rollback(request) : .refused(.notFound(.module, name: request.module))
     case .keyedAnswer: return keyedAnswer(query.body)
-    case .listModules: return try listModules(ListModulesRequest(decoding: query.body))
+    case .listModules: return try listModules(ListModulesRequest(decoding: query.body), visibility)
+    case .listTokens: return try listTokens(ListTokensRequest(decoding: query.body))
+    case .listBindings: return try listBindings(ListBindingsRequest(decoding: query.body))
+    case .listAudit: return try AuditList.begin(ListAuditEventsRequest(decoding: query.body))
+    case .barrier: return .answer([])
+    // Only who has the bundle, sees its module or got a lease with it knows its hash.
     case .getBundle:
       let request = try GetBundleRequest(decoding: query.body)
       guard let hash = ContentHash(text: request.hash), let place = modules.bundle(hash) else {
@@ -62,7 +95,7 @@ extension StateMachine {
       }
       return .answer(Rendering.bundle(modules.bundles[place]).encoded())
     case .bundleChunk: return try bundleChunk(query.body)
-    case .getSettings: return .answer(Rendering.settings(settings).encoded())
+    case .getSettings: return .answer(Rendering.settings(settings, at: version).encoded())
     case .retention:
       var reader = ByteReader(query.body[...])
       return retention(from: RecordID(reader.bigEndian(UInt64.self) ?? 0))

@@ -28,12 +28,14 @@ extension Rendering {
 }
 
 extension StateMachine {
-  func listQueues(_ request: ListQueuesRequest) throws(Failure) -> QueryStep {
+  func listQueues(_ request: ListQueuesRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("paused", .flag), "labels."])
     // Sorted by name, because the order of creation is not stored.
-    let slots = queues.sortedSlots()
+    let slots = queues.sortedSlots().filter { visibility.shows(queue: queues[$0].name) }
     let selected = page.select(
       slots.indices, key: { UInt64($0) + 1 }, { Rendering.queue(self, slots[$0]) },
       { place, field in

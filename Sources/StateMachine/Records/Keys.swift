@@ -11,6 +11,9 @@ public import Units
 /// 10 setting                  MachineSettings
 /// 11                          zone bundle
 /// 12 node                     MemberRecord
+/// 13                          whether access control is on
+/// 14 binding                  BindingRecord
+/// 15 token                    TokenRecord
 /// 20 job                      JobState
 /// 21 job version              JobVersion that a live execution still names
 /// 22 job                      JobCounts
@@ -39,6 +42,7 @@ public import Units
 /// A0 record                   answer of a keyed command
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
+/// C0 index place              AuditRecord
 /// ```
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
@@ -46,6 +50,9 @@ public enum Keys {
     case setting = 0x10
     case zones = 0x11
     case member = 0x12
+    case access = 0x13
+    case binding = 0x14
+    case token = 0x15
     case job = 0x20
     case jobVersion = 0x21
     case jobCounts = 0x22
@@ -74,6 +81,7 @@ public enum Keys {
     case answer = 0xA0
     case bundleChunk = 0xB0
     case moduleVersion = 0xB1
+    case audit = 0xC0
   }
 
   /// Keys from `lower` up to but without `upper`.

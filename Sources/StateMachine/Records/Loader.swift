@@ -68,6 +68,17 @@ extension StateMachine {
           return false
         }
         machine.members.append(member)
+      case .access: return machine.access.loadSwitch(value)
+      case .binding:
+        guard let id = key.number(), let binding = BindingRecord(RecordID(id), value) else {
+          return false
+        }
+        machine.access.put(binding)
+      case .token:
+        guard let id = key.number(), let token = TokenRecord(RecordID(id), value) else {
+          return false
+        }
+        machine.access.put(token)
       case .job: return loadJob(key, value)
       case .jobVersion: return loadVersion(key, value)
       case .jobCounts:
@@ -131,7 +142,7 @@ extension StateMachine {
         guard let id = key.number() else { return false }
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
-        .correlation, .answer, .bundleChunk, .moduleVersion:
+        .correlation, .answer, .bundleChunk, .moduleVersion, .audit:
         return false
       }
       return true

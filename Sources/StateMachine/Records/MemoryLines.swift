@@ -12,6 +12,13 @@ extension StateMachine {
     add("meta", metaRecord(), "\(counts)")
     add("settings", settings.encoded())
     lines.append("zones \(zones.hash) members \(members)")
+    if access.revision > 0 { add("access", access.encodedSwitch()) }
+    for token in access.tokens {
+      add("token", token.encoded(), "\(token.credentials.map { access.token($0)?.id })")
+    }
+    for binding in access.bindings {
+      add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
+    }
     for slot in jobs.order {
       let job = jobs[job: slot]
       let current = jobs[version: job.current]
@@ -19,6 +26,7 @@ extension StateMachine {
         "job", job.encoded(current.definition),
         "\(job.name) \(job.id) live \(job.live) running \(job.running) \(job.schedules)")
       add("counts", job.counts.encoded())
+      if access.isOn { lines.append("target \(jobs.directory.target(of: job.id))") }
       for version in job.versions.sorted(by: { jobs[version: $0].number < jobs[version: $1].number }
       ) {
         let state = jobs[version: version]

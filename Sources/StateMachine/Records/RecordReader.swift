@@ -84,6 +84,8 @@ struct RecordReader {
     return text
   }
 
+  mutating func texts() -> [String] { (0..<items()).map { _ in text() } }
+
   /// The number of items that follow. It is 0, and the record damaged, if fewer bytes than that are
   /// left.
   mutating func items() -> Int {

@@ -23,7 +23,7 @@ extension Refusal {
     case .required, .tooMany, .textTooLong, .outOfRange, .spanOutOfRange, .unknownValue, .badHash,
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
-      .ambiguous, .chunkSize, .rerunNotConfirmed:
+      .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope:
       (.invalidArgument, .fieldInvalid)
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
@@ -39,7 +39,10 @@ extension Refusal {
     case .notFound, .jobDeleted, .moduleDisabled, .jobOfExecutionDeleted, .executionGone,
       .noModuleVersion:
       (.notFound, .notFound)
-    case .exists, .scheduleExists, .keptWhileLive, .foreignJob: (.alreadyExists, .alreadyExists)
+    case .exists, .scheduleExists, .keptWhileLive, .foreignJob, .belongsToAnother:
+      (.alreadyExists, .alreadyExists)
+    case .denied, .foreignSession: (.permissionDenied, .permissionDenied)
+    case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)
     case .jobHasLiveExecutions: (.failedPrecondition, .jobHasLiveExecutions)
@@ -70,11 +73,13 @@ extension Refusal {
       .meaningless(let field), .numberExpected(let field, _, _), .noTiming(let field),
       .ambiguous(let field, _, _, _), .tooLarge(let field, _, _), .badName(let field, _, _),
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
-      .unknownReference(let field, _, _), .unsupportedHere(let field, _):
+      .unknownReference(let field, _, _), .unsupportedHere(let field, _),
+      .publisherScope(let field):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
     case .chunkSize: "data"
+    case .badSecretHash: "secret_hash"
     case .rerunNotConfirmed: "rerun_running"
     default: nil
     }
@@ -105,6 +110,11 @@ extension Refusal {
       [
         Failure.Entry("queue", queue), Failure.Entry("depth", "\(waiting)"),
         Failure.Entry("cap", "\(most)"),
+      ]
+    case .denied(let denial):
+      [
+        Failure.Entry("method", denial.method), Failure.Entry("role", denial.role.name),
+        Failure.Entry("principal", denial.principal),
       ]
     default: []
     }
@@ -137,6 +147,10 @@ extension Refusal.ResourceKind {
     case .bundle: "bundle"
     case .member: "member"
     case .session: "session"
+    case .token: "token"
+    case .binding: "binding"
+    case .principal: "principal"
+    case .event: "event"
     }
   }
 }

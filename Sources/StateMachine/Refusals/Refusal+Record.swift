@@ -224,6 +224,20 @@ extension Refusal {
       record.number(node.rawValue)
     case .rerunNotConfirmed:
       record.number(65)
+    case .denied, .foreignSession:
+      preconditionFailure("a refusal for lack of rights is not stored: see storeAnswer")
+    case .lastAdmin:
+      record.number(100)
+    case .belongsToAnother(let kind, let principal):
+      record.number(101)
+      record.byte(kind.rawValue)
+      record.shortText(principal)
+    case .badSecretHash(let bytes):
+      record.number(102)
+      record.signed(Int64(bytes))
+    case .publisherScope(let field):
+      record.number(103)
+      record.shortText(field)
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -329,6 +343,10 @@ extension Refusal {
       self = .definitionGone(record.id(), version: record.number(), newest: record.number())
     case 90: self = .moduleDisabled(job: record.text(), module: record.text())
     case 87: self = .chainTooLong(root: record.id(), made: record.number(), most: record.number())
+    case 100: self = .lastAdmin
+    case 101: self = .belongsToAnother(record.value(), principal: record.text())
+    case 102: self = .badSecretHash(bytes: record.integer())
+    case 103: self = .publisherScope(record.text())
     default: return nil
     }
   }
@@ -347,12 +365,6 @@ extension RecordWriter {
 }
 
 extension RecordReader {
-  fileprivate mutating func texts() -> [String] {
-    var values: [String] = []
-    for _ in 0..<items() { values.append(text()) }
-    return values
-  }
-
   fileprivate mutating func integer() -> Int { Int(truncatingIfNeeded: signed()) }
   fileprivate mutating func int32() -> Int32 { Int32(truncatingIfNeeded: signed()) }
   fileprivate mutating func uint32() -> UInt32 { UInt32(truncatingIfNeeded: signed()) }

@@ -108,6 +108,18 @@ public enum Refusal: Error, Hashable, Sendable {
   /// One record has caused more records than a chain may have.
   case chainTooLong(root: RecordID, made: UInt64, most: UInt64)
 
+  // MARK: Access control
+  indirect case denied(Denial)
+  /// Another principal has opened the session.
+  case foreignSession
+  /// The change would leave no admin who can get in.
+  case lastAdmin
+  /// A credential, or the name of a binding.
+  case belongsToAnother(ResourceKind, principal: String)
+  case badSecretHash(bytes: Int)
+  /// A publisher is narrowed by something that published events do not have.
+  case publisherScope(String)
+
   /// Kinds of names, each with its own rules.
   public enum NameKind: UInt8, Hashable, Sendable, CaseIterable {
     /// Names of jobs, queues, schedules and modules.
@@ -116,6 +128,11 @@ public enum Refusal: Error, Hashable, Sendable {
     /// A pattern that selects events.
     case pattern = 3
     case worker = 4
+    case principal = 5
+    /// A pattern in a binding.
+    case glob = 6
+    /// Of a certificate.
+    case subject = 7
   }
 
   /// Types of a manifest's members.
@@ -140,5 +157,9 @@ public enum Refusal: Error, Hashable, Sendable {
     case bundle = 9
     case member = 10
     case session = 11
+    case token = 12
+    case binding = 13
+    case principal = 14
+    case event = 15
   }
 }

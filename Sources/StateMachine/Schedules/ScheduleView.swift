@@ -107,7 +107,9 @@ extension Rendering {
 }
 
 extension StateMachine {
-  func listSchedules(_ request: ListSchedulesRequest) throws(Failure) -> QueryStep {
+  func listSchedules(_ request: ListSchedulesRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
@@ -116,8 +118,15 @@ extension StateMachine {
       ],
       path: request.job)
     let every = schedules.schedules
-    var places = every.indices.filter { !every[$0].isSuspended }
-    if !request.job.isEmpty {
+    let places: [Int]
+    if request.job.isEmpty {
+      places = every.indices.filter {
+        !every[$0].isSuspended && visibility.shows(job: every[$0].job)
+      }
+    } else {
+      guard shows(job: request.job, to: visibility) else {
+        return .refused(.notFound(.job, name: request.job))
+      }
       let slot: Int32
       do throws(Refusal) {
         slot = try job(request.job, "job")

@@ -1,6 +1,11 @@
 import Messages
 import Units
 
+extension Schedule {
+  /// The schedule that an update with this message is for.
+  var reference: String { !id.isEmpty ? id : job.isEmpty ? name : "\(job)/\(name)" }
+}
+
 extension StateMachine {
   mutating func createSchedule(
     _ request: CreateScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
@@ -28,10 +33,7 @@ extension StateMachine {
     guard let message = request.schedule else {
       throw .required("schedule")
     }
-    let named =
-      !message.id.isEmpty
-      ? message.id : message.job.isEmpty ? message.name : "\(message.job)/\(message.name)"
-    let place = try schedulePlace(named, "schedule")
+    let place = try schedulePlace(message.reference, "schedule")
     try expect(request.expectedVersion, ofSchedule: place)
     var merged = try ScheduleReading.merge(
       Rendering.schedule(self, place), message, request.updateMask)

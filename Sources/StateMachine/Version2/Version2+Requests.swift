@@ -98,7 +98,8 @@ extension Version2 {
     case .pauseQueue: return try pauseQueue(read(PauseQueueRequest.self, body), command, &output)
     case .resumeQueue: return try resumeQueue(read(ResumeQueueRequest.self, body), command, &output)
     case .updateSettings:
-      return try updateSettings(read(UpdateSettingsRequest.self, body), command, &output)
+      // 0.1.0 knows every field of it, and refuses those that later versions act on.
+      return try updateSettings(UpdateSettingsRequest(decoding: body), command, &output)
     case .release: return try release(read(ReleaseRequest.self, body), command, &output)
     default:
       throw Failure(

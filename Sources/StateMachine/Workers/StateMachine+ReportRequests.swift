@@ -29,7 +29,10 @@ extension StateMachine {
       report.contentType = message.contentType
     }
     if !message.events.isEmpty { report.events = try events(message.events, "complete.events") }
-    if !message.enqueues.isEmpty { report.followUps = try followUps(message.enqueues) }
+    if !message.enqueues.isEmpty {
+      report.followUps = try followUps(message.enqueues)
+      try checkJobs(of: report.followUps, command)
+    }
     let session = try sessionID(command, request.session)
     guard let result = try complete(report, session: session, &output) else {
       return .deferred(

@@ -25,6 +25,7 @@ extension StateMachine {
     for (place, queue) in hello.queues.enumerated() {
       if let refusal = Names.refuse(queue, "hello.queues[\(place)]") { throw refusal }
     }
+    try checkQueues(of: hello, command)
     session.name = hello.name
     session.version = hello.version
     session.capacity = hello.capacity
@@ -65,11 +66,14 @@ extension StateMachine {
   }
 
   /// The session that sent a request: from the header or, for a plain client, from the request
-  /// itself.
+  /// itself. Refuses another principal's.
   func sessionID(_ command: Invocation, _ text: String) throws(Refusal) -> RecordID {
     let own = command.item.session
-    if own != .none { return own }
-    return try id(text, "session")
+    let session = own != .none ? own : try id(text, "session")
+    if access.isOn, standing(of: command.principal, in: session) == .foreign {
+      throw .foreignSession
+    }
+    return session
   }
 
   mutating func drainWorker(

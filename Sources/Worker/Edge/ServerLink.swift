@@ -58,7 +58,9 @@ final class ServerLink {
 
   /// The refusal of something that was sent over the stream; nil if it ended for another reason.
   private static func refusal(_ status: Status, _ failure: Failure?) -> WorkerInput.Refusal? {
-    switch status.code {
+    // A quota says nothing about the reports, which are sent again.
+    if failure?.reason == .rateLimited { return nil }
+    return switch status.code {
     // RESOURCE_EXHAUSTED: the message is larger than the server takes.
     case .invalidArgument, .outOfRange, .unimplemented, .resourceExhausted:
       WorkerInput.Refusal(

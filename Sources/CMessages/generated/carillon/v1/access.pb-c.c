@@ -55,6 +55,12 @@ void   carillon__v1__revoke_token_request__init
   static const Carillon__V1__RevokeTokenRequest init_value = CARILLON__V1__REVOKE_TOKEN_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__binding__quota__init
+                     (Carillon__V1__Binding__Quota         *message)
+{
+  static const Carillon__V1__Binding__Quota init_value = CARILLON__V1__BINDING__QUOTA__INIT;
+  *message = init_value;
+}
 void   carillon__v1__binding__labels_entry__init
                      (Carillon__V1__Binding__LabelsEntry         *message)
 {
@@ -101,6 +107,60 @@ void   carillon__v1__who_am_iresponse__init
                      (Carillon__V1__WhoAmIResponse         *message)
 {
   static const Carillon__V1__WhoAmIResponse init_value = CARILLON__V1__WHO_AM_IRESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__enable_access_request__init
+                     (Carillon__V1__EnableAccessRequest         *message)
+{
+  static const Carillon__V1__EnableAccessRequest init_value = CARILLON__V1__ENABLE_ACCESS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__disable_access_request__init
+                     (Carillon__V1__DisableAccessRequest         *message)
+{
+  static const Carillon__V1__DisableAccessRequest init_value = CARILLON__V1__DISABLE_ACCESS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__access_status__init
+                     (Carillon__V1__AccessStatus         *message)
+{
+  static const Carillon__V1__AccessStatus init_value = CARILLON__V1__ACCESS_STATUS__INIT;
+  *message = init_value;
+}
+void   carillon__v1__check_access_request__init
+                     (Carillon__V1__CheckAccessRequest         *message)
+{
+  static const Carillon__V1__CheckAccessRequest init_value = CARILLON__V1__CHECK_ACCESS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__check_access_response__init
+                     (Carillon__V1__CheckAccessResponse         *message)
+{
+  static const Carillon__V1__CheckAccessResponse init_value = CARILLON__V1__CHECK_ACCESS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_access_report_request__init
+                     (Carillon__V1__GetAccessReportRequest         *message)
+{
+  static const Carillon__V1__GetAccessReportRequest init_value = CARILLON__V1__GET_ACCESS_REPORT_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__access_report__caller__init
+                     (Carillon__V1__AccessReport__Caller         *message)
+{
+  static const Carillon__V1__AccessReport__Caller init_value = CARILLON__V1__ACCESS_REPORT__CALLER__INIT;
+  *message = init_value;
+}
+void   carillon__v1__access_report__session__init
+                     (Carillon__V1__AccessReport__Session         *message)
+{
+  static const Carillon__V1__AccessReport__Session init_value = CARILLON__V1__ACCESS_REPORT__SESSION__INIT;
+  *message = init_value;
+}
+void   carillon__v1__access_report__init
+                     (Carillon__V1__AccessReport         *message)
+{
+  static const Carillon__V1__AccessReport init_value = CARILLON__V1__ACCESS_REPORT__INIT;
   *message = init_value;
 }
 void   carillon__v1__audit_event__init
@@ -172,7 +232,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__token__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[14] =
 {
   {
     "name",
@@ -271,6 +331,30 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "subject",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "previous_expire_time",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, previous_expire_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -320,24 +404,26 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[12]
   },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
-  8,   /* field[8] = create_time */
-  11,   /* field[11] = creator */
+  10,   /* field[10] = create_time */
+  13,   /* field[13] = creator */
   5,   /* field[5] = expire_time */
   1,   /* field[1] = id */
-  10,   /* field[10] = labels */
+  12,   /* field[12] = labels */
   0,   /* field[0] = name */
+  9,   /* field[9] = previous_expire_time */
   3,   /* field[3] = principal */
   7,   /* field[7] = revoked */
   4,   /* field[4] = role */
-  9,   /* field[9] = update_time */
+  8,   /* field[8] = subject */
+  11,   /* field[11] = update_time */
   6,   /* field[6] = use_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__token__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 8 },
-  { 0, 12 }
+  { 16, 10 },
+  { 0, 14 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -347,14 +433,14 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  12,
+  14,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
   2,  carillon__v1__token__number_ranges,
   (ProtobufCMessageInit) carillon__v1__token__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_descriptors[5] =
 {
   {
     "token",
@@ -404,8 +490,21 @@ static const ProtobufCFieldDescriptor carillon__v1__create_token_request__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "binding",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateTokenRequest, binding),
+    &carillon__v1__binding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__create_token_request__field_indices_by_name[] = {
+  4,   /* field[4] = binding */
   1,   /* field[1] = lifetime */
   3,   /* field[3] = secret_hash */
   0,   /* field[0] = token */
@@ -414,7 +513,7 @@ static const unsigned carillon__v1__create_token_request__field_indices_by_name[
 static const ProtobufCIntRange carillon__v1__create_token_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor =
 {
@@ -424,14 +523,14 @@ const ProtobufCMessageDescriptor carillon__v1__create_token_request__descriptor 
   "Carillon__V1__CreateTokenRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CreateTokenRequest),
-  4,
+  5,
   carillon__v1__create_token_request__field_descriptors,
   carillon__v1__create_token_request__field_indices_by_name,
   1,  carillon__v1__create_token_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__create_token_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__create_token_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__create_token_response__field_descriptors[3] =
 {
   {
     "token",
@@ -457,15 +556,28 @@ static const ProtobufCFieldDescriptor carillon__v1__create_token_response__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "binding",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CreateTokenResponse, binding),
+    &carillon__v1__binding__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__create_token_response__field_indices_by_name[] = {
+  2,   /* field[2] = binding */
   1,   /* field[1] = secret */
   0,   /* field[0] = token */
 };
 static const ProtobufCIntRange carillon__v1__create_token_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__create_token_response__descriptor =
 {
@@ -475,7 +587,7 @@ const ProtobufCMessageDescriptor carillon__v1__create_token_response__descriptor
   "Carillon__V1__CreateTokenResponse",
   "carillon.v1",
   sizeof(Carillon__V1__CreateTokenResponse),
-  2,
+  3,
   carillon__v1__create_token_response__field_descriptors,
   carillon__v1__create_token_response__field_indices_by_name,
   1,  carillon__v1__create_token_response__number_ranges,
@@ -687,7 +799,7 @@ const ProtobufCMessageDescriptor carillon__v1__rotate_token_request__descriptor 
   (ProtobufCMessageInit) carillon__v1__rotate_token_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__revoke_token_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__revoke_token_request__field_descriptors[2] =
 {
   {
     "token",
@@ -701,14 +813,27 @@ static const ProtobufCFieldDescriptor carillon__v1__revoke_token_request__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "principal",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RevokeTokenRequest, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__revoke_token_request__field_indices_by_name[] = {
+  1,   /* field[1] = principal */
   0,   /* field[0] = token */
 };
 static const ProtobufCIntRange carillon__v1__revoke_token_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__revoke_token_request__descriptor =
 {
@@ -718,11 +843,75 @@ const ProtobufCMessageDescriptor carillon__v1__revoke_token_request__descriptor 
   "Carillon__V1__RevokeTokenRequest",
   "carillon.v1",
   sizeof(Carillon__V1__RevokeTokenRequest),
-  1,
+  2,
   carillon__v1__revoke_token_request__field_descriptors,
   carillon__v1__revoke_token_request__field_indices_by_name,
   1,  carillon__v1__revoke_token_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__revoke_token_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__binding__quota__field_descriptors[3] =
+{
+  {
+    "calls_per_second",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding__Quota, calls_per_second),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "streams",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding__Quota, streams),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "bytes_per_second",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding__Quota, bytes_per_second),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__binding__quota__field_indices_by_name[] = {
+  2,   /* field[2] = bytes_per_second */
+  0,   /* field[0] = calls_per_second */
+  1,   /* field[1] = streams */
+};
+static const ProtobufCIntRange carillon__v1__binding__quota__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__binding__quota__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Binding.Quota",
+  "Quota",
+  "Carillon__V1__Binding__Quota",
+  "carillon.v1",
+  sizeof(Carillon__V1__Binding__Quota),
+  3,
+  carillon__v1__binding__quota__field_descriptors,
+  carillon__v1__binding__quota__field_indices_by_name,
+  1,  carillon__v1__binding__quota__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__binding__quota__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__binding__labels_entry__field_descriptors[2] =
@@ -776,7 +965,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor
   (ProtobufCMessageInit) carillon__v1__binding__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[13] =
 {
   {
     "name",
@@ -863,6 +1052,30 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "queues",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Binding, n_queues),
+    offsetof(Carillon__V1__Binding, queues),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "quota",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Binding, quota),
+    &carillon__v1__binding__quota__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -912,23 +1125,25 @@ static const ProtobufCFieldDescriptor carillon__v1__binding__field_descriptors[1
   },
 };
 static const unsigned carillon__v1__binding__field_indices_by_name[] = {
-  7,   /* field[7] = create_time */
-  10,   /* field[10] = creator */
+  9,   /* field[9] = create_time */
+  12,   /* field[12] = creator */
   1,   /* field[1] = id */
-  9,   /* field[9] = labels */
+  11,   /* field[11] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
   6,   /* field[6] = names */
   3,   /* field[3] = principal */
+  7,   /* field[7] = queues */
+  8,   /* field[8] = quota */
   4,   /* field[4] = role */
-  8,   /* field[8] = update_time */
+  10,   /* field[10] = update_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__binding__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 7 },
-  { 0, 11 }
+  { 16, 9 },
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
 {
@@ -938,7 +1153,7 @@ const ProtobufCMessageDescriptor carillon__v1__binding__descriptor =
   "Carillon__V1__Binding",
   "carillon.v1",
   sizeof(Carillon__V1__Binding),
-  11,
+  13,
   carillon__v1__binding__field_descriptors,
   carillon__v1__binding__field_indices_by_name,
   2,  carillon__v1__binding__number_ranges,
@@ -1193,7 +1408,7 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor =
   (ProtobufCMessageInit) carillon__v1__who_am_irequest__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_descriptors[6] =
 {
   {
     "principal",
@@ -1255,8 +1470,21 @@ static const ProtobufCFieldDescriptor carillon__v1__who_am_iresponse__field_desc
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "access_enabled",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WhoAmIResponse, access_enabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = {
+  5,   /* field[5] = access_enabled */
   3,   /* field[3] = bindings */
   4,   /* field[4] = expire_time */
   1,   /* field[1] = means */
@@ -1266,7 +1494,7 @@ static const unsigned carillon__v1__who_am_iresponse__field_indices_by_name[] = 
 static const ProtobufCIntRange carillon__v1__who_am_iresponse__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
 {
@@ -1276,14 +1504,550 @@ const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor =
   "Carillon__V1__WhoAmIResponse",
   "carillon.v1",
   sizeof(Carillon__V1__WhoAmIResponse),
-  5,
+  6,
   carillon__v1__who_am_iresponse__field_descriptors,
   carillon__v1__who_am_iresponse__field_indices_by_name,
   1,  carillon__v1__who_am_iresponse__number_ranges,
   (ProtobufCMessageInit) carillon__v1__who_am_iresponse__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__enable_access_request__field_descriptors[3] =
+{
+  {
+    "principal",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnableAccessRequest, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secret_hash",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnableAccessRequest, secret_hash),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lifetime",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EnableAccessRequest, lifetime),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__enable_access_request__field_indices_by_name[] = {
+  2,   /* field[2] = lifetime */
+  0,   /* field[0] = principal */
+  1,   /* field[1] = secret_hash */
+};
+static const ProtobufCIntRange carillon__v1__enable_access_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__enable_access_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.EnableAccessRequest",
+  "EnableAccessRequest",
+  "Carillon__V1__EnableAccessRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__EnableAccessRequest),
+  3,
+  carillon__v1__enable_access_request__field_descriptors,
+  carillon__v1__enable_access_request__field_indices_by_name,
+  1,  carillon__v1__enable_access_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__enable_access_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define carillon__v1__disable_access_request__field_descriptors NULL
+#define carillon__v1__disable_access_request__field_indices_by_name NULL
+#define carillon__v1__disable_access_request__number_ranges NULL
+const ProtobufCMessageDescriptor carillon__v1__disable_access_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DisableAccessRequest",
+  "DisableAccessRequest",
+  "Carillon__V1__DisableAccessRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__DisableAccessRequest),
+  0,
+  carillon__v1__disable_access_request__field_descriptors,
+  carillon__v1__disable_access_request__field_indices_by_name,
+  0,  carillon__v1__disable_access_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__disable_access_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__access_status__field_descriptors[2] =
+{
+  {
+    "enabled",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessStatus, enabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessStatus, token),
+    &carillon__v1__token__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__access_status__field_indices_by_name[] = {
+  0,   /* field[0] = enabled */
+  1,   /* field[1] = token */
+};
+static const ProtobufCIntRange carillon__v1__access_status__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__access_status__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AccessStatus",
+  "AccessStatus",
+  "Carillon__V1__AccessStatus",
+  "carillon.v1",
+  sizeof(Carillon__V1__AccessStatus),
+  2,
+  carillon__v1__access_status__field_descriptors,
+  carillon__v1__access_status__field_indices_by_name,
+  1,  carillon__v1__access_status__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__access_status__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__check_access_request__field_descriptors[3] =
+{
+  {
+    "method",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessRequest, method),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resource",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessRequest, resource),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "principal",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessRequest, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__check_access_request__field_indices_by_name[] = {
+  0,   /* field[0] = method */
+  2,   /* field[2] = principal */
+  1,   /* field[1] = resource */
+};
+static const ProtobufCIntRange carillon__v1__check_access_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__check_access_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CheckAccessRequest",
+  "CheckAccessRequest",
+  "Carillon__V1__CheckAccessRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CheckAccessRequest),
+  3,
+  carillon__v1__check_access_request__field_descriptors,
+  carillon__v1__check_access_request__field_indices_by_name,
+  1,  carillon__v1__check_access_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__check_access_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__check_access_response__field_descriptors[4] =
+{
+  {
+    "allowed",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessResponse, allowed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "binding",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessResponse, binding),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessResponse, reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "access_enabled",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CheckAccessResponse, access_enabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__check_access_response__field_indices_by_name[] = {
+  3,   /* field[3] = access_enabled */
+  0,   /* field[0] = allowed */
+  1,   /* field[1] = binding */
+  2,   /* field[2] = reason */
+};
+static const ProtobufCIntRange carillon__v1__check_access_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__check_access_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CheckAccessResponse",
+  "CheckAccessResponse",
+  "Carillon__V1__CheckAccessResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__CheckAccessResponse),
+  4,
+  carillon__v1__check_access_response__field_descriptors,
+  carillon__v1__check_access_response__field_indices_by_name,
+  1,  carillon__v1__check_access_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__check_access_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define carillon__v1__get_access_report_request__field_descriptors NULL
+#define carillon__v1__get_access_report_request__field_indices_by_name NULL
+#define carillon__v1__get_access_report_request__number_ranges NULL
+const ProtobufCMessageDescriptor carillon__v1__get_access_report_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetAccessReportRequest",
+  "GetAccessReportRequest",
+  "Carillon__V1__GetAccessReportRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetAccessReportRequest),
+  0,
+  carillon__v1__get_access_report_request__field_descriptors,
+  carillon__v1__get_access_report_request__field_indices_by_name,
+  0,  carillon__v1__get_access_report_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_access_report_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__access_report__caller__field_descriptors[5] =
+{
+  {
+    "principal",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Caller, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "peer",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Caller, peer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "methods",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__AccessReport__Caller, n_methods),
+    offsetof(Carillon__V1__AccessReport__Caller, methods),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "calls",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Caller, calls),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "open_streams",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Caller, open_streams),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__access_report__caller__field_indices_by_name[] = {
+  3,   /* field[3] = calls */
+  2,   /* field[2] = methods */
+  4,   /* field[4] = open_streams */
+  1,   /* field[1] = peer */
+  0,   /* field[0] = principal */
+};
+static const ProtobufCIntRange carillon__v1__access_report__caller__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__access_report__caller__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AccessReport.Caller",
+  "Caller",
+  "Carillon__V1__AccessReport__Caller",
+  "carillon.v1",
+  sizeof(Carillon__V1__AccessReport__Caller),
+  5,
+  carillon__v1__access_report__caller__field_descriptors,
+  carillon__v1__access_report__caller__field_indices_by_name,
+  1,  carillon__v1__access_report__caller__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__access_report__caller__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__access_report__session__field_descriptors[3] =
+{
+  {
+    "worker",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Session, worker),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "principal",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Session, principal),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport__Session, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__access_report__session__field_indices_by_name[] = {
+  2,   /* field[2] = host */
+  1,   /* field[1] = principal */
+  0,   /* field[0] = worker */
+};
+static const ProtobufCIntRange carillon__v1__access_report__session__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__access_report__session__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AccessReport.Session",
+  "Session",
+  "Carillon__V1__AccessReport__Session",
+  "carillon.v1",
+  sizeof(Carillon__V1__AccessReport__Session),
+  3,
+  carillon__v1__access_report__session__field_descriptors,
+  carillon__v1__access_report__session__field_indices_by_name,
+  1,  carillon__v1__access_report__session__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__access_report__session__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__access_report__field_descriptors[5] =
+{
+  {
+    "enabled",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AccessReport, enabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "callers",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__AccessReport, n_callers),
+    offsetof(Carillon__V1__AccessReport, callers),
+    &carillon__v1__access_report__caller__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "workers",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__AccessReport, n_workers),
+    offsetof(Carillon__V1__AccessReport, workers),
+    &carillon__v1__access_report__session__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "silent_nodes",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__AccessReport, n_silent_nodes),
+    offsetof(Carillon__V1__AccessReport, silent_nodes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "obstacles",
+    5,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__AccessReport, n_obstacles),
+    offsetof(Carillon__V1__AccessReport, obstacles),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__access_report__field_indices_by_name[] = {
+  1,   /* field[1] = callers */
+  0,   /* field[0] = enabled */
+  4,   /* field[4] = obstacles */
+  3,   /* field[3] = silent_nodes */
+  2,   /* field[2] = workers */
+};
+static const ProtobufCIntRange carillon__v1__access_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__access_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AccessReport",
+  "AccessReport",
+  "Carillon__V1__AccessReport",
+  "carillon.v1",
+  sizeof(Carillon__V1__AccessReport),
+  5,
+  carillon__v1__access_report__field_descriptors,
+  carillon__v1__access_report__field_indices_by_name,
+  1,  carillon__v1__access_report__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__access_report__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descriptors[10] =
 {
   {
     "id",
@@ -1393,9 +2157,22 @@ static const ProtobufCFieldDescriptor carillon__v1__audit_event__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "count",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AuditEvent, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
   5,   /* field[5] = code */
+  9,   /* field[9] = count */
   0,   /* field[0] = id */
   3,   /* field[3] = method */
   8,   /* field[8] = note */
@@ -1408,7 +2185,7 @@ static const unsigned carillon__v1__audit_event__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__audit_event__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 10 }
 };
 const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
 {
@@ -1418,7 +2195,7 @@ const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor =
   "Carillon__V1__AuditEvent",
   "carillon.v1",
   sizeof(Carillon__V1__AuditEvent),
-  9,
+  10,
   carillon__v1__audit_event__field_descriptors,
   carillon__v1__audit_event__field_indices_by_name,
   1,  carillon__v1__audit_event__number_ranges,
@@ -1502,7 +2279,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_audit_events_request__descri
   (ProtobufCMessageInit) carillon__v1__list_audit_events_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_audit_events_response__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__list_audit_events_response__field_descriptors[3] =
 {
   {
     "events",
@@ -1528,15 +2305,28 @@ static const ProtobufCFieldDescriptor carillon__v1__list_audit_events_response__
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "note",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListAuditEventsResponse, note),
+    &carillon__v1__list_note__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_audit_events_response__field_indices_by_name[] = {
   0,   /* field[0] = events */
   1,   /* field[1] = next_page_token */
+  2,   /* field[2] = note */
 };
 static const ProtobufCIntRange carillon__v1__list_audit_events_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_audit_events_response__descriptor =
 {
@@ -1546,7 +2336,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_audit_events_response__descr
   "Carillon__V1__ListAuditEventsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ListAuditEventsResponse),
-  2,
+  3,
   carillon__v1__list_audit_events_response__field_descriptors,
   carillon__v1__list_audit_events_response__field_indices_by_name,
   1,  carillon__v1__list_audit_events_response__number_ranges,

@@ -15,6 +15,7 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "carillon/v1/options.pb-c.h"
+#include "carillon/v1/types.pb-c.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
@@ -28,6 +29,7 @@ typedef struct Carillon__V1__ListTokensResponse Carillon__V1__ListTokensResponse
 typedef struct Carillon__V1__RotateTokenRequest Carillon__V1__RotateTokenRequest;
 typedef struct Carillon__V1__RevokeTokenRequest Carillon__V1__RevokeTokenRequest;
 typedef struct Carillon__V1__Binding Carillon__V1__Binding;
+typedef struct Carillon__V1__Binding__Quota Carillon__V1__Binding__Quota;
 typedef struct Carillon__V1__Binding__LabelsEntry Carillon__V1__Binding__LabelsEntry;
 typedef struct Carillon__V1__CreateBindingRequest Carillon__V1__CreateBindingRequest;
 typedef struct Carillon__V1__ListBindingsRequest Carillon__V1__ListBindingsRequest;
@@ -35,6 +37,15 @@ typedef struct Carillon__V1__ListBindingsResponse Carillon__V1__ListBindingsResp
 typedef struct Carillon__V1__DeleteBindingRequest Carillon__V1__DeleteBindingRequest;
 typedef struct Carillon__V1__WhoAmIRequest Carillon__V1__WhoAmIRequest;
 typedef struct Carillon__V1__WhoAmIResponse Carillon__V1__WhoAmIResponse;
+typedef struct Carillon__V1__EnableAccessRequest Carillon__V1__EnableAccessRequest;
+typedef struct Carillon__V1__DisableAccessRequest Carillon__V1__DisableAccessRequest;
+typedef struct Carillon__V1__AccessStatus Carillon__V1__AccessStatus;
+typedef struct Carillon__V1__CheckAccessRequest Carillon__V1__CheckAccessRequest;
+typedef struct Carillon__V1__CheckAccessResponse Carillon__V1__CheckAccessResponse;
+typedef struct Carillon__V1__GetAccessReportRequest Carillon__V1__GetAccessReportRequest;
+typedef struct Carillon__V1__AccessReport Carillon__V1__AccessReport;
+typedef struct Carillon__V1__AccessReport__Caller Carillon__V1__AccessReport__Caller;
+typedef struct Carillon__V1__AccessReport__Session Carillon__V1__AccessReport__Session;
 typedef struct Carillon__V1__AuditEvent Carillon__V1__AuditEvent;
 typedef struct Carillon__V1__ListAuditEventsRequest Carillon__V1__ListAuditEventsRequest;
 typedef struct Carillon__V1__ListAuditEventsResponse Carillon__V1__ListAuditEventsResponse;
@@ -67,6 +78,8 @@ struct  Carillon__V1__Token
   Google__Protobuf__Timestamp *expire_time;
   Google__Protobuf__Timestamp *use_time;
   protobuf_c_boolean revoked;
+  ProtobufCBinaryData subject;
+  Google__Protobuf__Timestamp *previous_expire_time;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -75,7 +88,7 @@ struct  Carillon__V1__Token
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -85,10 +98,11 @@ struct  Carillon__V1__CreateTokenRequest
   Google__Protobuf__Duration *lifetime;
   protobuf_c_boolean validate_only;
   ProtobufCBinaryData secret_hash;
+  Carillon__V1__Binding *binding;
 };
 #define CARILLON__V1__CREATE_TOKEN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_token_request__descriptor) \
-    , NULL, NULL, 0, {0,NULL} }
+    , NULL, NULL, 0, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateTokenResponse
@@ -96,10 +110,11 @@ struct  Carillon__V1__CreateTokenResponse
   ProtobufCMessage base;
   Carillon__V1__Token *token;
   ProtobufCBinaryData secret;
+  Carillon__V1__Binding *binding;
 };
 #define CARILLON__V1__CREATE_TOKEN_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_token_response__descriptor) \
-    , NULL, {0,NULL} }
+    , NULL, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__ListTokensRequest
@@ -144,10 +159,23 @@ struct  Carillon__V1__RevokeTokenRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData token;
+  ProtobufCBinaryData principal;
 };
 #define CARILLON__V1__REVOKE_TOKEN_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__revoke_token_request__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Binding__Quota
+{
+  ProtobufCMessage base;
+  uint32_t calls_per_second;
+  uint32_t streams;
+  uint64_t bytes_per_second;
+};
+#define CARILLON__V1__BINDING__QUOTA__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__quota__descriptor) \
+    , 0, 0, 0 }
 
 
 struct  Carillon__V1__Binding__LabelsEntry
@@ -173,6 +201,9 @@ struct  Carillon__V1__Binding
   ProtobufCBinaryData *modules;
   size_t n_names;
   ProtobufCBinaryData *names;
+  size_t n_queues;
+  ProtobufCBinaryData *queues;
+  Carillon__V1__Binding__Quota *quota;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -181,7 +212,7 @@ struct  Carillon__V1__Binding
 };
 #define CARILLON__V1__BINDING__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__binding__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, 0,NULL, 0,NULL, NULL, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateBindingRequest
@@ -249,10 +280,122 @@ struct  Carillon__V1__WhoAmIResponse
   size_t n_bindings;
   Carillon__V1__Binding **bindings;
   Google__Protobuf__Timestamp *expire_time;
+  protobuf_c_boolean access_enabled;
 };
 #define CARILLON__V1__WHO_AM_IRESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__who_am_iresponse__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0,NULL, NULL, 0 }
+
+
+struct  Carillon__V1__EnableAccessRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData principal;
+  ProtobufCBinaryData secret_hash;
+  Google__Protobuf__Duration *lifetime;
+};
+#define CARILLON__V1__ENABLE_ACCESS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__enable_access_request__descriptor) \
+    , {0,NULL}, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__DisableAccessRequest
+{
+  ProtobufCMessage base;
+};
+#define CARILLON__V1__DISABLE_ACCESS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__disable_access_request__descriptor) \
+     }
+
+
+struct  Carillon__V1__AccessStatus
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean enabled;
+  Carillon__V1__Token *token;
+};
+#define CARILLON__V1__ACCESS_STATUS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__access_status__descriptor) \
+    , 0, NULL }
+
+
+struct  Carillon__V1__CheckAccessRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData method;
+  ProtobufCBinaryData resource;
+  ProtobufCBinaryData principal;
+};
+#define CARILLON__V1__CHECK_ACCESS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__check_access_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__CheckAccessResponse
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean allowed;
+  ProtobufCBinaryData binding;
+  ProtobufCBinaryData reason;
+  protobuf_c_boolean access_enabled;
+};
+#define CARILLON__V1__CHECK_ACCESS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__check_access_response__descriptor) \
+    , 0, {0,NULL}, {0,NULL}, 0 }
+
+
+struct  Carillon__V1__GetAccessReportRequest
+{
+  ProtobufCMessage base;
+};
+#define CARILLON__V1__GET_ACCESS_REPORT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_access_report_request__descriptor) \
+     }
+
+
+struct  Carillon__V1__AccessReport__Caller
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData principal;
+  ProtobufCBinaryData peer;
+  size_t n_methods;
+  ProtobufCBinaryData *methods;
+  uint64_t calls;
+  uint32_t open_streams;
+};
+#define CARILLON__V1__ACCESS_REPORT__CALLER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__access_report__caller__descriptor) \
+    , {0,NULL}, {0,NULL}, 0,NULL, 0, 0 }
+
+
+struct  Carillon__V1__AccessReport__Session
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData worker;
+  ProtobufCBinaryData principal;
+  ProtobufCBinaryData host;
+};
+#define CARILLON__V1__ACCESS_REPORT__SESSION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__access_report__session__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__AccessReport
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean enabled;
+  size_t n_callers;
+  Carillon__V1__AccessReport__Caller **callers;
+  size_t n_workers;
+  Carillon__V1__AccessReport__Session **workers;
+  size_t n_silent_nodes;
+  ProtobufCBinaryData *silent_nodes;
+  size_t n_obstacles;
+  ProtobufCBinaryData *obstacles;
+};
+#define CARILLON__V1__ACCESS_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__access_report__descriptor) \
+    , 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__AuditEvent
@@ -267,10 +410,11 @@ struct  Carillon__V1__AuditEvent
   ProtobufCBinaryData reason;
   ProtobufCBinaryData peer;
   ProtobufCBinaryData note;
+  uint64_t count;
 };
 #define CARILLON__V1__AUDIT_EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__audit_event__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL} }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ListAuditEventsRequest
@@ -292,10 +436,11 @@ struct  Carillon__V1__ListAuditEventsResponse
   size_t n_events;
   Carillon__V1__AuditEvent **events;
   ProtobufCBinaryData next_page_token;
+  Carillon__V1__ListNote *note;
 };
 #define CARILLON__V1__LIST_AUDIT_EVENTS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_audit_events_response__descriptor) \
-    , 0,NULL, {0,NULL} }
+    , 0,NULL, {0,NULL}, NULL }
 
 
 /* Carillon__V1__Token__LabelsEntry methods */
@@ -322,6 +467,9 @@ void   carillon__v1__rotate_token_request__init
 /* Carillon__V1__RevokeTokenRequest methods */
 void   carillon__v1__revoke_token_request__init
                      (Carillon__V1__RevokeTokenRequest         *message);
+/* Carillon__V1__Binding__Quota methods */
+void   carillon__v1__binding__quota__init
+                     (Carillon__V1__Binding__Quota         *message);
 /* Carillon__V1__Binding__LabelsEntry methods */
 void   carillon__v1__binding__labels_entry__init
                      (Carillon__V1__Binding__LabelsEntry         *message);
@@ -346,6 +494,33 @@ void   carillon__v1__who_am_irequest__init
 /* Carillon__V1__WhoAmIResponse methods */
 void   carillon__v1__who_am_iresponse__init
                      (Carillon__V1__WhoAmIResponse         *message);
+/* Carillon__V1__EnableAccessRequest methods */
+void   carillon__v1__enable_access_request__init
+                     (Carillon__V1__EnableAccessRequest         *message);
+/* Carillon__V1__DisableAccessRequest methods */
+void   carillon__v1__disable_access_request__init
+                     (Carillon__V1__DisableAccessRequest         *message);
+/* Carillon__V1__AccessStatus methods */
+void   carillon__v1__access_status__init
+                     (Carillon__V1__AccessStatus         *message);
+/* Carillon__V1__CheckAccessRequest methods */
+void   carillon__v1__check_access_request__init
+                     (Carillon__V1__CheckAccessRequest         *message);
+/* Carillon__V1__CheckAccessResponse methods */
+void   carillon__v1__check_access_response__init
+                     (Carillon__V1__CheckAccessResponse         *message);
+/* Carillon__V1__GetAccessReportRequest methods */
+void   carillon__v1__get_access_report_request__init
+                     (Carillon__V1__GetAccessReportRequest         *message);
+/* Carillon__V1__AccessReport__Caller methods */
+void   carillon__v1__access_report__caller__init
+                     (Carillon__V1__AccessReport__Caller         *message);
+/* Carillon__V1__AccessReport__Session methods */
+void   carillon__v1__access_report__session__init
+                     (Carillon__V1__AccessReport__Session         *message);
+/* Carillon__V1__AccessReport methods */
+void   carillon__v1__access_report__init
+                     (Carillon__V1__AccessReport         *message);
 /* Carillon__V1__AuditEvent methods */
 void   carillon__v1__audit_event__init
                      (Carillon__V1__AuditEvent         *message);
@@ -381,6 +556,9 @@ typedef void (*Carillon__V1__RotateTokenRequest_Closure)
 typedef void (*Carillon__V1__RevokeTokenRequest_Closure)
                  (const Carillon__V1__RevokeTokenRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Binding__Quota_Closure)
+                 (const Carillon__V1__Binding__Quota *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Binding__LabelsEntry_Closure)
                  (const Carillon__V1__Binding__LabelsEntry *message,
                   void *closure_data);
@@ -404,6 +582,33 @@ typedef void (*Carillon__V1__WhoAmIRequest_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__WhoAmIResponse_Closure)
                  (const Carillon__V1__WhoAmIResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__EnableAccessRequest_Closure)
+                 (const Carillon__V1__EnableAccessRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DisableAccessRequest_Closure)
+                 (const Carillon__V1__DisableAccessRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AccessStatus_Closure)
+                 (const Carillon__V1__AccessStatus *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CheckAccessRequest_Closure)
+                 (const Carillon__V1__CheckAccessRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CheckAccessResponse_Closure)
+                 (const Carillon__V1__CheckAccessResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetAccessReportRequest_Closure)
+                 (const Carillon__V1__GetAccessReportRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AccessReport__Caller_Closure)
+                 (const Carillon__V1__AccessReport__Caller *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AccessReport__Session_Closure)
+                 (const Carillon__V1__AccessReport__Session *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__AccessReport_Closure)
+                 (const Carillon__V1__AccessReport *message,
                   void *closure_data);
 typedef void (*Carillon__V1__AuditEvent_Closure)
                  (const Carillon__V1__AuditEvent *message,
@@ -429,6 +634,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_tokens_response__desc
 extern const ProtobufCMessageDescriptor carillon__v1__rotate_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__revoke_token_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__binding__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__binding__quota__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__binding__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_binding_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_request__descriptor;
@@ -436,6 +642,15 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_response__de
 extern const ProtobufCMessageDescriptor carillon__v1__delete_binding_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__enable_access_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__disable_access_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__access_status__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__check_access_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__check_access_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_access_report_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__access_report__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__access_report__caller__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__access_report__session__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__audit_event__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_audit_events_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_audit_events_response__descriptor;

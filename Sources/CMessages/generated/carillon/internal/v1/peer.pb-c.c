@@ -7,6 +7,18 @@
 #endif
 
 #include "carillon/internal/v1/peer.pb-c.h"
+void   carillon__internal__v1__propose_request__init
+                     (Carillon__Internal__V1__ProposeRequest         *message)
+{
+  static const Carillon__Internal__V1__ProposeRequest init_value = CARILLON__INTERNAL__V1__PROPOSE_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__internal__v1__propose_response__init
+                     (Carillon__Internal__V1__ProposeResponse         *message)
+{
+  static const Carillon__Internal__V1__ProposeResponse init_value = CARILLON__INTERNAL__V1__PROPOSE_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__internal__v1__log_position__init
                      (Carillon__Internal__V1__LogPosition         *message)
 {
@@ -193,6 +205,88 @@ void   carillon__internal__v1__join_response__init
   static const Carillon__Internal__V1__JoinResponse init_value = CARILLON__INTERNAL__V1__JOIN_RESPONSE__INIT;
   *message = init_value;
 }
+static const ProtobufCFieldDescriptor carillon__internal__v1__propose_request__field_descriptors[3] =
+{
+  {
+    "node",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ProposeRequest, node),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "audit",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ProposeRequest, audit),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "admin_token_hash",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__Internal__V1__ProposeRequest, admin_token_hash),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__internal__v1__propose_request__field_indices_by_name[] = {
+  2,   /* field[2] = admin_token_hash */
+  1,   /* field[1] = audit */
+  0,   /* field[0] = node */
+};
+static const ProtobufCIntRange carillon__internal__v1__propose_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__internal__v1__propose_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.ProposeRequest",
+  "ProposeRequest",
+  "Carillon__Internal__V1__ProposeRequest",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__ProposeRequest),
+  3,
+  carillon__internal__v1__propose_request__field_descriptors,
+  carillon__internal__v1__propose_request__field_indices_by_name,
+  1,  carillon__internal__v1__propose_request__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__propose_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define carillon__internal__v1__propose_response__field_descriptors NULL
+#define carillon__internal__v1__propose_response__field_indices_by_name NULL
+#define carillon__internal__v1__propose_response__number_ranges NULL
+const ProtobufCMessageDescriptor carillon__internal__v1__propose_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.internal.v1.ProposeResponse",
+  "ProposeResponse",
+  "Carillon__Internal__V1__ProposeResponse",
+  "carillon.internal.v1",
+  sizeof(Carillon__Internal__V1__ProposeResponse),
+  0,
+  carillon__internal__v1__propose_response__field_descriptors,
+  carillon__internal__v1__propose_response__field_indices_by_name,
+  0,  carillon__internal__v1__propose_response__number_ranges,
+  (ProtobufCMessageInit) carillon__internal__v1__propose_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
 static const ProtobufCFieldDescriptor carillon__internal__v1__log_position__field_descriptors[2] =
 {
   {

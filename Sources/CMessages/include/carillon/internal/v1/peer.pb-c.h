@@ -15,6 +15,8 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 
+typedef struct Carillon__Internal__V1__ProposeRequest Carillon__Internal__V1__ProposeRequest;
+typedef struct Carillon__Internal__V1__ProposeResponse Carillon__Internal__V1__ProposeResponse;
 typedef struct Carillon__Internal__V1__LogPosition Carillon__Internal__V1__LogPosition;
 typedef struct Carillon__Internal__V1__PeerMessage Carillon__Internal__V1__PeerMessage;
 typedef struct Carillon__Internal__V1__PeerAcknowledgement Carillon__Internal__V1__PeerAcknowledgement;
@@ -52,6 +54,27 @@ typedef struct Carillon__Internal__V1__JoinResponse Carillon__Internal__V1__Join
 
 
 /* --- messages --- */
+
+struct  Carillon__Internal__V1__ProposeRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData node;
+  ProtobufCBinaryData audit;
+  ProtobufCBinaryData admin_token_hash;
+};
+#define CARILLON__INTERNAL__V1__PROPOSE_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__propose_request__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__Internal__V1__ProposeResponse
+{
+  ProtobufCMessage base;
+};
+#define CARILLON__INTERNAL__V1__PROPOSE_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__internal__v1__propose_response__descriptor) \
+     }
+
 
 struct  Carillon__Internal__V1__LogPosition
 {
@@ -540,6 +563,12 @@ struct  Carillon__Internal__V1__JoinResponse
     , 0, 0, 0, 0,NULL, 0, 0, {0,NULL} }
 
 
+/* Carillon__Internal__V1__ProposeRequest methods */
+void   carillon__internal__v1__propose_request__init
+                     (Carillon__Internal__V1__ProposeRequest         *message);
+/* Carillon__Internal__V1__ProposeResponse methods */
+void   carillon__internal__v1__propose_response__init
+                     (Carillon__Internal__V1__ProposeResponse         *message);
 /* Carillon__Internal__V1__LogPosition methods */
 void   carillon__internal__v1__log_position__init
                      (Carillon__Internal__V1__LogPosition         *message);
@@ -635,6 +664,12 @@ void   carillon__internal__v1__join_response__init
                      (Carillon__Internal__V1__JoinResponse         *message);
 /* --- per-message closures --- */
 
+typedef void (*Carillon__Internal__V1__ProposeRequest_Closure)
+                 (const Carillon__Internal__V1__ProposeRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__Internal__V1__ProposeResponse_Closure)
+                 (const Carillon__Internal__V1__ProposeResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__Internal__V1__LogPosition_Closure)
                  (const Carillon__Internal__V1__LogPosition *message,
                   void *closure_data);
@@ -734,6 +769,8 @@ typedef void (*Carillon__Internal__V1__JoinResponse_Closure)
 
 /* --- descriptors --- */
 
+extern const ProtobufCMessageDescriptor carillon__internal__v1__propose_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__internal__v1__propose_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__log_position__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__peer_message__descriptor;
 extern const ProtobufCMessageDescriptor carillon__internal__v1__peer_acknowledgement__descriptor;

@@ -1,0 +1,102 @@
+import GRPC
+import Logging
+public import Messages
+import NIOCore
+import Replica
+public import StateMachine
+public import Units
+
+/// What a node does for access control besides checking calls.
+struct AccessWork {
+  var audit = PendingAudit()
+  var isWritingAudit = false
+  var isResetting = false
+  var ticks: UInt64 = 0
+  var adminsEnd = Instant.epoch
+  var nextWarning = Monotonic.zero
+}
+
+/// Keeps this node's view of access control current, and answers the services' questions about it.
+extension Node {
+  /// A token is accepted for at most this long after its end.
+  private static let accessTick = TimeAmount.milliseconds(250)
+  private static let adminNotice = Timeout.hours(30 * 24)
+
+  func updateAccess() {
+    let directory = pipeline.directory
+    guard let replicaBox,
+      replicaBox.read({ $0.machine.access.revision }) != directory.table.revision
+    else { return }
+    let wasOn = directory.isOn
+    directory.update(to: replicaBox.read { $0.machine.access })
+    accessWork.adminsEnd = directory.table.adminsEnd
+    if directory.isOn != wasOn { logger.notice("access control is \(wasOn ? "off" : "on")") }
+    pipeline.endRefusedCalls()
+  }
+
+  func watchAccess() {
+    guard end == nil else { return }
+    if pipeline.directory.advance(to: Clock.now) { pipeline.endRefusedCalls() }
+    writePendingAudit()
+    accessWork.ticks += 1
+    if accessWork.ticks % 4 == 0 { checkForReset() }
+    if turn.now >= accessWork.nextWarning, let warning = adminWarning {
+      accessWork.nextWarning = turn.now + .hours(24)
+      logger.warning("\(warning)")
+    }
+    turn.eventLoop.assumeIsolated().scheduleTask(in: Node.accessTick) { [weak self] in
+      self?.watchAccess()
+    }
+  }
+
+  /// From thirty days before no admin has a token any more.
+  public var adminWarning: String? {
+    let (end, now) = (accessWork.adminsEnd, Clock.now)
+    guard pipeline.directory.isOn, end < now + Node.adminNotice else { return nil }
+    let date = end.description.prefix(10)
+    return end > now
+      ? "the last admin token ends on \(date): renew it with 'clusterctl access rotate NAME'"
+      : "the last admin token ended on \(date): make one with 'clusterd access-reset --data DIRECTORY'"
+  }
+
+  // MARK: For services
+
+  public var access: AccessTable { pipeline.directory.table }
+
+  /// What the caller may see; nil if that is everything.
+  public func visibility(for call: NodeCall) -> Visibility? {
+    guard pipeline.directory.isOn else { return nil }
+    return replicaBox?.read { $0.machine.visibility(for: call.requester.principal.name) }
+  }
+
+  public func standing(of call: NodeCall, in session: RecordID) -> SessionStanding {
+    replicaBox?.read { $0.machine.standing(of: call.requester.principal.name, in: session) }
+      ?? .foreign
+  }
+
+  /// See `StateMachine.grant(of:_:for:named:)`.
+  public func grant(
+    of rights: AccessRights, _ role: Access.Role, for kind: Refusal.ResourceKind, named name: String
+  ) -> AccessGrant? {
+    replicaBox?.read { $0.machine.grant(of: rights, role, for: kind, named: name) }
+  }
+
+  /// Who the caller is, by what proof and until when.
+  public func identity(of call: NodeCall) -> WhoAmIResponse {
+    var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)
+    let proof = call.requester.proof
+    guard let holder = try? pipeline.directory.holder(of: proof, at: Clock.now) else {
+      return identity
+    }
+    identity.principal = holder.principal
+    identity.means =
+      if case .token = proof { "token" } else if call.call.isEncrypted { "certificate" } else {
+        "loopback"
+      }
+    identity.expireTime = holder.end == .distantFuture ? nil : holder.end
+    identity.bindings = access.describeBindings(of: holder.principal)
+    let rights = access.grantedRights(of: holder.principal)
+    identity.role = Access.Role.grantable.first { rights.has($0) } ?? .unspecified
+    return identity
+  }
+}

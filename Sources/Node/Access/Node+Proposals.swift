@@ -1,0 +1,55 @@
+import GRPC
+import Messages
+import StateMachine
+import Units
+
+/// `PeerService.Propose`: how any node gets audit events, and its owner's admin token, into the log.
+extension Node {
+  func serveProposals(into router: inout Router) {
+    serve(into: &router, Methods.PeerService.propose, .local) { [unowned self] call in
+      do throws(Failure) {
+        let request = try Internal.ProposeRequest(decoding: call.request)
+        // A removed node still has its certificate.
+        let isMember = status().members.contains { $0.name == request.node }
+        guard call.call.isFromNode, isMember, refusal(ofPeer: call.call, as: request.node) == nil
+        else {
+          throw Failure(
+            .permissionDenied, .permissionDenied, "only members propose, each for itself")
+        }
+        submit(request, from: call.call.host) { failure in
+          if let failure { call.fail(failure) } else { call.respond([], at: .zero) }
+        }
+      } catch {
+        call.fail(error)
+      }
+    }
+  }
+
+  func proposeAtLeader(_ request: Internal.ProposeRequest, completion: @escaping (Failure?) -> Void)
+  {
+    guard let leaderID, leaderID != id, let link = peers.link(leaderID) else {
+      return submit(request, from: address.host, completion: completion)
+    }
+    link.connectionForCalls().unary(
+      Methods.PeerService.propose.path, request.encoded(), deadline: turn.now + .seconds(5)
+    ) { completion($0.status.isOK ? nil : Failure($0.status)) }
+  }
+
+  private func submit(
+    _ request: Internal.ProposeRequest, from host: String, completion: @escaping (Failure?) -> Void
+  ) {
+    guard machineVersion >= AccessTable.since else {
+      let why = "access control works once all nodes run the newer release"
+      return turn.atEnd { completion(Failure(.unimplemented, .unimplemented, why)) }
+    }
+    var command = Command(CommandHeader(.recordAudit), body: request.audit)
+    if !request.adminTokenHash.isEmpty {
+      command.header = CommandHeader(.createToken, principal: BuiltInPrincipal.owner(request.node))
+      command.header.origin = host
+      command.body = CreateTokenRequest.admin(hash: request.adminTokenHash).encoded()
+    }
+    submit(command, for: nil) { answer in
+      if case .failure(let failure) = answer.result { completion(failure) } else { completion(nil) }
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import Certificates
+import GRPC
+import Units
+
+/// Who has called one method at this node in the last hour, while access control was off.
+struct RecentCallers {
+  struct Caller: Hashable {
+    var host: String
+    /// Kept instead of the principal, because grants may change before the report.
+    var proof: CallerProof
+  }
+
+  /// Calls by the number of a period, oldest first.
+  private var calls: [Caller: [(period: UInt64, count: UInt64)]] = [:]
+  private var prunedIn: UInt64 = 0
+
+  private static let period = UInt64(Timeout.minutes(5).nanoseconds)
+  private static let periods: UInt64 = 12
+  static let most = 1_000
+  /// Stands for those beyond `most`.
+  static let others = Caller(host: "other hosts", proof: .nothing)
+
+  mutating func add(_ call: NodeCall) {
+    var proof = call.requester.proof
+    if case .token(let text) = proof, text.utf8.count > 256 { proof = .nothing }
+    add(Caller(host: call.call.host, proof: proof), now: call.call.start)
+  }
+
+  mutating func add(_ caller: Caller, now: Monotonic) {
+    let period = now.nanoseconds / RecentCallers.period
+    if period > prunedIn { prune(period) }
+    let isFull = calls.count >= RecentCallers.most && calls[caller] == nil
+    func count(in periods: inout [(period: UInt64, count: UInt64)]) {
+      if periods.last.map({ $0.period < period }) ?? true { periods.append((period, 0)) }
+      periods[periods.count - 1].count += 1
+    }
+    count(in: &calls[isFull ? RecentCallers.others : caller, default: []])
+  }
+
+  mutating func counts(now: Monotonic) -> [Caller: UInt64] {
+    prune(now.nanoseconds / RecentCallers.period)
+    return calls.mapValues { $0.reduce(0) { $0 + $1.count } }
+  }
+
+  private mutating func prune(_ period: UInt64) {
+    prunedIn = period
+    calls = calls.mapValues { $0.filter { $0.period + RecentCallers.periods >= period } }
+      .filter { !$1.isEmpty }
+  }
+}

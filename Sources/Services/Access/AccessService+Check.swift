@@ -1,0 +1,57 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+
+/// `CheckAccess`, by the same rules as the call pipeline and apply.
+extension AccessService {
+  func check(_ request: CheckAccessRequest, _ call: NodeCall) throws(Failure) -> CheckAccessResponse
+  {
+    let caller = call.requester.principal
+    let principal =
+      request.principal.isEmpty ? node.identity(of: call).principal : request.principal
+    guard principal == caller.name || caller.rights.hasEverywhere(.admin) else {
+      let denial = Denial(caller.name, caller.rights, method: "asking for others", needs: .admin)
+      throw Refusal.denied(denial).clientFailure
+    }
+    let method = try AccessService.method(named: request.method)
+    let rights = node.access.grantedRights(of: principal)
+    let permission = Permission(method)
+    let kind = permission.isClusterWide ? .settings : AccessService.resourceKind(of: method)
+    var denial = permission.denial(of: principal, rights)
+    var grant = rights.grants.first { $0.role.covers(method.role) }
+    if denial == nil, let kind, kind == .settings || !request.resource.isEmpty {
+      grant = node.grant(of: rights, method.role, for: kind, named: request.resource)
+      if grant == nil {
+        denial = Denial(
+          principal, rights, method: String(method.name), needs: method.role, for: kind,
+          named: request.resource)
+      }
+    }
+    return CheckAccessResponse(
+      allowed: denial == nil, binding: denial == nil ? grant?.binding ?? "" : "",
+      reason: denial?.sentence ?? "", accessEnabled: node.access.isOn)
+  }
+
+  private static func method(named name: String) throws(Failure) -> Messages.Method {
+    let found = Methods.all.first { method in
+      method.role != .unspecified
+        && (method.name == name || "\(method.service).\(method.name)" == "carillon.v1.\(name)")
+    }
+    guard let found else {
+      throw .field("method", .fieldInvalid, "'\(name.prefix(80))' is no method, such as ExecuteJob")
+    }
+    return found
+  }
+
+  /// Nil if the role alone decides.
+  private static func resourceKind(of method: Messages.Method) -> Refusal.ResourceKind? {
+    switch String(method.service) {
+    case Methods.JobService.name, Methods.ScheduleService.name, Methods.ExecutionService.name: .job
+    case Methods.QueueService.name: .queue
+    case Methods.WorkerService.name where method.role == .worker: .queue
+    case Methods.ModuleService.name where method.name.contains("Module"): .module
+    case Methods.EventService.name: .event
+    default: nil
+    }
+  }
+}

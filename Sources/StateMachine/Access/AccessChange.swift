@@ -1,0 +1,54 @@
+import Units
+
+/// A change of the access table, made on a copy. It takes effect as a whole or not at all, so that
+/// one place can check that it leaves an admin.
+struct AccessChange {
+  private(set) var table: AccessTable
+  fileprivate var writes: [Change] = []
+
+  init(_ table: AccessTable) { self.table = table }
+
+  mutating func setOn(_ isOn: Bool) { table.isOn = isOn }
+
+  mutating func put(_ token: TokenRecord) {
+    table.put(token)
+    write(.token, token.id, token.encoded())
+  }
+
+  mutating func remove(_ token: TokenRecord) {
+    table.remove(token)
+    write(.token, token.id, nil)
+  }
+
+  mutating func put(_ binding: BindingRecord) {
+    table.put(binding)
+    write(.binding, binding.id, binding.encoded())
+  }
+
+  mutating func remove(_ binding: BindingRecord) {
+    table.remove(binding)
+    write(.binding, binding.id, nil)
+  }
+
+  private mutating func write(_ kind: Keys.Kind, _ id: RecordID, _ value: Bytes?) {
+    writes.append(Change(key: Keys.key(kind, id), value: value, isFresh: false))
+  }
+}
+
+extension StateMachine {
+  /// A change must not leave admins less time than this, which is too short to notice a warning.
+  private static let shortestAdminTerm = Timeout.hours(1)
+
+  mutating func commit(_ change: AccessChange, _ output: inout ApplyOutput) throws(Refusal) {
+    guard !change.writes.isEmpty || change.table.isOn != access.isOn else { return }
+    if change.table.isOn {
+      let end = change.table.adminsEnd
+      guard end >= time + StateMachine.shortestAdminTerm || access.isOn && end >= access.adminsEnd
+      else { throw .lastAdmin }
+    }
+    access = change.table
+    access.revision += 1
+    output.changes += change.writes
+    output.put(Keys.key(.access), access.encodedSwitch())
+  }
+}

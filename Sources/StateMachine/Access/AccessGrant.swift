@@ -1,0 +1,71 @@
+public import Messages
+
+/// What bindings can tell a record by. An attribute that the record lacks is empty.
+public struct AccessTarget: Hashable, Sendable {
+  var module = ""
+  var queue = ""
+  var name = ""
+
+  /// What belongs to no module, queue or name. No narrowed binding covers it.
+  static let cluster = AccessTarget()
+}
+
+/// What one binding permits: a role over the records that match each list that is not empty.
+public struct AccessGrant: Hashable, Sendable {
+  public internal(set) var binding = ""
+  public internal(set) var role: Access.Role
+  public internal(set) var modules: [String] = []
+  public internal(set) var queues: [String] = []
+  /// Patterns in which `*` stands for any text.
+  public internal(set) var names: [String] = []
+
+  public var isNarrowed: Bool { !(modules.isEmpty && queues.isEmpty && names.isEmpty) }
+
+  func covers(_ target: AccessTarget) -> Bool {
+    guard modules.isEmpty || modules.contains(target.module),
+      queues.isEmpty || queues.contains(target.queue)
+    else { return false }
+    return names.isEmpty
+      || !target.name.isEmpty && names.contains { AccessGrant.matches($0, target.name) }
+  }
+
+  /// Only the last `*` is ever tried again, so no pattern takes exponential time.
+  static func matches(_ pattern: String, _ name: String) -> Bool {
+    let star = UInt8(ascii: "*")
+    var (pattern, name) = (pattern.utf8[...], name.utf8[...])
+    var retry: (pattern: Substring.UTF8View, name: Substring.UTF8View)?
+    while let byte = name.first {
+      if pattern.first == star {
+        pattern = pattern.dropFirst()
+        retry = (pattern, name)
+      } else if pattern.first == byte {
+        (pattern, name) = (pattern.dropFirst(), name.dropFirst())
+      } else if let last = retry {
+        (pattern, name) = (last.pattern, last.name.dropFirst())
+        retry = (pattern, name)
+      } else {
+        return false
+      }
+    }
+    return pattern.allSatisfy { $0 == star }
+  }
+}
+
+extension AccessGrant {
+  func write(to record: inout RecordWriter) {
+    record.text(binding)
+    record.number(Int(role.rawValue))
+    for list in [modules, queues, names] {
+      record.number(list.count)
+      for item in list { record.text(item) }
+    }
+  }
+
+  init(from record: inout RecordReader) {
+    binding = record.text()
+    role = Access.Role(rawValue: Int32(truncatingIfNeeded: record.number()))
+    modules = record.texts()
+    queues = record.texts()
+    names = record.texts()
+  }
+}

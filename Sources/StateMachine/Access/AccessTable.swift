@@ -1,0 +1,130 @@
+public import Messages
+public import Units
+
+/// Whether access control is on, who can prove to be whom, and what each may do.
+public struct AccessTable: Sendable {
+  /// The first machine version with access control.
+  public static let since: UInt32 = 5
+
+  public internal(set) var isOn = false
+  /// Grows with each change, so that a node notices one with a single comparison.
+  public internal(set) var revision: UInt64 = 0
+  /// Both sorted by id.
+  private(set) var tokens: [TokenRecord] = []
+  private(set) var bindings: [BindingRecord] = []
+  private var tokenIDs: [Credential: RecordID] = [:]
+  private var accounts: [String: Account] = [:]
+
+  /// The bindings of one principal, by id.
+  private struct Account: Sendable {
+    var bindings: [BindingRecord] = [] {
+      didSet { rights = AccessRights(grants: bindings.map(\.grant)) }
+    }
+    private(set) var rights = AccessRights.nothing
+  }
+
+  public init() {}
+
+  // MARK: Principals
+
+  /// What a principal may do while access control is on.
+  public func grantedRights(of principal: String) -> AccessRights {
+    if let rights = accounts[principal]?.rights { return rights }
+    if principal.hasPrefix(BuiltInPrincipal.nodePrefix) { return .node }
+    return principal.hasPrefix(BuiltInPrincipal.ownerPrefix) ? .all : .nothing
+  }
+
+  /// What a principal may do at present.
+  @inline(__always)
+  public func rights(of principal: String) -> AccessRights {
+    isOn ? grantedRights(of: principal) : .all
+  }
+
+  public func quota(of principal: String) -> QuotaLimits {
+    var quota = QuotaLimits()
+    for binding in bindings(of: principal) where isOn { quota.lower(to: binding.quota) }
+    return quota
+  }
+
+  func bindings(of principal: String) -> [BindingRecord] { accounts[principal]?.bindings ?? [] }
+
+  public func describeBindings(of principal: String) -> [Binding] {
+    bindings(of: principal).map(\.message)
+  }
+
+  /// Whom a credential proves, and until when.
+  public func holder(of credential: Credential) -> (principal: String, end: Instant)? {
+    token(credential).map { ($0.principal, $0.credential == credential ? $0.end : $0.previousEnd) }
+  }
+
+  /// When the last token of an admin of everything ends; the epoch if there is none. Certificates do
+  /// not count, because the cluster does not know when they end.
+  public var adminsEnd: Instant {
+    var end = Instant.epoch
+    for token in tokens where token.end > end && token.secretHash != nil {
+      if bindings(of: token.principal).contains(where: \.makesAdmin) { end = token.end }
+    }
+    return end
+  }
+
+  // MARK: Records
+
+  func token(_ credential: Credential) -> TokenRecord? {
+    tokenIDs[credential].flatMap { token($0) }
+  }
+
+  func token(_ id: RecordID) -> TokenRecord? {
+    let place = tokens.lowerBound(where: { $0.id < id })
+    return place < tokens.count && tokens[place].id == id ? tokens[place] : nil
+  }
+
+  func binding(named name: String) -> BindingRecord? { bindings.first { $0.grant.binding == name } }
+
+  mutating func put(_ token: TokenRecord) {
+    if let old = self.token(token.id) { remove(old) }
+    tokens.insert(token, at: tokens.lowerBound(where: { $0.id < token.id }))
+    for credential in token.credentials { tokenIDs[credential] = token.id }
+  }
+
+  mutating func remove(_ token: TokenRecord) {
+    tokens.remove(at: tokens.lowerBound(where: { $0.id < token.id }))
+    for credential in token.credentials { tokenIDs[credential] = nil }
+  }
+
+  /// - Precondition: a binding keeps its principal.
+  mutating func put(_ binding: BindingRecord) {
+    func put(into sorted: inout [BindingRecord]) {
+      let place = sorted.lowerBound(where: { $0.id < binding.id })
+      if place < sorted.count, sorted[place].id == binding.id {
+        sorted[place] = binding
+      } else {
+        sorted.insert(binding, at: place)
+      }
+    }
+    put(into: &bindings)
+    put(into: &accounts[binding.principal, default: Account()].bindings)
+  }
+
+  mutating func remove(_ binding: BindingRecord) {
+    bindings.remove(at: bindings.lowerBound(where: { $0.id < binding.id }))
+    accounts[binding.principal]?.bindings.removeAll { $0.id == binding.id }
+    if bindings(of: binding.principal).isEmpty { accounts[binding.principal] = nil }
+  }
+
+  /// The record `Keys.Kind.access`.
+  func encodedSwitch() -> Bytes {
+    var record = RecordWriter(capacity: 12)
+    record.byte(1)
+    record.flag(isOn)
+    record.number(revision)
+    return record.bytes
+  }
+
+  mutating func loadSwitch(_ bytes: Bytes) -> Bool {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return false }
+    isOn = record.flag()
+    revision = record.number()
+    return !record.isDamaged
+  }
+}

@@ -1,0 +1,70 @@
+import Messages
+import Units
+
+extension StateMachine {
+  func listTokens(_ request: ListTokensRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy, fields: ["principal"])
+    let selected = page.select(
+      access.tokens, key: { $0.id.rawValue }, { $0.message }, { token, _ in .text(token.principal) }
+    )
+    return .answer(
+      ListTokensResponse(tokens: selected.messages, nextPageToken: selected.token).encoded())
+  }
+
+  func listBindings(_ request: ListBindingsRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: ["principal", "name"])
+    let selected = page.select(
+      access.bindings, key: { $0.id.rawValue }, { $0.message },
+      { .text($1 == "name" ? $0.grant.binding : $0.principal) })
+    return .answer(
+      ListBindingsResponse(bindings: selected.messages, nextPageToken: selected.token).encoded())
+  }
+
+  // MARK: Records that a request names
+
+  func shows(job text: String, to visibility: Visibility) -> Bool {
+    visibility.shows(job: jobs.slot(nameOrID: text).map { jobs[job: $0].id } ?? .none)
+  }
+
+  func shows(schedule text: String, to visibility: Visibility) -> Bool {
+    !visibility.isLimited
+      || visibility.shows(job: (try? schedulePlace(text)).map { schedules[$0].job } ?? .none)
+  }
+
+  func shows(module text: String, to visibility: Visibility) -> Bool {
+    visibility.shows(module: modules.place(nameOrID: text).map { modules.modules[$0].name } ?? "")
+  }
+
+  /// Goes on with a query about an execution only if the principal may see that. Its errors are held
+  /// back too, since they tell the execution's state.
+  func ifVisible(
+    execution text: String, to visibility: Visibility, otherwise: QueryStep? = nil,
+    _ query: () throws(Failure) -> QueryStep
+  ) throws(Failure) -> QueryStep {
+    guard visibility.isLimited else { return try query() }
+    let id = try queriedID(text, "execution", "execution")
+    let hidden = otherwise ?? .failure(.notFound("execution", id.text))
+    if let job = job(ofLive: id) { return visibility.shows(job: job) ? try query() : hidden }
+    let step = try query()
+    return .read(
+      [.get(Keys.key(.finished, id))],
+      QueryRun { found in
+        let job = (try? ExecutionReads.finished(id, found))?.job ?? .none
+        return visibility.shows(job: job) ? step : hidden
+      })
+  }
+
+  /// A trace begins at an execution or an event that the principal may see.
+  func trace(_ request: TraceEventRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
+    let whole = try traceEvent(request)
+    guard visibility.isLimited else { return whole }
+    let trace = whole.map { (trace: TraceEventResponse) in visibility.view(of: trace) }
+    let fromEvent = try getEvent(GetEventRequest(event: request.id), visibility).then { end in
+      if case .answer = end { trace } else { .failure(.notFound("record", request.id)) }
+    }
+    return try ifVisible(execution: request.id, to: visibility, otherwise: fromEvent) { trace }
+  }
+}

@@ -1,0 +1,209 @@
+import Messages
+import Units
+
+/// The commands that change tokens and bindings, and switch access control.
+extension StateMachine {
+  /// The most tokens, and the most bindings.
+  static let mostAccessRecords = 10_000
+  /// Each call of a principal may be compared with all of its bindings.
+  static let mostBindingsOfOne = 64
+  /// For this long the holder of an ended token is told that it has ended.
+  private static let endedTokenAge = Timeout.hours(24 * 30)
+
+  mutating func enableAccess(
+    _ request: EnableAccessRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    var change = AccessChange(access)
+    let admin = CreateTokenRequest.admin(
+      request.principal, hash: request.secretHash, lifetime: request.lifetime)
+    let made = try add(admin, command, to: &change)
+    change.setOn(true)
+    try commit(change, &output)
+    return answer(output) { AccessStatus(enabled: true, token: made.token).encoded() }
+  }
+
+  mutating func disableAccess(
+    _ request: DisableAccessRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    var change = AccessChange(access)
+    change.setOn(false)
+    try commit(change, &output)
+    return answer(output) { AccessStatus().encoded() }
+  }
+
+  // MARK: Tokens
+
+  mutating func createToken(
+    _ request: CreateTokenRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    var change = AccessChange(access)
+    let response = try add(request, command, to: &change)
+    try commit(change, &output)
+    return answer(output) { response.encoded() }
+  }
+
+  private mutating func add(
+    _ request: CreateTokenRequest, _ command: Invocation, to change: inout AccessChange
+  ) throws(Refusal) -> CreateTokenResponse {
+    var token = try AccessReading.token(request, at: time)
+    token.creator = command.principal
+    var response = CreateTokenResponse()
+    if let binding = request.binding {
+      response.binding = try add(binding, command, to: &change).message
+    }
+    if let known = access.token(token.credential) {
+      guard known.principal == token.principal else {
+        throw .belongsToAnother(.token, principal: known.principal)
+      }
+      // The same secret is a repeat. A subject is granted again to change its end.
+      if token.secretHash != nil || token.end == known.end {
+        token = known
+      } else {
+        token.id = known.id
+        change.put(token)
+      }
+    } else {
+      let oldest = time - StateMachine.endedTokenAge
+      for ended in access.tokens.filter({ $0.end < oldest }).prefix(100) { change.remove(ended) }
+      try checkRoom(for: .token, change.table.tokens.count, command)
+      token.id = entry.nextID()
+      change.put(token)
+    }
+    response.token = token.message
+    return response
+  }
+
+  mutating func rotateToken(
+    _ request: RotateTokenRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let hash = try AccessReading.hash(request.secretHash)
+    let lifetime = try AccessReading.lifetime(request.lifetime)
+    let overlap = try Bounds.check(span: request.overlap, "overlap", .hours(24 * 30)) ?? .zero
+    var token = try bearerToken(request.token)
+    if token.secretHash != hash {
+      if let known = access.token(.token(hash)) {
+        throw .belongsToAnother(.token, principal: known.principal)
+      }
+      token.previous = token.secretHash
+      token.previousEnd = min(token.end, time + overlap)
+      token.credential = .token(hash)
+      token.end = time + (lifetime ?? token.end - token.issued)
+      token.issued = time
+      var change = AccessChange(access)
+      change.put(token)
+      try commit(change, &output)
+    }
+    return answer(output) { CreateTokenResponse(token: token.message).encoded() }
+  }
+
+  /// By the principal that has it, or by its id.
+  private func bearerToken(_ text: String) throws(Refusal) -> TokenRecord {
+    var held = access.tokens.filter { $0.principal == text && $0.secretHash != nil }
+    if held.contains(where: { $0.end > time }) { held.removeAll { $0.end <= time } }
+    guard held.count <= 1 else {
+      throw .ambiguous("token", kind: .token, name: text, count: held.count)
+    }
+    guard let token = held.first ?? RecordID(text: text).flatMap({ access.token($0) }),
+      token.secretHash != nil
+    else { throw .notFound(.token, name: text) }
+    return token
+  }
+
+  mutating func revokeToken(
+    _ request: RevokeTokenRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    var change = AccessChange(access)
+    if request.principal.isEmpty {
+      guard let token = access.token(try id(request.token, "token")) else {
+        throw .notFound(.token, name: request.token)
+      }
+      change.remove(token)
+    } else {
+      guard request.token.isEmpty else { throw .exclusive("token", other: "principal") }
+      let tokens = access.tokens.filter { $0.principal == request.principal }
+      let bindings = access.bindings(of: request.principal)
+      guard !tokens.isEmpty || !bindings.isEmpty else {
+        throw .notFound(.principal, name: request.principal)
+      }
+      for token in tokens.reversed() { change.remove(token) }
+      for binding in bindings { change.remove(binding) }
+    }
+    try commit(change, &output)
+    return answer(output) { Empty().encoded() }
+  }
+
+  // MARK: Bindings
+
+  mutating func createBinding(
+    _ request: CreateBindingRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let message = request.binding else { throw .required("binding") }
+    var change = AccessChange(access)
+    let binding = try add(message, command, to: &change)
+    try commit(change, &output)
+    return answer(output) { binding.message.encoded() }
+  }
+
+  private mutating func add(
+    _ message: Binding, _ command: Invocation, to change: inout AccessChange
+  ) throws(Refusal) -> BindingRecord {
+    var binding = try AccessReading.binding(message)
+    for (place, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
+      throw .unknownReference("binding.modules[\(place)]", kind: .module, name: name)
+    }
+    for (place, name) in message.queues.enumerated() where queues.slot(named: name) == nil {
+      throw .unknownReference("binding.queues[\(place)]", kind: .queue, name: name)
+    }
+    let known = access.binding(named: binding.grant.binding)
+    if let known, known.principal == binding.principal {
+      if known.grant == binding.grant && known.quota == binding.quota { return known }
+      (binding.id, binding.number) = (known.id, known.number + 1)
+      (binding.created, binding.creator) = (known.created, known.creator)
+    } else {
+      if let known {
+        guard command.isByOwner else {
+          throw .belongsToAnother(.binding, principal: known.principal)
+        }
+        change.remove(known)
+      }
+      try checkRoom(for: .binding, access.bindings.count, command)
+      let count = access.bindings(of: binding.principal).count
+      guard count < StateMachine.mostBindingsOfOne || command.isByOwner else {
+        throw .tooMany("binding", count: count + 1, most: StateMachine.mostBindingsOfOne)
+      }
+      (binding.id, binding.created, binding.creator) = (entry.nextID(), time, command.principal)
+    }
+    binding.updated = time
+    change.put(binding)
+    return binding
+  }
+
+  mutating func deleteBinding(
+    _ request: DeleteBindingRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let binding = access.binding(named: request.binding) else {
+      throw .notFound(.binding, name: request.binding)
+    }
+    guard request.expectedVersion == 0 || request.expectedVersion == binding.number else {
+      throw .versionMismatch(
+        .binding, name: request.binding, has: binding.number, expected: request.expectedVersion)
+    }
+    var change = AccessChange(access)
+    change.remove(binding)
+    try commit(change, &output)
+    return answer(output) { Empty().encoded() }
+  }
+
+  private func checkRoom(
+    for kind: Refusal.ResourceKind, _ count: Int, _ command: Invocation
+  ) throws(Refusal) {
+    guard count < StateMachine.mostAccessRecords || command.isByOwner else {
+      throw .quota(kind, count: count)
+    }
+  }
+}
+
+extension Invocation {
+  /// Nothing in the table may keep the owner of a data directory from becoming an admin.
+  fileprivate var isByOwner: Bool { principal.hasPrefix(BuiltInPrincipal.ownerPrefix) }
+}

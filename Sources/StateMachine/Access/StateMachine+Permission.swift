@@ -1,0 +1,71 @@
+public import Messages
+import Units
+
+/// A principal lacks a role.
+public struct Denial: Hashable, Sendable {
+  public var principal: String
+  public var rights: AccessRights
+  /// `DeleteJob`.
+  public var method: String
+  public var role: Access.Role
+  /// What the role is needed for; the name is empty if that is not one record.
+  public var kind: Refusal.ResourceKind
+  public var name: String
+
+  public init(
+    _ principal: String, _ rights: AccessRights, method: String, needs role: Access.Role,
+    for kind: Refusal.ResourceKind = .settings, named name: String = ""
+  ) {
+    self.principal = principal
+    self.rights = rights
+    self.method = method
+    self.role = role
+    self.kind = kind
+    self.name = name
+  }
+}
+
+/// Decides in apply whether a principal may make a change. At the leader alone the check would race
+/// with earlier commands that move the record or take the right away.
+extension StateMachine {
+  /// Returns the audit event that the command gets if it changes something.
+  func authorize(_ command: Invocation) throws(Refusal) -> AuditRecord? {
+    // Commands that nodes propose by themselves have no principal.
+    guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
+    let principal = command.principal
+    let rights = access.rights(of: principal)
+    guard rights.has(method.role) else {
+      throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
+    }
+    let scope = try scope(of: command)
+    for item in scope.items {
+      let role = item.role ?? method.role
+      if rights.has(role, over: item.target) { continue }
+      if item.isLookedUp, item.target == .cluster || !rights.has(.viewer, over: item.target) {
+        throw .notFound(item.kind, name: item.name)
+      }
+      throw .denied(
+        Denial(
+          principal, rights, method: method.name, needs: role, for: item.kind, named: item.name))
+    }
+    return scope.subject.map {
+      AuditRecord(principal: principal, origin: command.origin, method: method.name, subject: $0)
+    }
+  }
+
+  /// The grant that gives a role over one record, for `CheckAccess`.
+  public func grant(
+    of rights: AccessRights, _ role: Access.Role, for kind: Refusal.ResourceKind, named name: String
+  ) -> AccessGrant? {
+    switch kind {
+    case .job:
+      let isNew = jobs.slot(nameOrID: name) == nil
+      return rights.grant(role, over: isNew ? AccessTarget(name: name) : target(ofJob: name))
+    case .queue where role == .worker: return rights.grant(serving: name)
+    case .queue: return rights.grant(role, over: AccessTarget(queue: name))
+    case .module: return rights.grant(role, over: AccessTarget(module: name))
+    case .event: return rights.grant(role, over: AccessTarget(name: name))
+    default: return rights.grant(role, over: .cluster)
+    }
+  }
+}

@@ -1,0 +1,221 @@
+import Messages
+import Units
+
+/// Finds what a command touches. A name that is not found counts as the cluster's, which no narrowed
+/// binding covers.
+extension StateMachine {
+  private typealias Item = CommandScope.Item
+
+  /// The switch has no default, so a new kind does not compile until it is decided here.
+  func scope(of command: Invocation) throws(Refusal) -> CommandScope {
+    func read<Request: WireMessage>(_: Request.Type) throws(Refusal) -> Request {
+      try command.request()
+    }
+    let items: [Item]
+    switch command.kind {
+    case .createJob: items = defining(try read(CreateJobRequest.self).job ?? Job())
+    case .updateJob: items = updating(try read(UpdateJobRequest.self))
+    case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
+    case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
+    case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]
+    case .applyJobs: items = applying(try read(ApplyJobsRequest.self))
+
+    case .createSchedule:
+      let schedule = try read(CreateScheduleRequest.self).schedule ?? Schedule()
+      return CommandScope([item(job: schedule.job)], subject: "\(schedule.job)/\(schedule.name)")
+    case .updateSchedule:
+      return scope(schedule: try read(UpdateScheduleRequest.self).schedule?.reference ?? "")
+    case .deleteSchedule: return scope(schedule: try read(DeleteScheduleRequest.self).schedule)
+    case .pauseSchedule: return scope(schedule: try read(PauseScheduleRequest.self).schedule)
+    case .resumeSchedule: return scope(schedule: try read(ResumeScheduleRequest.self).schedule)
+    case .triggerSchedule: return scope(schedule: try read(TriggerScheduleRequest.self).schedule)
+
+    case .executeJob:
+      let request = try read(ExecuteJobRequest.self)
+      items = running(request.job, in: request.queue)
+    case .enqueue:
+      let request = try read(EnqueueRequest.self)
+      items = running(request.job, in: request.queue)
+    case .enqueueBatch:
+      items = try read(EnqueueBatchRequest.self).requests.flatMap { running($0.job, in: $0.queue) }
+    case .enqueueItems:
+      let shapes = try command.decode(EnqueueItemsCommand.init).shapes
+      items = shapes.flatMap { running($0.job, in: $0.queue) }
+    case .cancelExecution:
+      let text = try read(CancelExecutionRequest.self).execution
+      items = [item(execution: text, of: RecordID(text: text).flatMap { job(ofLive: $0) })]
+    case .deleteExecution:
+      let ended = try command.decode(RetainCommand.init).executions
+      items = ended.map { item(execution: $0.execution.text, of: $0.job) }
+    case .requeue:
+      let sources = try command.decode(RequeueCommand.init).sources
+      items = sources.map { item(execution: $0.execution.text, of: $0.job) }
+    case .discardExecutions:
+      let ids = try read(DiscardExecutionsRequest.self).selection?.ids ?? []
+      items = ids.prefix(RequeueCommand.most).map { text in
+        item(execution: text, of: RecordID(text: text).flatMap { deadLetters.job(of: $0) })
+      }
+
+    // What a worker may do follows from its session: see `StateMachine+SessionOwners`.
+    case .openSession:
+      return CommandScope([], subject: try read(OpenSessionRequest.self).hello?.name)
+    case .claimSession: return CommandScope([], subject: workerName(command.item.session))
+    case .closeSession:
+      let session = try sessionID(command, try read(CloseSessionRequest.self).session)
+      return CommandScope([], subject: workerName(session))
+    // The record of the attempt has its worker and its session.
+    case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
+      return CommandScope([], subject: nil)
+    case .drainWorker:
+      let request = try read(DrainWorkerRequest.self)
+      return .cluster(request.worker + (request.undo ? " undo=true" : ""))
+
+    case .publishEvents:
+      items = try read(PublishEventsRequest.self).events.map {
+        Item(kind: .event, name: $0.name, target: AccessTarget(name: $0.name), isLookedUp: false)
+      }
+
+    case .putBundleChunk:
+      // A bundle does nothing until a module names it.
+      let chunk = try command.decode(BundleChunkCommand.init)
+      return CommandScope([], subject: chunk.isLast ? chunk.bundle.description : nil)
+    case .applyModule:
+      let manifest = try manifest(of: read(ApplyModuleRequest.self))
+      let target = AccessTarget(module: manifest.name)
+      let module = Item(kind: .module, name: manifest.name, target: target, isLookedUp: false)
+      let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
+      return CommandScope(
+        [module] + declared.flatMap { replacing($0.name) },
+        subject: "\(manifest.name) version=\(manifest.release)")
+    case .enableModule:
+      let name = try read(EnableModuleRequest.self).module
+      let declared = modules.place(nameOrID: name).map { modules.modules[$0].definitions } ?? []
+      return CommandScope(
+        [item(module: name)] + declared.flatMap { replacing($0.name) }, subject: name)
+    case .disableModule: items = [item(module: try read(DisableModuleRequest.self).module)]
+    case .deleteModule: items = [item(module: try read(DeleteModuleRequest.self).module)]
+
+    case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
+    case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
+    case .resumeQueue: items = [item(queue: try read(ResumeQueueRequest.self).queue)]
+
+    case .createToken:
+      let request = try read(CreateTokenRequest.self)
+      return .cluster(subject(request.binding, holder: request.token?.principal))
+    case .createBinding: return .cluster(subject(try read(CreateBindingRequest.self).binding))
+    case .rotateToken: return .cluster(subject(token: try read(RotateTokenRequest.self).token))
+    case .revokeToken:
+      let request = try read(RevokeTokenRequest.self)
+      return .cluster(request.token.isEmpty ? request.principal : subject(token: request.token))
+    case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)
+    case .enableAccess: return .cluster(try read(EnableAccessRequest.self).principal)
+    case .updateSettings:
+      return .cluster(try read(UpdateSettingsRequest.self).updateMask.joined(separator: ", "))
+    case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
+      .timeoutAttempts, .retain, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
+      .recordAudit:
+      return .cluster()
+    }
+    return CommandScope(items)
+  }
+
+  // MARK: Jobs
+
+  func target(ofJob text: String) -> AccessTarget {
+    jobs.slot(nameOrID: text).map { jobs.directory.target(of: jobs[job: $0].id) } ?? .cluster
+  }
+
+  private func item(job text: String) -> Item {
+    Item(kind: .job, name: text, target: target(ofJob: text))
+  }
+
+  private func running(_ job: String, in queue: String) -> [Item] {
+    let own = item(job: job)
+    guard !queue.isEmpty, queue != own.target.queue else { return [own] }
+    var moved = Item(kind: .queue, name: queue, target: own.target, isLookedUp: false)
+    moved.target.queue = queue
+    return [own, moved]
+  }
+
+  private func defining(_ job: Job) -> [Item] {
+    let target = AccessTarget(
+      module: item(module: job.module).target.module,
+      queue: job.queue.isEmpty ? JobDefinition().queue : job.queue, name: job.name)
+    return [Item(kind: .job, name: job.name, target: target, isLookedUp: false)]
+      + replacing(job.name)
+  }
+
+  /// The job that has a name. Even its creation may change that one: a suspended job gives way.
+  private func replacing(_ name: String) -> [Item] {
+    guard jobs.slot(named: name) != nil else { return [] }
+    return [Item(kind: .job, name: name, target: target(ofJob: name), isLookedUp: false)]
+  }
+
+  private func updating(_ request: UpdateJobRequest) -> [Item] {
+    let new = request.job ?? Job()
+    let before = item(job: new.name.isEmpty ? new.id : new.name)
+    let old = Job(module: before.target.module, queue: before.target.queue)
+    var merged = (try? JobReading.merge(old, new, request.updateMask)) ?? old
+    merged.name = before.target.name
+    return [before] + defining(merged)
+  }
+
+  private func applying(_ request: ApplyJobsRequest) -> [Item] {
+    request.jobs.prefix(StateMachine.mostJobs).flatMap { defining($0) }
+      + prunedJobs(request).map { slot in
+        // The refusal must not name a job that the caller may not see.
+        let target = jobs.directory.target(of: jobs[job: slot].id)
+        return Item(kind: .job, name: "", target: target, isLookedUp: false, role: .admin)
+      }
+  }
+
+  // MARK: Other records
+
+  func job(ofLive execution: RecordID) -> RecordID? {
+    executions.slot(of: execution).map { jobs[job: executions[$0].job].id }
+  }
+
+  private func item(execution: String, of job: RecordID?) -> Item {
+    Item(kind: .execution, name: execution, target: jobs.directory.target(of: job ?? .none))
+  }
+
+  private func scope(schedule text: String) -> CommandScope {
+    let place = try? schedulePlace(text)
+    let target = jobs.directory.target(of: place.map { schedules[$0].job } ?? .none)
+    return CommandScope(
+      [Item(kind: .schedule, name: text, target: target)],
+      subject: place.map { "\(target.name)/\(schedules[$0].name)" })
+  }
+
+  private func item(module text: String) -> Item {
+    let name = modules.place(nameOrID: text).map { modules.modules[$0].name } ?? text
+    return Item(kind: .module, name: text, target: AccessTarget(module: name))
+  }
+
+  /// The first request that names a queue creates it.
+  private func item(queue name: String) -> Item {
+    Item(kind: .queue, name: name, target: AccessTarget(queue: name), isLookedUp: false)
+  }
+
+  private func workerName(_ session: RecordID) -> String? {
+    sessions.place(of: session).map { sessions[$0].name }
+  }
+
+  private func subject(token text: String) -> String {
+    RecordID(text: text).flatMap { access.token($0) }.map { "\($0.principal) token=\($0.id)" }
+      ?? text
+  }
+
+  /// `night-shift role=operator modules=datacenter`.
+  private func subject(_ binding: Binding?, holder: String? = nil) -> String {
+    guard let binding else { return holder ?? "" }
+    var text = "\(binding.principal) role=\(binding.role.name)"
+    if let holder, holder != binding.principal { text = "\(holder), \(text)" }
+    for (key, list) in [
+      ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),
+    ] where !list.isEmpty {
+      text += " \(key)=\(list.joined(separator: ","))"
+    }
+    return text
+  }
+}

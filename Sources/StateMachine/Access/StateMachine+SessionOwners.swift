@@ -1,0 +1,72 @@
+import Messages
+public import Units
+
+/// Whether a principal may speak for a session.
+public enum SessionStanding: Hashable, Sendable {
+  case permitted
+  /// It was opened without credentials, and the principal may make it its own. So a worker keeps its
+  /// leases when its token becomes known, or access control is switched on.
+  case claimable
+  case foreign
+}
+
+/// A session belongs to who opened it.
+extension StateMachine {
+  /// A session that does not exist is `permitted`, because there is nothing to do in it.
+  public func standing(of principal: String, in session: RecordID) -> SessionStanding {
+    guard version >= AccessTable.since, let place = sessions.place(of: session),
+      sessions[place].principal != principal
+    else { return .permitted }
+    if sessions[place].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, place) {
+      return .claimable
+    }
+    return access.isOn ? .foreign : .permitted
+  }
+
+  private func mayHoldLeases(_ principal: String, _ place: Int) -> Bool {
+    let rights = access.grantedRights(of: principal)
+    return rights.has(.worker)
+      && sessions[place].leases.allSatisfy { id in
+        executions.slot(of: id).map { Admission.permits(rights, $0, in: self) } ?? true
+      }
+  }
+
+  mutating func claimSession(
+    _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let id = command.item.session
+    switch standing(of: command.principal, in: id) {
+    case .permitted: break
+    case .foreign: throw .foreignSession
+    case .claimable:
+      let place: Int = try session(id)
+      sessions[place].principal = command.principal
+      output.put(Keys.key(.session, id), sessions[place].encoded())
+    }
+    return .success([])
+  }
+
+  /// Tells a worker at once that a queue which it names will never give it anything.
+  func checkQueues(of hello: Hello, _ command: Invocation) throws(Refusal) {
+    let rights = access.rights(of: command.principal)
+    for queue in hello.queues where rights.grant(serving: queue) == nil {
+      throw .denied(
+        Denial(command.principal, rights, method: "Work", needs: .worker, for: .queue, named: queue)
+      )
+    }
+  }
+
+  /// A worker may start the jobs that it may serve or operate.
+  func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
+    let rights = access.rights(of: command.principal)
+    guard !rights.hasEverywhere(.worker) else { return }
+    for (place, followUp) in followUps.enumerated() {
+      guard let slot = jobs.slot(nameOrID: followUp.job) else { continue }
+      let job = jobs[version: jobs[job: slot].current].definition
+      guard
+        rights.serves(queue: job.queue, module: job.module, handler: job.handler)
+          || rights.has(.operator, over: job.target)
+      else { throw .unknownReference("follow_ups[\(place)].job", kind: .job, name: followUp.job) }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+import Messages
+public import Units
+
+/// What a caller shows to prove a principal.
+public enum Credential: Hashable, Sendable {
+  /// The SHA-256 of a bearer token.
+  case token(ContentHash)
+  /// The subject of a certificate that TLS has verified.
+  case certificate(String)
+}
+
+/// A credential of a principal, as stored.
+struct TokenRecord: Hashable, Sendable {
+  var id = RecordID.none
+  var principal: String
+  var credential: Credential
+  /// When it was made or last rotated.
+  var issued: Instant
+  var end: Instant
+  /// The hash before the last rotation, which serves until `previousEnd`.
+  var previous: ContentHash?
+  var previousEnd = Instant.epoch
+  var creator = ""
+
+  /// Nil for a certificate.
+  var secretHash: ContentHash? { if case .token(let hash) = credential { hash } else { nil } }
+
+  var credentials: [Credential] { [credential] + (previous.map { [.token($0)] } ?? []) }
+
+  var message: Token {
+    var token = Token(id: id.text, principal: principal)
+    if case .certificate(let subject) = credential { token.subject = subject }
+    token.expireTime = end == .distantFuture ? nil : end
+    token.previousExpireTime = Rendering.time(previousEnd)
+    token.createTime = issued
+    token.creator = creator
+    return token
+  }
+}
+
+extension TokenRecord {
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.text(principal)
+    record.flag(secretHash != nil)
+    switch credential {
+    case .token(let hash): record.content(hash)
+    case .certificate(let subject): record.text(subject)
+    }
+    record.time(issued)
+    record.time(end)
+    record.flag(previous != nil)
+    if let previous { record.content(previous) }
+    record.time(previousEnd)
+    record.text(creator)
+    return record.bytes
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.id = id
+    principal = record.text()
+    credential = record.flag() ? .token(record.content()) : .certificate(record.text())
+    issued = record.time()
+    end = record.time()
+    previous = record.flag() ? record.content() : nil
+    previousEnd = record.time()
+    creator = record.text()
+    if record.isDamaged { return nil }
+  }
+}

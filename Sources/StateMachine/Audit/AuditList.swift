@@ -1,0 +1,77 @@
+import Messages
+import Units
+
+/// Builds a page of audit events. It reads and filters batches until the page is full, no further
+/// event can match, or the call has used its reads.
+struct AuditList: Sendable {
+  private let page: Page
+  /// No older event matches.
+  private let oldest: Instant
+  private var response = ListAuditEventsResponse()
+  private var scanned: UInt64 = 0
+
+  private static let batch = 500
+
+  static func begin(_ request: ListAuditEventsRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: [
+        "principal", "method", "subject", "peer", .init("code", .number), .init("time", .time),
+      ], path: "audit")
+    let bounds = page.filter.terms.filter {
+      !$0.isNegated && ($0.op == .greater || $0.op == .greaterOrEqual)
+    }
+    return AuditList(page: page, oldest: bounds.compactMap(\.time).max() ?? .epoch)
+      .read(after: page.after)
+  }
+
+  private func read(after key: UInt64) -> QueryStep {
+    var range = Keys.all(.audit)
+    if key > 0, page.isDescending { range.upper = Keys.key(.audit, key) }
+    if key > 0, !page.isDescending { range.lower = Keys.key(.audit, key) + [0] }
+    // Records are small, so the count always ends a batch before its bytes do.
+    return .read(
+      [.scan(range, reversed: page.isDescending, limit: AuditList.batch, bytes: 4 << 20)],
+      QueryRun { found in
+        var list = self
+        return list.addMatches(found.first ?? [])
+      })
+  }
+
+  private mutating func addMatches(_ records: [StoreRecord]) -> QueryStep {
+    var last: UInt64 = 0
+    for stored in records {
+      guard let id = Keys.id(stored.key), let record = AuditRecord(stored.value) else {
+        return .failure(Failure(.dataLoss, .internalError, "an audit event cannot be read"))
+      }
+      if page.isDescending, record.time < oldest { return answer(next: nil) }
+      scanned += 1
+      last = id.rawValue
+      guard matches(record) else { continue }
+      response.events.append(record.message(id))
+      if response.events.count == page.size { return answer(next: last) }
+    }
+    guard records.count == AuditList.batch else { return answer(next: nil) }
+    guard scanned >= Page.mostExamined else { return read(after: last) }
+    response.note = ListNote(stoppedEarly: true, scanned: scanned)
+    return answer(next: last)
+  }
+
+  private func matches(_ record: AuditRecord) -> Bool {
+    page.filter.matches { field in
+      switch field {
+      case "principal": .text(record.principal)
+      case "method": .text(record.method)
+      case "subject": .text(record.subject)
+      case "peer": .text(record.origin)
+      case "code": .number(UInt64(record.code.rawValue))
+      default: .time(record.time)
+      }
+    }
+  }
+
+  private mutating func answer(next: UInt64?) -> QueryStep {
+    response.nextPageToken = next.map(page.token) ?? ""
+    return .answer(response.encoded())
+  }
+}

@@ -1,0 +1,90 @@
+public import Messages
+public import Units
+
+/// Who did or tried what, and from where. Its key has the entry's index and a place in the entry.
+public struct AuditRecord: Hashable, Sendable {
+  public var principal: String
+  /// The caller's host.
+  public var origin: String
+  /// `DeleteJob`.
+  public var method: String
+  public var subject: String
+  public var code = StatusCode.ok
+  /// The raw value of a refusal's `Reason`, or `requested`.
+  public var reason = ""
+  /// How many calls it stands for.
+  public var count: UInt64 = 1
+  /// Of its entry.
+  var time = Instant.epoch
+
+  /// The reason of a record that is written before its change, which may yet fail.
+  public static let requested = "REQUESTED"
+  private static let longestSubject = 512
+
+  public init(principal: String, origin: String, method: String, subject: String = "") {
+    self.principal = principal
+    self.origin = origin
+    self.method = method
+    self.subject = subject.prefix(bytes: AuditRecord.longestSubject)
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(1)
+    record.time(time)
+    record.text(principal)
+    record.text(origin)
+    record.text(method)
+    record.text(subject)
+    record.byte(code.rawValue)
+    record.text(reason)
+    record.number(count)
+  }
+
+  init?(from record: inout RecordReader) {
+    guard record.byte() == 1 else { return nil }
+    time = record.time()
+    principal = record.text()
+    origin = record.text()
+    method = record.text()
+    subject = record.text()
+    code = StatusCode(rawValue: record.byte()) ?? .unknown
+    reason = record.text()
+    count = record.number()
+    if record.isDamaged { return nil }
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    self.init(from: &record)
+  }
+
+  func message(_ id: RecordID) -> AuditEvent {
+    AuditEvent(
+      id: id.text, time: time, principal: principal, method: method, subject: subject.withoutNUL,
+      code: UInt32(code.rawValue), reason: reason, peer: origin, count: count)
+  }
+}
+
+/// Audit events that a node brings: sums of refusals, and changes that are no commands.
+public struct AuditCommand: Hashable, Sendable {
+  public static let mostRecords = 64
+
+  public let records: [AuditRecord]
+
+  public init(_ records: [AuditRecord]) { self.records = records }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.number(records.count)
+    for one in records { one.write(to: &record) }
+    return record.bytes
+  }
+
+  init?(decoding bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    let count = record.items()
+    guard count <= AuditCommand.mostRecords else { return nil }
+    records = (0..<count).compactMap { _ in AuditRecord(from: &record) }
+    guard records.count == count, !record.isDamaged, record.isAtEnd else { return nil }
+  }
+}

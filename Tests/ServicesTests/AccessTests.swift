@@ -1,0 +1,278 @@
+import GRPC
+import Messages
+import Node
+import Testing
+import Units
+
+@testable import Services
+
+/// Access control at real nodes.
+@Suite(.serialized) struct AccessTests {
+  typealias Method = Methods.AccessService
+
+  @Test("every method refuses a stranger, and can-i agrees with what the call does")
+  func everyMethod() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.enableAccess()
+    try await cluster.grant("narrow", .admin, names: ["a"])
+    for role in [Access.Role.viewer, .publisher, .worker] {
+      try await cluster.grant(role.name, role)
+    }
+    for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
+      #expect(try await cluster.call(0, method, Empty()).code == .unauthenticated, "\(method.name)")
+      for who in ["viewer", "publisher", "worker", "narrow"] {
+        let check: CheckAccessResponse = try await cluster.ask(
+          0, Method.checkAccess, CheckAccessRequest(method: String(method.name)), by: who)
+        if who == "narrow" {
+          let isDeletion = ["DeleteJob", "DeleteModule"].contains(method.name)
+          if method.role == .admin { #expect(check.allowed == isDeletion, "\(method.name)") }
+        } else {
+          #expect(check.allowed == [who, "anyone"].contains(method.role.name), "\(method.name)")
+        }
+        if check.allowed && (who == "narrow" || !method.isUnary) { continue }
+        let answer = try await cluster.call(0, method, Empty(), as: who)
+        #expect((answer.code == .permissionDenied) != check.allowed, "\(who): \(method.name)")
+        if !check.allowed { #expect(answer.text == check.reason) }
+      }
+    }
+    let other = CheckAccessRequest(method: "GetJob", principal: "admin")
+    #expect(
+      try await cluster.call(0, Method.checkAccess, other, as: "viewer").code == .permissionDenied)
+    let reset = Internal.ProposeRequest(node: "n1", adminTokenHash: Bytes(repeating: 1, count: 32))
+    #expect(try await cluster.call(0, Methods.PeerService.propose, reset).code == .permissionDenied)
+    try await cluster.stop()
+  }
+
+  @Test("a new token works at once at every node, and its records have its principal and trace")
+  func creators() async throws {
+    let cluster = try await ServiceCluster.start()
+    try await cluster.enableAccess()
+    for round in 0..<9 {
+      let (node, who) = (round % 3, "ada-\(round)")
+      try await cluster.grant(who, .operator)
+      let job: Job = try await cluster.ask(
+        node, Methods.JobService.createJob, CreateJobRequest(job: Job(name: who, handler: "run")),
+        by: who)
+      #expect(job.creator == who)
+      let trace = "00-0af7651916cd43dd8448eb211c80319c-b7ad6b7169203331-0\(node)"
+      let enqueued = try await cluster.call(
+        node, Methods.ExecutionService.enqueue, EnqueueRequest(job: who), as: who, trace: trace)
+      let get = GetExecutionRequest(
+        execution: try EnqueueResponse(decoding: enqueued.body).execution)
+      let read: Execution = try await cluster.ask(
+        node, Methods.ExecutionService.getExecution, get, by: who)
+      #expect(read.trace?.traceparent == trace)
+      let events = try await cluster.audit("principal = \(who)")
+      #expect(events.map(\.method) == ["Enqueue", "CreateJob"])
+      #expect(events.allSatisfy { $0.peer == "127.0.0.1" && $0.subject == who })
+    }
+    try await cluster.stop()
+  }
+
+  @Test("revoking a token ends its idle streams at every node, and no others")
+  func revocation() async throws {
+    let cluster = try await ServiceCluster.start()
+    let stranger = try await cluster.subscribe(1, by: nil)
+    let token = try await cluster.grant("ada", .admin).token
+    let _: WhoAmIResponse = try await cluster.ask(2, Method.whoAmI, Empty())
+    let survivor = try await cluster.subscribe(2, by: "ada")
+    try await cluster.enableAccess()
+    #expect(try await stranger.waitForEnd()?.code == .unauthenticated)
+    var streams = [survivor]
+    for node in 0..<3 {
+      streams.append(try await cluster.subscribe(node, by: "ada"))
+      streams.append(try await WorkStreamTests.open(cluster, node, by: "ada").stream)
+    }
+    let other = try await cluster.subscribe(1, by: "admin")
+    #expect(try await survivor.received().end == nil)
+    let _: Empty = try await cluster.ask(
+      0, Method.revokeToken, RevokeTokenRequest(token: token?.id ?? ""), by: "admin")
+    let revoked = ContinuousClock.now
+    for stream in streams { #expect(try await stream.waitForEnd()?.code == .unauthenticated) }
+    #expect(.now - revoked < .seconds(1))
+    #expect(try await other.received().end == nil)
+    try await cluster.stop()
+  }
+
+  @Test("a key from before a program had its token still holds, and other keys are each one's own")
+  func idempotencyKeys() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await ServicesTests.job(cluster)
+    func enqueue(_ key: String, by who: String?) async throws -> EnqueueResponse {
+      try await cluster.ask(
+        0, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a"), key: key, by: who)
+    }
+    let first = try await enqueue("1", by: nil)
+    try await cluster.enableAccess()
+    try await cluster.grant("ci", .operator)
+    #expect(try await enqueue("1", by: "ci") == first)
+    let own = try await enqueue("2", by: "ci")
+    #expect(try await enqueue("2", by: "admin") != own)
+    try await cluster.stop()
+  }
+
+  @Test("a stream ends with its token's term, and with its role")
+  func expiry() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.enableAccess()
+    try await cluster.grant("vic", .viewer)
+    let demoted = try await cluster.subscribe(0, by: "vic")
+    let _: Empty = try await cluster.ask(
+      0, Method.deleteBinding, DeleteBindingRequest(binding: "vic-viewer"), by: "admin")
+    #expect(try await demoted.waitForEnd()?.code == .permissionDenied)
+    try await cluster.grant("brief", .viewer, lifetime: .seconds(3))
+    let end = try await cluster.subscribe(0, by: "brief").waitForEnd()
+    #expect(end?.code == .unauthenticated && end?.message.contains("of brief ended") == true)
+    try await cluster.stop()
+  }
+
+  @Test("subscribers of one feed each get what they may see")
+  func subscribers() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.enableAccess()
+    try await cluster.grant("vms", .viewer, names: ["vm.*"])
+    try await cluster.grant("vic", .viewer)
+    var streams: [Stream] = []
+    for who in ["vms", "vic", "admin"] { streams.append(try await cluster.subscribe(0, by: who)) }
+    let session = try await WorkStreamTests.open(cluster, 0, by: "admin").welcome.session
+    let request = PublishEventsRequest(events: ["pay.day", "vm.made"].map { EventDraft(name: $0) })
+    let _: PublishEventsResponse = try await cluster.ask(
+      0, Methods.EventService.publishEvents, request, by: "admin")
+    var texts: [String] = []
+    for stream in streams {
+      _ = try await stream.next("the last event") { $0.firstRange(of: "vm.made".utf8) }
+      texts.append(String(decoding: try await stream.received().messages.joined(), as: UTF8.self))
+    }
+    #expect(texts.map { $0.contains("pay.day") } == [false, true, true])
+    #expect(texts.map { $0.contains("worker.connected") } == [false, true, true])
+    #expect(texts.map { $0.contains(session) } == [false, false, true])
+    try await cluster.stop()
+  }
+
+  @Test("a session from before the switch keeps its lease, and then belongs to one worker")
+  func sessions() async throws {
+    let cluster = try await ServiceCluster.start()
+    try await ServicesTests.job(cluster)
+    let (first, welcome) = try await WorkStreamTests.open(cluster, 1, by: "wanda")
+    try await first.send(WorkStreamTests.credit(1))
+    _ = try await WorkStreamTests.enqueue(cluster)
+    let lease = try await WorkStreamTests.lease(first)
+    for who in ["wanda", "mallory"] { try await cluster.grant(who, .worker) }
+    try await cluster.grant("vic", .viewer)
+    try await cluster.enableAccess()
+    #expect(try await first.waitForEnd()?.code == .unavailable)
+    let held = [HeldLease(execution: lease.execution, token: lease.token)]
+    let hello = WorkStreamTests.hello(welcome.session, lastGrant: lease.token, held: held)
+    let (second, again) = try await WorkStreamTests.open(cluster, 1, hello, by: "wanda")
+    #expect(again.session == welcome.session && again.stillHeld == held)
+    typealias Work = Methods.WorkerService
+    let complete = CompleteExecutionRequest(
+      session: welcome.session, complete: Complete(execution: lease.execution, token: lease.token))
+    let calls: [(Messages.Method, any WireMessage)] = [
+      (Work.completeExecution, complete),
+      (Work.keepAlive, KeepAliveRequest(session: welcome.session)),
+      (Work.leaseExecutions, LeaseExecutionsRequest(session: welcome.session)),
+      (Work.closeSession, CloseSessionRequest(session: welcome.session)),
+    ]
+    for (method, request) in calls {
+      #expect(try await cluster.call(2, method, request, as: "mallory").code == .permissionDenied)
+    }
+    let greeting = try await cluster.open(2, Work.work, hello.encoded(), by: "mallory")
+    #expect(try await greeting.waitForEnd()?.code == .permissionDenied)
+    for node in 0..<3 {
+      let list: ListWorkersResponse = try await cluster.ask(
+        node, Work.listWorkers, Empty(), by: "vic")
+      #expect(list.workers.map(\.id) == [""] && list.workers.flatMap(\.leases).map(\.token) == [0])
+    }
+    #expect(try await second.received().end == nil)
+    #expect(try await cluster.call(2, Work.completeExecution, complete, as: "wanda").code == .ok)
+    try await cluster.stop()
+  }
+
+  @Test("a quota limits open streams, and slows a stream down without losing a message")
+  func quotas() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.enableAccess()
+    try await cluster.grant("ci", .admin, quota: .init(streams: 1, bytesPerSecond: 4_096))
+    let (stream, _) = try await WorkStreamTests.open(cluster, 0, by: "ci")
+    let refused = try await cluster.call(0, Methods.EventService.subscribe, Empty(), as: "ci")
+    #expect(refused.code == .resourceExhausted && refused.text.contains("1 streams"), "\(refused)")
+    let held = (1...200).map { HeldLease(execution: RecordID($0).text, token: $0) }
+    let took = try await ContinuousClock().measure {
+      for sequence in UInt64(1)...4 {
+        try await stream.send(WorkRequest(sequence: sequence, message: .beat(.init(held: held))))
+      }
+      try await cluster.eventually("all are confirmed") {
+        try await stream.received().messages.count == 5
+      }
+    }
+    #expect(took > .milliseconds(1_500))
+    try await stream.cancel()
+    try await cluster.eventually("the place is free") {
+      (try? await cluster.subscribe(0, by: "ci")) != nil
+    }
+    try await cluster.stop()
+  }
+
+  @Test("refusals at a follower reach the log as sums, and a handover is noted before it begins")
+  func refusalsAreAudited() async throws {
+    let cluster = try await ServiceCluster.start()
+    try await cluster.enableAccess()
+    for _ in 0..<100 { _ = try await cluster.call(2, Methods.JobService.listJobs, Empty()) }
+    try await cluster.eventually("an event") { try await !cluster.audit("code = 16").isEmpty }
+    #expect(try await cluster.audit("code = 16").map(\.method) == ["ListJobs"])
+    let _: TransferLeadershipResponse = try await cluster.ask(
+      1, Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: "n2"),
+      by: "admin")
+    #expect(try await cluster.audit("method = TransferLeadership").map(\.subject) == ["n2"])
+    try await cluster.stop()
+  }
+
+  @Test("the report names the callers of all nodes who would be refused")
+  func report() async throws {
+    let cluster = try await ServiceCluster.start()
+    _ = try await WorkStreamTests.open(cluster, 1)
+    for node in 0..<3 {
+      for who in ["vic", "ci"] {
+        _ = try await cluster.call(node, Methods.JobService.listJobs, Empty(), as: who)
+      }
+    }
+    try await cluster.grant("vic", .viewer)
+    try await cluster.grant("ci", .publisher)
+    let report: AccessReport = try await cluster.ask(2, Method.getAccessReport, Empty())
+    #expect(report.workers.map(\.worker) == ["w"] && report.silentNodes.isEmpty)
+    #expect(Set(report.callers.map(\.principal)) == ["anonymous", "ci"])
+    #expect(report.callers.first { $0.principal == "ci" }?.calls == 3)
+    #expect(report.callers.first { $0.principal == "anonymous" }?.openStreams == 1)
+    try await cluster.stop()
+  }
+
+  @Test(
+    "access control needs a quorum, and TLS beyond loopback",
+    arguments: [
+      ("127.0.0.1", .unspecified, 2, nil), ("127.0.0.1", .unspecified, 1, .quorumAtRisk),
+      ("192.0.2.1", .tls, 3, nil), ("192.0.2.1", .tls, 2, .plaintextMember),
+      ("192.0.2.1", .mixed, 3, .plaintextMember),
+      ("127.example", .unspecified, 3, .plaintextMember),
+    ] as [(String, ClusterMember.Transport, Int, Reason?)])
+  func obstacles(host: String, transport: ClusterMember.Transport, answering: Int, reason: Reason?)
+  {
+    var status = ClusterStatus()
+    for number in 1...3 {
+      var member = ClusterMember()
+      (member.address, member.voter) = ("\(host):760\(number)", true)
+      if number <= answering { (member.uptime, member.transport) = (.seconds(1), transport) }
+      status.members.append(member)
+    }
+    #expect(AccessService.obstacles(in: status).first?.reason == reason)
+  }
+
+  @Test("before all nodes know access control, it is refused and nothing reaches the log")
+  func olderNodes() async throws {
+    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 4 }
+    for method in [Method.enableAccess, Method.createToken, Method.disableAccess] {
+      #expect(try await cluster.call(0, method, Empty()).code == .unimplemented)
+    }
+    try await cluster.stop()
+  }
+}
