@@ -8,15 +8,16 @@ struct Clusterctl: AsyncParsableCommand {
     abstract: "Manage a Carillon cluster: jobs, schedules, executions, events, members.",
     discussion: """
       The cluster's addresses come from --endpoint, else from CARILLON_ENDPOINTS, else from the
-      nearest context file. Exit status: 0 done; 1 the awaited execution or the check failed; 2 no
-      leader, or no node answers; 64 usage; 65 invalid data; 66 not found; 69 unavailable, or TLS
-      failed; 74 a disk failed; 75 try again; 77 not permitted.
+      nearest context file, else from your last login. Exit status: 0 done; 1 the awaited execution or
+      the check failed; 2 no leader, or no node answers; 64 usage; 65 invalid data; 66 not found; 69
+      unavailable, or TLS failed; 74 a disk failed; 75 try again; 77 not permitted.
       """,
     version: Control.version,
     subcommands: [
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
       QueueCommand.self, EventCommand.self, ModuleCommand.self, WorkerCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
+      AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
       VersionCommand.self, CompletionCommand.self,
     ])
@@ -51,7 +52,7 @@ public enum Control {
       } else if let problem = unknownCommand(arguments) {
         Terminal.printError(problem.text)
         return problem.status.rawValue
-      } else {
+      } else if !text.isEmpty {
         Terminal.printError(text)
       }
       return code.rawValue

@@ -50,10 +50,18 @@ struct GlobalOptions: ParsableArguments {
     completion: .file())
   var tlsKey: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "A file with your token, for a cluster with access control.",
+      discussion: "Overrides CARILLON_TOKEN, which overrides 'clusterctl login'.", valueName: "file"
+    ),
+    completion: .file())
+  var tokenFile: String?
+
   /// The options above as they are typed. Each takes a value, and may also stand before the command.
   static let names = [
     "--endpoint", "-o", "--output", "--timeout", "--tls-authority", "--tls-certificate",
-    "--tls-key",
+    "--tls-key", "--token-file",
   ]
 
   /// The timeout as text, or its default.

@@ -2,6 +2,7 @@ import ArgumentParser
 import Certificates
 import Client
 import GRPC
+import Units
 
 /// How to connect to a cluster whose nodes have certificates.
 struct ClientFlags: ParsableArguments {
@@ -20,11 +21,16 @@ struct ClientFlags: ParsableArguments {
     help: ArgumentHelp("The key of that certificate; else CARILLON_TLS_KEY.", valueName: "file"))
   var tlsKey: String?
 
+  @Option(help: ArgumentHelp("A file with a token; else CARILLON_TOKEN.", valueName: "file"))
+  var tokenFile: String?
+
   /// Reads the files.
   func options() throws -> ClientOptions {
     do throws(CertificateProblem) {
-      return try ClientOptions.reading(
+      var options = try ClientOptions.reading(
         authority: tlsAuthority, certificate: tlsCertificate, key: tlsKey)
+      options.token = try AccessToken.reading(file: tokenFile)
+      return options
     } catch {
       throw ValidationError(error.description)
     }

@@ -36,7 +36,7 @@ import Testing
   @Test func everyGlobalOptionMayPrecedeTheCommand() {
     let words = GlobalOptions.helpMessage().matches(of: /--[a-z][a-z-]+/).map { String($0.output) }
     let options = Set(words).subtracting(["--help"])
-    #expect(options.count == 6)
+    #expect(options.count == 7)
     #expect(options.isSubset(of: GlobalOptions.names))
   }
 

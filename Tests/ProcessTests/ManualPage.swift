@@ -27,7 +27,9 @@ struct ManualPage {
     var script = """
       set -euo pipefail
       cd '\(directory)'
+      export HOME="$PWD"
       export PATH='\(Products.directory)':"$PATH"
+      ln -s '\(URL(filePath: #filePath).deletingLastPathComponent().path)/../../cluster' cluster
       trap 'kill -9 $(jobs -p) 2>/dev/null || true' EXIT
 
       """

@@ -9,6 +9,8 @@ internal import Units
 struct Cluster {
   let client: Client
   let context: Context
+  /// With what the client connects.
+  let options: ClientOptions
   /// For one call.
   let timeout: Timeout
   /// How long a command may wait in all; nil without `--timeout`.
@@ -17,12 +19,18 @@ struct Cluster {
 
   static func connect(_ options: GlobalOptions) async throws -> Cluster {
     let context = try Context.resolve(flags: options.endpoint)
+    return try await connect(options, context, context.clientOptions(options))
+  }
+
+  static func connect(
+    _ options: GlobalOptions, _ context: Context, _ clientOptions: ClientOptions
+  ) async throws -> Cluster {
     let timeout = try options.callTimeout()
     let client = try await Client.connect(
-      to: context.addresses, options: context.clientOptions(options),
+      to: context.addresses, options: clientOptions,
       on: MultiThreadedEventLoopGroup.singleton.any())
     return Cluster(
-      client: client, context: context, timeout: timeout,
+      client: client, context: context, options: clientOptions, timeout: timeout,
       limit: options.timeout == nil ? nil : timeout, output: options.outputFormat)
   }
 

@@ -2,13 +2,14 @@ internal import Certificates
 internal import Client
 internal import GRPC
 internal import Messages
+internal import Units
 
 /// Where the cluster is: `--endpoint`, else `CARILLON_ENDPOINTS`, else the nearest context file.
 ///
 /// A context file is JSON: `{"cluster": "name", "endpoints": ["host:port", …]}`, and may have
 /// `"authority": "file"`. It is looked for under `CARILLON_CONTEXT`, then as
 /// `.carillon/context.json` or `.quickstart/context.json` in the working directory and those above
-/// it, then as `~/.config/carillon/context.json`.
+/// it, then as `~/.config/carillon/context.json`. Without any, the last login counts.
 struct Context {
   var addresses: [Address]
   /// Where the addresses come from, for error messages.
@@ -43,6 +44,9 @@ struct Context {
     }
     for path in candidates {
       if let context = try read(path) { return context }
+    }
+    if let login = try Logins.ofUser?.read().first {
+      return Context(addresses: login.addresses, origin: "your last 'clusterctl login'")
     }
     return try parse([fallback], origin: "the default, since no context file was found")
   }
@@ -90,8 +94,25 @@ struct Context {
   }
 
   /// How to connect to `addresses`: with TLS if a flag, the environment or the context file names an
-  /// authority.
-  func clientOptions(_ flags: GlobalOptions) throws(Problem) -> ClientOptions {
+  /// authority. A login to these addresses adds what none of them names.
+  func clientOptions(
+    _ flags: GlobalOptions, logins: Logins? = .ofUser
+  ) throws(Problem) -> ClientOptions {
+    let login = try logins?.read().first { $0.covers(addresses) }
+    var options = try transport(flags, authority: authority ?? login?.authority)
+    // Whoever names a certificate wants to be known by it, and a token would count first.
+    let remembered = options.certificates?.own == nil ? login?.token : nil
+    do throws(CertificateProblem) {
+      try options.setToken(
+        try AccessToken.reading(file: flags.tokenFile) ?? remembered, for: addresses)
+    } catch {
+      throw Problem(error, status: .usage)
+    }
+    return options
+  }
+
+  /// - Parameter authority: counts unless a flag or the environment names one.
+  func transport(_ flags: GlobalOptions, authority: String?) throws(Problem) -> ClientOptions {
     let variable = Terminal.variable("CARILLON_TLS_AUTHORITY") ?? ""
     let ownAuthority = flags.tlsAuthority == nil && variable.isEmpty ? authority : nil
     do throws(CertificateProblem) {
@@ -101,9 +122,19 @@ struct Context {
     } catch {
       var problem = Problem(error, status: .usage)
       if ownAuthority != nil, problem.hint == nil {
-        problem.hint = "\(origin) names the authority's file: correct it there"
+        problem.hint =
+          self.authority == nil
+          ? "run 'clusterctl logout', and log in again"
+          : "\(origin) names the authority's file: correct it there"
       }
       throw problem
     }
+  }
+}
+
+extension ClientOptions {
+  /// Nil in plain text.
+  var certificates: CertificateSet? {
+    if case .tls(let credentials, _, _) = security { credentials.current } else { nil }
   }
 }

@@ -29,6 +29,16 @@ enum Terminal {
   static func replaceErrorLine(_ line: String) { write("\r\u{1B}[K" + line, to: 2) }
   static func printError(_ line: String) { write(LogText.printableLines(line) + "\n", to: 2) }
 
+  static var isInputTerminal: Bool { isatty(0) == 1 }
+
+  /// Reads a line from the terminal.
+  static func ask(_ question: String, isSecret: Bool = false) -> String {
+    // getpass(3) turns the echo off, and returns a buffer of its own.
+    if isSecret { return unsafe getpass(question).map { unsafe String(cString: $0) } ?? "" }
+    write(question, to: 2)
+    return readLine() ?? ""
+  }
+
   private static func write(_ text: String, to descriptor: Int32) {
     var rest = Array(text.utf8)[...]
     while !rest.isEmpty {

@@ -1,0 +1,118 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct AuditCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "audit", abstract: "Show who changed what, and who was refused.",
+    subcommands: [AuditList.self, AuditRetention.self], defaultSubcommand: AuditList.self)
+}
+
+struct AuditList: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "list", abstract: "List audit events, the newest first.",
+    discussion: """
+      Examples:
+        clusterctl audit --since 1d --who night-shift
+        clusterctl audit --refused -o json
+      """, aliases: ["ls"])
+
+  @OptionGroup var global: GlobalOptions
+  @Option(help: "A span before now, or a time (local unless it has Z or an offset).") var since:
+    String?
+  @Option(help: "Likewise.") var until: String?
+  @Option(help: "Only of this person or program.") var who: String?
+  @Option(help: "Only of this method, such as DeleteJob.") var method: String?
+  @Option(help: "Only where the subject contains this.") var subject: String?
+  @Flag(help: "Only refusals.") var refused = false
+  @Option(name: [.customShort("n"), .long], help: "The most events to list, from 1.") var limit =
+    100
+
+  func run(on cluster: Cluster) async throws {
+    try Problem.check(rows: limit)
+    let now = TimeText.now()
+    let filter = try filter(now: now)
+    let events = try await Listing<AuditEvent>(limit: limit) { size, token in
+      let page: ListAuditEventsResponse = try await cluster.read(
+        Methods.AccessService.listAuditEvents,
+        ListAuditEventsRequest(pageSize: size, pageToken: token, filter: filter))
+      return (page.events, page.nextPageToken)
+    }
+    Printer(format: cluster.output).list(events.items, names: \.id) { events, isWide in
+      var table = Table(
+        ["TIME", "WHO", "FROM", "WHAT", "RESULT", "SUBJECT"].map { .init($0) },
+        width: isWide ? nil : Terminal.width)
+      for event in events {
+        let time = event.time ?? .epoch
+        table.add([
+          isWide ? time.description : TimeText.moment(time, now: now), event.principal, event.peer,
+          event.method, AuditList.result(event), event.subject,
+        ])
+      }
+      return table
+    }
+    events.reportTruncation("-n")
+  }
+
+  private func filter(now: Instant) throws(Problem) -> String {
+    var terms = refused ? ["code != 0"] : []
+    for case (let text?, let comparison) in [(since, ">="), (until, "<=")] {
+      guard let time = SpanText.moment(text, now: now) else {
+        throw Problem("'\(text)' is no span or moment", hint: "as in 24h", status: .usage)
+      }
+      terms.append(FilterText.term("time", "\(time.local)", by: comparison))
+    }
+    if let method {
+      // A misspelt name must not look as if nothing had happened.
+      let names = Methods.all.map { String($0.name) }
+      guard names.contains(method) else {
+        let hint = Suggestion.nearest(to: method, in: names).map { "did you mean '\($0)'?" }
+        throw Problem("'\(method)' is no method", hint: hint ?? "as in DeleteJob", status: .usage)
+      }
+      terms.append(FilterText.term("method", method))
+    }
+    if let who { terms.append(FilterText.term("principal", who)) }
+    if let subject { terms.append(FilterText.term("subject", subject, by: ":")) }
+    return terms.joined(separator: " AND ")
+  }
+
+  private static func result(_ event: AuditEvent) -> String {
+    let times = event.count > 1 ? " \(NumberText.grouped(event.count)) times" : ""
+    if event.code != 0 { return "refused\(times) (\(event.reason))" }
+    return (event.reason.isEmpty ? "done" : event.reason.lowercased()) + times
+  }
+}
+
+struct AuditRetention: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "retention", abstract: "Show or set how long audit events are kept.",
+    discussion: """
+      Examples:
+        clusterctl audit retention
+        clusterctl audit retention 400d
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "From 1h to 3660d.") var span: String?
+
+  func run(on cluster: Cluster) async throws {
+    let settings: Settings
+    if let span {
+      guard let age = SpanText.parse(span), age >= .hours(1), age <= .hours(24 * 3_660) else {
+        throw Problem("'\(span)' is no span from 1h to 3660d", hint: "as in 400d", status: .usage)
+      }
+      settings = try await cluster.write(
+        Methods.SettingsService.updateSettings,
+        UpdateSettingsRequest(settings: Settings(auditAge: age), updateMask: ["audit_age"]))
+    } else {
+      settings = try await cluster.read(Methods.SettingsService.getSettings, GetSettingsRequest())
+    }
+    guard let age = settings.auditAge.map(TimeText.span) else {
+      throw Problem(
+        "there are audit events once all nodes run the newer release", status: .unavailable)
+    }
+    Printer(format: cluster.output).object(Settings(auditAge: settings.auditAge), name: age) {
+      ["audit events are kept for \(age)"]
+    }
+  }
+}

@@ -1,0 +1,140 @@
+internal import ArgumentParser
+internal import Certificates
+internal import Client
+internal import GRPC
+internal import Messages
+internal import Units
+
+struct LoginCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "login", abstract: "Remember a cluster, its authority and your token.",
+    discussion: """
+      It asks for the token, or reads it from --token-file or standard input. Without --tls-authority \
+      it shows the authority that the node names, for you to compare with 'clusterctl cert show \
+      pki/authority.pem'.
+
+      Examples:
+        clusterctl login 10.0.0.1:7600
+        clusterctl login 10.0.0.1:7600 --tls-authority authority.pem --token-file token
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "A node of the cluster (default: as for other commands).") var address: String?
+  @Option(help: "Trust the node's authority if it has this fingerprint.") var fingerprint: String?
+
+  func run() async throws {
+    let context =
+      try address.map { try Context.parse([$0], origin: "the command line") }
+      ?? Context.resolve(flags: global.endpoint)
+    let logins = try Logins.required()
+    let known = try logins.read().first { $0.overlaps(context.addresses) }?.authority
+    var options = try context.transport(
+      global, authority: context.authority ?? (fingerprint == nil ? known : nil))
+    if options.certificates == nil, let authority = try await confirmedAuthority(of: context) {
+      options = try context.transport(global, authority: logins.keep([authority]))
+    }
+    let token = try readToken()
+    do { try options.setToken(token, for: context.addresses) } catch {
+      throw Problem(error, status: .usage)
+    }
+    let cluster = try await Cluster.connect(global, context, options)
+    let identity: WhoAmIResponse = try await cluster.read(
+      Methods.AccessService.whoAmI, WhoAmIRequest())
+    guard identity.means == "token" else {
+      throw Problem(
+        "the cluster does not know this token, or it has ended",
+        hint: "access control is off there, so you need none", status: .notPermitted)
+    }
+    // Who may not read the status would only add a refusal to the audit events.
+    let isViewer = identity.bindings.contains { $0.role.covers(.viewer) }
+    let addresses = isViewer ? await cluster.knownAddresses() : context.addresses
+    await cluster.close()
+    try logins.add(token, for: addresses, options)
+    Printer(format: cluster.output).object(identity, name: identity.principal) {
+      AccessText.lines(identity) + ["the token is kept in \(logins.path)"]
+    }
+    if let usual = try? Context.resolve(flags: []), !usual.addresses.allSatisfy(addresses.contains)
+    {
+      Terminal.printError(
+        "note: \(usual.origin) names other addresses, so commands need --endpoint \(addresses[0])")
+    }
+    if (try? AccessToken.reading(file: nil)).map({ $0 != token }) == true {
+      Terminal.printError("note: CARILLON_TOKEN is set, and counts before this login")
+    }
+  }
+
+  private func readToken() throws(Problem) -> AccessToken {
+    do throws(CertificateProblem) {
+      if global.tokenFile != nil, let token = try AccessToken.reading(file: global.tokenFile) {
+        return token
+      }
+      let typed =
+        Terminal.isInputTerminal
+        ? Bytes(Terminal.ask("token: ", isSecret: true).utf8)
+        : (try? SmallFile.read("-", limit: 4_096)) ?? []
+      if typed.isEmpty, let token = try AccessToken.reading(file: nil) { return token }
+      return try AccessToken(saved: typed, in: "the input")
+    } catch {
+      throw Problem(error, status: .usage)
+    }
+  }
+
+  /// The authority that the node names, once the user has vouched for it. Nil for a node on this
+  /// machine that speaks plain text.
+  private func confirmedAuthority(of context: Context) async throws -> ParsedCertificate? {
+    let address = context.addresses[0]
+    let chain: [FoundCertificate]
+    do {
+      chain = try await FoundCertificate.shown(by: address, within: global.callTimeout())
+    } catch {
+      if address.isLoopback && fingerprint == nil { return nil }
+      throw error
+    }
+    guard let authority = chain.last?.certificate, authority.isIssued(by: authority) else {
+      throw Problem(
+        "\(address) does not show its authority", hint: "name it with --tls-authority FILE",
+        status: .usage)
+    }
+    let shown = "\(address) names the authority '\(authority.subject)', \(authority.fingerprint)"
+    if let fingerprint {
+      let digits = fingerprint.lowercased().filter { $0 != ":" }.suffix(64)
+      if digits == authority.fingerprint.description.suffix(64) { return authority }
+      throw Problem(
+        "\(shown), and not the one that you expect", hint: "no token was sent", status: .unavailable
+      )
+    }
+    guard Terminal.isInputTerminal else {
+      throw Problem(
+        shown,
+        hint: "if that is the right one, add --fingerprint with it; or use --tls-authority FILE",
+        status: .usage)
+    }
+    Terminal.printError(shown)
+    guard ["y", "yes"].contains(Terminal.ask("is that your cluster's? [y/N] ").lowercased()) else {
+      throw Problem("the authority is not trusted, and no token was sent", status: .failed)
+    }
+    return authority
+  }
+}
+
+struct LogoutCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "logout", abstract: "Forget your token for a cluster. It stays valid.",
+    discussion: """
+      Examples:
+        clusterctl logout
+        clusterctl logout --endpoint 10.0.0.1:7600
+      """)
+
+  @OptionGroup var global: GlobalOptions
+
+  func run() async throws {
+    let addresses = try Context.resolve(flags: global.endpoint).addresses
+    let logins = try Logins.required()
+    guard try logins.read().contains(where: { $0.overlaps(addresses) }) else {
+      return Terminal.print("you are not logged in to \(addresses[0])")
+    }
+    try logins.update { $0.removeAll { $0.overlaps(addresses) } }
+    Terminal.print("logged out of \(addresses[0])")
+  }
+}

@@ -1,0 +1,123 @@
+internal import Certificates
+internal import GRPC
+internal import Glibc
+internal import Messages
+internal import Units
+
+/// A user's token for one cluster.
+struct Login: Hashable {
+  /// As the user gave them, and then those of the members.
+  var addresses: [Address]
+  var token: AccessToken
+  /// The file with the nodes' authority; nil in plain text.
+  var authority: String?
+
+  /// A token goes only to addresses of its own cluster.
+  func covers(_ others: [Address]) -> Bool { others.allSatisfy(addresses.contains) }
+  func overlaps(_ others: [Address]) -> Bool { others.contains(where: addresses.contains) }
+}
+
+/// A user's logins, the newest first. They are not in the context files, which people share.
+struct Logins {
+  let directory: String
+  var path: String { directory + "/logins.json" }
+
+  private static let most = 100
+
+  /// Nil without a home directory.
+  static var ofUser: Logins? {
+    Terminal.variable("HOME").flatMap {
+      $0.isEmpty ? nil : Logins(directory: $0 + "/.config/carillon")
+    }
+  }
+
+  static func required() throws(Problem) -> Logins {
+    guard let ofUser else {
+      throw Problem("HOME is not set, so there is no place to keep a token", status: .usage)
+    }
+    return ofUser
+  }
+
+  func read() throws(Problem) -> [Login] {
+    // After `su`, HOME may be the directory of another user.
+    guard unsafe access(path, R_OK) == 0,
+      let text = try JSONFile.text(path, limit: 1 << 20, status: .usage)
+    else { return [] }
+    // The usual message about JSON shows the line, which has a token.
+    let damaged = Problem("\(path) is damaged", hint: "delete it, and log in again", status: .usage)
+    guard let items = (try? JSON(parsing: text))?.elements else { throw damaged }
+    return try items.map { (item) throws(Problem) in
+      let addresses = (item["endpoints"]?.elements ?? []).compactMap { Address($0.text ?? "") }
+      guard !addresses.isEmpty, let token = try? AccessToken(checking: item["token"]?.text ?? "")
+      else {
+        throw damaged
+      }
+      return Login(addresses: addresses, token: token, authority: item["authority"]?.text)
+    }
+  }
+
+  /// Replaces earlier logins to the same cluster.
+  func add(_ token: AccessToken, for addresses: [Address], _ options: ClientOptions) throws(Problem)
+  {
+    var login = Login(addresses: [], token: token)
+    for address in addresses where !login.addresses.contains(address) {
+      login.addresses.append(address)
+    }
+    if let authorities = options.certificates?.authorities {
+      login.authority = try keep(authorities)
+    }
+    try update { logins in logins = [login] + logins.filter { !$0.overlaps(addresses) } }
+  }
+
+  /// Copies certificates of authorities beside the logins, and returns the file.
+  func keep(_ authorities: [ParsedCertificate]) throws(Problem) -> String {
+    let file =
+      "\(directory)/authority-\(ContentHash(of: authorities.text).description.suffix(16)).pem"
+    try write { FileWrite(path: file, content: authorities.text) }
+    return file
+  }
+
+  func update(_ change: (inout [Login]) -> Void) throws(Problem) {
+    try write { () throws(Problem) in
+      var logins = try read()
+      change(&logins)
+      let items = logins.prefix(Logins.most).map { login in
+        JSON.object([
+          .init("endpoints", .array(login.addresses.map { .string($0.description) })),
+          .init("token", .string(login.token.secret)),
+          .init("authority", login.authority.map { .string($0) } ?? .null),
+        ])
+      }
+      // The new file gets the mode of the old one.
+      _ = unsafe chmod(path, 0o600)
+      return FileWrite(
+        path: path, content: Bytes((JSON.array(items).encoded + "\n").utf8), isSecret: true)
+    }
+  }
+
+  /// Under a lock, so that two commands at once lose no token.
+  private func write(_ make: () throws(Problem) -> FileWrite) throws(Problem) {
+    let lock: Int32
+    do {
+      try FileSystem.makeDirectory(FileSystem.parent(of: directory))
+      try FileSystem.makeDirectory(directory)
+      lock = try FileSystem.lock(directory)
+    } catch { throw Problem(error, status: .disk) }
+    defer { FileSystem.unlock(lock) }
+    let write = try make()
+    do { try write.run() } catch { throw Problem(error, status: .disk) }
+  }
+}
+
+extension Cluster {
+  /// The addresses in use, and those of all members if the caller may see them.
+  func knownAddresses() async -> [Address] {
+    let status: ClusterStatus? = try? await read(
+      Methods.ClusterService.getStatus, GetStatusRequest(local: true))
+    // The loopback addresses of a remote cluster are somebody else's here.
+    let isLocal = context.addresses.allSatisfy(\.isLoopback)
+    return context.addresses
+      + (status?.members ?? []).compactMap { Address($0.address) }
+      .filter { options.isConfidential($0) && (isLocal || !$0.isLoopback) }
+  }
+}

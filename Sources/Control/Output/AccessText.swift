@@ -1,0 +1,63 @@
+internal import Messages
+internal import Units
+
+/// Roles, identities and reports for people.
+enum AccessText {
+  static func date(_ time: Instant) -> String { String(time.description.prefix(10)) }
+
+  /// `module datacenter, in queue nightly`.
+  static func scope(_ binding: Binding) -> String {
+    let parts = [("names", binding.names), ("module", binding.modules), ("queue", binding.queues)]
+      .filter { !$1.isEmpty }.map { "\($0) \($1.joined(separator: " or "))" }
+    return parts.isEmpty ? "everything" : parts.joined(separator: ", in ")
+  }
+
+  static func quota(_ binding: Binding) -> String? {
+    guard let quota = binding.quota else { return nil }
+    var parts: [String] = []
+    if quota.callsPerSecond > 0 { parts.append("\(quota.callsPerSecond) calls/s") }
+    if quota.streams > 0 { parts.append(counted(UInt64(quota.streams), "stream")) }
+    if quota.bytesPerSecond > 0 { parts.append("\(ByteCount(quota.bytesPerSecond))/s") }
+    return parts.joined(separator: ", ")
+  }
+
+  /// `operator of module datacenter, at most 100 calls/s`.
+  static func role(_ binding: Binding) -> String {
+    "\(binding.role.name) of \(scope(binding))" + (quota(binding).map { ", at most \($0)" } ?? "")
+  }
+
+  static func lines(_ identity: WhoAmIResponse) -> [String] {
+    var first = "you are \(identity.principal)"
+    if !identity.means.isEmpty { first += ", by \(identity.means)" }
+    if let end = identity.expireTime { first += ", until \(date(end))" }
+    if identity.accessEnabled && identity.role == .unspecified { first += ", and have no role" }
+    return [first] + identity.bindings.map { "  \(role($0)) (binding \($0.name))" }
+      + (identity.accessEnabled ? [] : ["access control is off: everybody may do everything"])
+  }
+
+  static func lines(_ report: AccessReport) -> [String] {
+    if report.enabled { return ["access control is on already: see 'clusterctl audit --refused'"] }
+    func why(_ principal: String) -> String {
+      principal == "anonymous" ? "no token" : "\(principal) lacks the role"
+    }
+    var refused = report.workers.map { "  external worker '\($0.worker)' (\(why($0.principal)))" }
+    for caller in report.callers {
+      var what = caller.calls > 0 ? ["\(counted(caller.calls, "call")) in the last hour"] : []
+      if caller.openStreams > 0 { what.append(counted(UInt64(caller.openStreams), "open stream")) }
+      refused.append(
+        "  \(what.joined(separator: " and ")) from \(caller.peer) (\(why(caller.principal))): "
+          + caller.methods.prefix(6).joined(separator: ", ")
+          + (caller.methods.count > 6 ? ", …" : ""))
+    }
+    let heading =
+      refused.isEmpty
+      ? "nobody who called in the last hour would be refused" : "would be refused from now on:"
+    return [heading] + refused
+      + report.silentNodes.map { "\($0) does not answer, so its callers are missing" }
+      + report.obstacles.map { "cannot be switched on: \($0)" }
+  }
+
+  private static func counted(_ count: UInt64, _ noun: String) -> String {
+    "\(NumberText.grouped(count)) \(noun)\(count == 1 ? "" : "s")"
+  }
+}
