@@ -19,12 +19,18 @@ public struct CallRetryPolicy: Hashable, Sendable {
   /// The wait before the second attempt. Each further wait is 1.6 times as long.
   public var initialBackoff = Timeout.milliseconds(20)
   public var maxBackoff = Timeout.seconds(2)
-  /// Hedging: after this much silence, a call that can be repeated safely is also sent to another
-  /// address. Further attempts follow, each after twice the time, while there are addresses. Nil
-  /// turns it off.
+  /// Hedging: after this much silence, and a microsecond for each byte of the request, a call that
+  /// can be repeated safely is also sent to another address. Further attempts follow, each after twice
+  /// the time, while there are addresses. Nil turns it off.
   public var hedge: Timeout? = .milliseconds(150)
 
   public init() {}
+
+  /// When the first hedged attempt of a request begins. A large request takes long at a healthy node
+  /// too, and its copies would only triple the cluster's work.
+  func hedgeDelay(requestBytes: Int) -> Timeout? {
+    hedge.map { $0 + .microseconds(Int64(requestBytes)) }
+  }
 
   /// How an attempt ended.
   public struct Outcome: Hashable, Sendable {

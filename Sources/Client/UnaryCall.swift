@@ -35,7 +35,9 @@ public final class UnaryCall {
 
   func start() {
     attempt(at: channel.preferred)
-    if let hedge = options.retry.hedge, options.isRepeatable { scheduleHedge(after: hedge) }
+    if let hedge = options.retry.hedgeDelay(requestBytes: request.count), options.isRepeatable {
+      scheduleHedge(after: hedge)
+    }
   }
 
   /// Ends the call; the completion receives CANCELLED.

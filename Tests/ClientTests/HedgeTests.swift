@@ -26,6 +26,13 @@ import Units
     return router
   }
 
+  @Test func largeRequestIsNotSentAgainWhileAHealthyNodeWorksOnIt() {
+    let delays = [200, 4_000_000].map {
+      CallRetryPolicy().hedgeDelay(requestBytes: $0)?.milliseconds
+    }
+    #expect(delays == [150, 4_150])
+  }
+
   @Test func asksFurtherAddressesWhileNodesAreSilent() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
