@@ -4,6 +4,7 @@ import NIOCore
 import NIOPosix
 import Replica
 import StateMachine
+import Units
 
 /// Work that would block the event loop for too long.
 extension Node {
@@ -34,11 +35,18 @@ extension Node {
 
   /// Continues a query whose reads found many records. The replica bounds how many there are.
   func evaluate(_ id: StoreReadID, _ query: QueryRun, _ found: QueryRun.Found) {
+    let records = found.reduce(0) { $0 + $1.count }
     runInBackground {
       query.resume(found)
     } then: { [weak self] next in
       guard let self, end == nil else { return }
-      step(.evaluated(id, next))
+      guard case .read = next,
+        let pause = scanPacer.pause(after: records, applied: appliedPosition.index, now: turn.now)
+      else { return step(.evaluated(id, next)) }
+      turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(pause.microseconds)) {
+        [weak self] in
+        self?.step(.evaluated(id, next))
+      }
     }
   }
 
