@@ -1,7 +1,7 @@
 import Units
 
-/// Maps the ids of records to their places in a slab: open addressing with linear probing, at most
-/// half full.
+/// Maps the ids of records to their places in a slab: open addressing with linear probing, about
+/// half full at most.
 ///
 /// This program generates the ids, so nobody can make them collide on purpose, and one
 /// multiplication spreads them well enough. A `Dictionary` would pay for a stronger hash. Eight
@@ -10,7 +10,7 @@ import Units
 ///
 /// Its partitions grow independently, for the reason given at `PartitionedDictionary`.
 struct PlaceTable: Sendable {
-  private var partitions = ContiguousArray(repeating: Partition(), count: 1 << PlaceTable.bits)
+  private var partitions = ContiguousArray((0..<1 << PlaceTable.bits).map { Partition(number: $0) })
   private(set) var count = 0
 
   fileprivate static let bits: UInt64 = 8
@@ -51,6 +51,11 @@ private struct Partition: Sendable {
   private var count = 0
   /// 64 - log2 of the number of groups of eight cells.
   private var shift: UInt64 = 64
+  /// It doubles above this load, in 896ths: from 29 to 57 %. Partitions fill evenly, so with one
+  /// limit all of them would double within the same few entries.
+  private let mostLoad: Int
+
+  init(number: Int) { mostLoad = 256 + number }
 
   func place(of id: RecordID) -> Int32? {
     guard count > 0 else { return nil }
@@ -60,7 +65,7 @@ private struct Partition: Sendable {
 
   /// Returns whether it is new.
   mutating func set(_ id: RecordID, to place: Int32) -> Bool {
-    if 2 * (count + 1) > cells.count { resize(to: max(16, cells.count * 2)) }
+    if 896 * (count + 1) > mostLoad * cells.count { resize(to: max(16, cells.count * 2)) }
     let found = find(id)
     let isNew = cells[found].id == .none
     if isNew { count += 1 }

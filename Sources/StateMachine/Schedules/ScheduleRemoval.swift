@@ -65,14 +65,10 @@ extension StateMachine {
   mutating func removeSchedules(
     of job: Int32, principal: String?, _ output: inout ApplyOutput
   ) {
-    let ids = jobs[job: job].schedules
-    guard !ids.isEmpty else { return }
+    guard !jobs[job: job].schedules.isEmpty else { return }
     let id = jobs[job: job].id
     var removal = ScheduleRemoval(job: id, jobName: jobs[job: job].name, principal: principal)
-    removal.left =
-      ids.compactMap { schedules.place(of: $0) }
-      .map { ScheduleRemoval.Item(schedules[$0]) }[...]
-    schedules.removeAll(of: id)
+    removal.left = schedules.removeAll(of: id, onProgress: output.onProgress)[...]
     jobs[job: job].schedules = []
     guard splitsLongWork, removal.left.count > StateMachine.removedPerEntry else {
       for item in removal.left { remove(item, removal, &output) }

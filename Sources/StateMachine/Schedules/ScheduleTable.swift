@@ -58,20 +58,31 @@ struct ScheduleTable: Sendable {
     removeStaleItems()
   }
 
-  /// Removes all schedules of a job in one pass.
-  mutating func removeAll(of job: RecordID) {
+  /// Removes all schedules of a job in one pass, and returns them sorted by id.
+  ///
+  /// - Parameter onProgress: lets a node send heartbeats, since there may be a million.
+  mutating func removeAll(of job: RecordID, onProgress: (() -> Void)?) -> [ScheduleRemoval.Item] {
+    var removed: [ScheduleRemoval.Item] = []
     // Works on indexes, because a schedule has many fields and is expensive to copy.
     var kept = 0
     for place in schedules.indices {
+      if place % 1_024 == 0 { onProgress?() }
       if schedules[place].job == job {
+        removed.append(ScheduleRemoval.Item(schedules[place]))
         names[Name(job: job, name: schedules[place].name)] = nil
         continue
       }
       if kept < place { schedules.swapAt(kept, place) }
       kept += 1
     }
-    schedules.removeLast(schedules.count - kept)
+    while schedules.count > kept {
+      schedules.removeLast(min(1_024, schedules.count - kept))
+      onProgress?()
+    }
+    // One pass is much cheaper than to take their timers from the heap one by one.
+    if removed.count > max(1_024, schedules.count / 8) { rebuildTimers() }
     removeStaleItems()
+    return removed
   }
 
   /// Updates the indexes after a schedule changed.
@@ -87,11 +98,15 @@ struct ScheduleTable: Sendable {
       schedules[place].timer = next
       due.insert(next, schedules[place].id, 0)
       if due.needsRebuild(live: schedules.count) {
-        ScheduleTable.trim(&due, of: schedules)
-        for place in schedules.indices where !isTimed(place) { schedules[place].timer = .epoch }
+        rebuildTimers()
       }
     }
     removeStaleItems()
+  }
+
+  private mutating func rebuildTimers() {
+    ScheduleTable.trim(&due, of: schedules)
+    for place in schedules.indices where !isTimed(place) { schedules[place].timer = .epoch }
   }
 
   /// Whether the timer that was set last is still valid.
