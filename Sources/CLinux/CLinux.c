@@ -326,6 +326,8 @@ int32_t carillon_set_nonblocking(int32_t descriptor) {
 
 void carillon_forbid_dumps(void) { prctl(PR_SET_DUMPABLE, 0, 0, 0, 0); }
 
+void carillon_name_thread(const char *name) { prctl(PR_SET_NAME, name); }
+
 void carillon_ignore_broken_pipes(void) { signal(SIGPIPE, SIG_IGN); }
 
 uint64_t carillon_hard_limit(int32_t resource) {

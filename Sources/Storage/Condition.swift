@@ -1,3 +1,4 @@
+import CLinux
 import Glibc
 
 /// A mutex and a condition variable, for a queue between the event loop and a thread. A signal that
@@ -83,9 +84,7 @@ struct SystemThread: Sendable {
       { argument in
         guard let argument = unsafe argument else { return nil }
         let start = unsafe Unmanaged<Start>.fromOpaque(argument).takeRetainedValue()
-        // The name is optional: without /proc the thread has none.
-        let comm = try? OpenFile("/proc/thread-self/comm", .update)
-        try? comm?.write(Array(start.name.utf8), at: 0)
+        unsafe carillon_name_thread(start.name)
         start.body()
         return nil
       }, unsafe box.toOpaque())

@@ -141,6 +141,9 @@ int32_t carillon_opened_file(int32_t descriptor, carillon_file_t *file);
 // Gives memory that the process has freed back to the kernel.
 void carillon_trim_memory(void);
 
+// Names the calling thread; the kernel keeps 15 bytes.
+void carillon_name_thread(const char *name);
+
 // Explains aborts: if a thread whose name begins with prefix (at most 15 bytes) aborts, the process
 // writes sentence (at most 511 bytes) to standard error and exits with status. Other aborts are
 // unchanged. Copies both texts. Call it once, before such threads exist.
