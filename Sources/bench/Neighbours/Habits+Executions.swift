@@ -65,7 +65,11 @@ struct CancelledBatches: Habit {
   let about = "every five seconds a job is deleted that has 10,000 waiting executions"
 
   func act(_ client: HabitClient) async throws {
+    var round = 0
     try await client.again(every: .seconds(5)) {
+      // The last job keeps its name until all of its executions are cancelled.
+      round += 1
+      let name = "\(name)-\(round)"
       try await client.makeJob(name)
       // In small batches, so that the deletion is the demanding part.
       let batch = client.batch(name, 100)

@@ -101,6 +101,8 @@ struct NeighboursRun: Sendable {
       try await client(calls).makeJob(
         MeasuredClient.job, queue: MeasuredClient.job, handler: LifeLoad.handler)
     } catch let error as CallError where error.status.code == .alreadyExists {}
+    // Lets the disks finish what the habit before has left, which would flatter the ratio.
+    if extent == .full { try await Task.sleep(for: .seconds(5)) }
     // A minute is enough for the undisturbed latency.
     let alone = try await latencies(try await leader(calls), on: loop, seconds: min(seconds, 60))
     let before = try await status(calls)
@@ -121,7 +123,8 @@ struct NeighboursRun: Sendable {
     var habitError: String?
     do { try await acting.value } catch is CancellationError {} catch { habitError = "\(error)" }
     for habit in habits { try await habit.cleanUp(second) }
-    let after = try await waitUntilProcessed(calls, waiting: before.waiting)
+    let after = try await waitUntilProcessed(
+      calls, waiting: before.waiting, atMost: .seconds(habits.count > 1 ? 30 : 600))
     await calls.close()
     return NeighbourRow(
       habit: habits.count == 1 ? habits[0].name : "all \(habits.count) habits", alone: alone,
@@ -160,11 +163,14 @@ struct NeighboursRun: Sendable {
 
   /// Waits until the cluster has processed what the habits left, so that the next measurement
   /// starts undisturbed.
-  private func waitUntilProcessed(_ client: Client, waiting: UInt64) async throws -> ClusterStatus {
+  private func waitUntilProcessed(_ client: Client, waiting: UInt64, atMost limit: Duration)
+    async throws -> ClusterStatus
+  {
+    let end = ContinuousClock.now + limit
     var last = try await status(client)
     var least = last.waiting
     var secondsLeft = 60
-    while last.waiting > waiting, secondsLeft > 0 {
+    while last.waiting > waiting, secondsLeft > 0, .now < end {
       try await Task.sleep(for: .seconds(1))
       last = try await status(client)
       secondsLeft = last.waiting < least ? 60 : secondsLeft - 1
