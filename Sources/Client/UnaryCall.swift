@@ -19,6 +19,8 @@ public final class UnaryCall {
   private var timer: Scheduled<Void>?
   private var metadata: Metadata
   private var refusals = TLSRefusals()
+  /// A node's answer that it has no leader, which says more than that another node is down.
+  private var noLeader: CallError?
 
   init(
     _ channel: ClusterChannel, _ path: String, _ request: Bytes, _ options: CallOptions,
@@ -97,6 +99,7 @@ public final class UnaryCall {
     let error = CallError(
       status: reply.status, address: channel.addresses[place], attempts: attempts,
       isFromServer: reply.isFromServer, trailers: reply.trailers)
+    if reply.isFromServer, failure.reason == .noLeader { noLeader = error }
     refusals.record(TLSRefusal(error), at: place, channel.turn.now)
     // Another open attempt may still succeed.
     guard open.isEmpty else { return }
@@ -109,7 +112,9 @@ public final class UnaryCall {
         isRepeatable: options.isRepeatable, left: deadline - channel.turn.now,
         jitter: channel.jitter())
     switch decision {
-    case .giveUp: finish(.failure(error))
+    case .giveUp:
+      noLeader?.attempts = attempts
+      finish(.failure(reply.wasNotProcessed ? noLeader ?? error : error))
     case .nextAddress(let wait):
       // Retry at the leader that the answer named, or else at the next address.
       let next =
