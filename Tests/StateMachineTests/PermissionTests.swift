@@ -119,6 +119,39 @@ import Units
     #expect(outcomes.map(\.reason) == [nil, nil, nil])
   }
 
+  @Test func moduleDoesNotTakeAlongAJobThatWasMovedAway() {
+    var node = SingleNode.withTwoTeams()
+    node.grant("bob", .operator, Binding(modules: ["ours"]))
+    node.send(
+      .updateJob, UpdateJobRequest(job: Job(name: "ours", module: "theirs"), updateMask: ["module"])
+    )
+    let outcomes = node.apply([
+      Command(.disableModule, DisableModuleRequest(module: "ours"), by: "bob"),
+      Command(.applyModule, SingleNode.module("ours", job: "new"), by: "bob"),
+    ])
+    #expect(outcomes.map(\.reason) == [.permissionDenied, .permissionDenied])
+  }
+
+  @Test func abandonedUploadsPushOutOnlyEachOther() {
+    var node = SingleNode()
+    for number in 0..<StateMachine.mostBundles + 5 {
+      let bundle = Bytes("\(number)".utf8)
+      #expect(ModuleTests.chunk(&node, bundle, 0).isSuccess)
+      if number < 3 { ModuleTests.apply(&node, ModuleTests.manifest("\(number)"), bundle) }
+    }
+    #expect(node.machine.modules.modules[0].history.count == 2)
+    #expect(node.machine.modules.bundles.count == StateMachine.mostBundles)
+  }
+
+  @Test func cancellingOnesOwnEndedExecutionSaysThatItHasEnded() {
+    var node = SingleNode.withTwoTeams()
+    node.grant("bob", .operator, Binding(modules: ["ours"]))
+    let cancel = Command(
+      .cancelExecution, CancelExecutionRequest(execution: node.enqueue("ours")?.text ?? ""),
+      by: "bob")
+    #expect(node.apply([cancel, cancel]).map(\.reason) == [nil, .executionTerminal])
+  }
+
   @Test func rightsAreThoseAtTheCommandsPlaceAndARefusalIsNotKept() {
     var node = SingleNode.withTwoTeams()
     let request = EnqueueRequest(job: "ours")
@@ -148,7 +181,7 @@ import Units
     #expect(node.machine.liveExecution(foreign)?.waiting?.detail.contains("wanda") == true)
     #expect(node.complete(grant) == .refused(.foreignSession), "not even an admin")
     #expect(node.fail(grant) == .refused(.foreignSession))
-    for (job, reason) in [("theirs", Reason.notFound), ("ours", nil)] {
+    for (job, reason) in [("theirs", Reason.permissionDenied), ("ours", nil)] {
       var report = Complete(execution: grant.execution.text, token: grant.token.rawValue)
       report.enqueues = [EnqueueRequest(job: job)]
       let request = CompleteExecutionRequest(session: session.text, complete: report)

@@ -29,7 +29,7 @@ struct CommandScope {
     var names: [String] = []
     for item in items where names.count <= 3 {
       let name = item.kind == .job && !item.target.name.isEmpty ? item.target.name : item.name
-      if !names.contains(name) { names.append(names.count < 3 ? name : "…") }
+      if !name.isEmpty, !names.contains(name) { names.append(names.count < 3 ? name : "…") }
     }
     self.init(items, subject: names.count == 1 ? names[0] : names.joined(separator: ", "))
   }

@@ -43,7 +43,10 @@ extension StateMachine {
       items = shapes.flatMap { running($0.job, in: $0.queue) }
     case .cancelExecution:
       let text = try read(CancelExecutionRequest.self).execution
-      items = [item(execution: text, of: RecordID(text: text).flatMap { job(ofLive: $0) })]
+      // What is not live gets the same refusal whoever asks, and whether it ever existed or not.
+      items =
+        RecordID(text: text).flatMap { job(ofLive: $0) }.map { [item(execution: text, of: $0)] }
+        ?? []
     case .deleteExecution:
       let ended = try command.decode(RetainCommand.init).executions
       items = ended.map { item(execution: $0.execution.text, of: $0.job) }
@@ -85,15 +88,14 @@ extension StateMachine {
       let module = Item(kind: .module, name: manifest.name, target: target, isLookedUp: false)
       let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
       return CommandScope(
-        [module] + declared.flatMap { replacing($0.name) },
+        [module] + movedJobs(of: manifest.name) + declared.flatMap { replacing($0.name) },
         subject: "\(manifest.name) version=\(manifest.release)")
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module
       let declared = modules.place(nameOrID: name).map { modules.modules[$0].definitions } ?? []
-      return CommandScope(
-        [item(module: name)] + declared.flatMap { replacing($0.name) }, subject: name)
-    case .disableModule: items = [item(module: try read(DisableModuleRequest.self).module)]
-    case .deleteModule: items = [item(module: try read(DeleteModuleRequest.self).module)]
+      return scope(module: name, and: declared.flatMap { replacing($0.name) })
+    case .disableModule: return scope(module: try read(DisableModuleRequest.self).module)
+    case .deleteModule: return scope(module: try read(DeleteModuleRequest.self).module)
 
     case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
     case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
@@ -110,7 +112,11 @@ extension StateMachine {
     case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)
     case .enableAccess: return .cluster(try read(EnableAccessRequest.self).principal)
     case .updateSettings:
-      return .cluster(try read(UpdateSettingsRequest.self).updateMask.joined(separator: ", "))
+      let request = try read(UpdateSettingsRequest.self)
+      let age =
+        request.settings?.auditAge.map { ["audit_age=\($0.milliseconds / 3_600_000)h"] } ?? []
+      let others = request.updateMask.filter { age.isEmpty || $0 != "audit_age" }
+      return .cluster((age + others).joined(separator: ", "))
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
       .timeoutAttempts, .retain, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
       .recordAudit:
@@ -185,6 +191,20 @@ extension StateMachine {
     return CommandScope(
       [Item(kind: .schedule, name: text, target: target)],
       subject: place.map { "\(target.name)/\(schedules[$0].name)" })
+  }
+
+  private func scope(module text: String, and others: [Item] = []) -> CommandScope {
+    CommandScope([item(module: text)] + movedJobs(of: text) + others, subject: text)
+  }
+
+  /// Jobs that a module has registered and an update has moved to another. They are still suspended
+  /// and deleted with the first one.
+  private func movedJobs(of text: String) -> [Item] {
+    guard let place = modules.place(nameOrID: text) else { return [] }
+    let (id, name) = (modules.modules[place].id, modules.modules[place].name)
+    return jobs.order.filter { jobs[job: $0].module == id }
+      .map { jobs.directory.target(of: jobs[job: $0].id) }.filter { $0.module != name }
+      .map { Item(kind: .job, name: "", target: $0, isLookedUp: false) }
   }
 
   private func item(module text: String) -> Item {

@@ -60,13 +60,18 @@ extension StateMachine {
   func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
     let rights = access.rights(of: command.principal)
     guard !rights.hasEverywhere(.worker) else { return }
-    for (place, followUp) in followUps.enumerated() {
+    for followUp in followUps {
       guard let slot = jobs.slot(nameOrID: followUp.job) else { continue }
       let job = jobs[version: jobs[job: slot].current].definition
       guard
         rights.serves(queue: job.queue, module: job.module, handler: job.handler)
           || rights.has(.operator, over: job.target)
-      else { throw .unknownReference("follow_ups[\(place)].job", kind: .job, name: followUp.job) }
+      else {
+        throw .denied(
+          Denial(
+            command.principal, rights, method: "Enqueue", needs: .worker, for: .job,
+            named: followUp.job))
+      }
     }
   }
 }

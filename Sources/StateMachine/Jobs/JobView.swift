@@ -82,10 +82,11 @@ extension StateMachine {
         "labels.",
       ])
     let shown = jobs.order.filter {
-      !jobs[job: $0].isHidden && visibility.shows(job: jobs[job: $0].id)
+      !jobs[job: $0].isHidden
     }
     let selected = page.select(
-      shown, key: { self.jobs[job: $0].id.rawValue }, { Rendering.job(self, $0) },
+      shown, key: { self.jobs[job: $0].id.rawValue },
+      isShown: { visibility.shows(job: self.jobs[job: $0].id) }, { Rendering.job(self, $0) },
       { slot, field in
         let job = self.jobs[job: slot]
         let definition = self.jobs[version: job.current].definition
@@ -102,7 +103,8 @@ extension StateMachine {
     return .answer(
       ListJobsResponse(
         jobs: selected.messages, nextPageToken: selected.token,
-        counts: [Count(name: "JOBS", count: UInt64(shown.count))], note: selected.note
+        counts: visibility.isLimited ? [] : [Count(name: "JOBS", count: UInt64(shown.count))],
+        note: selected.note
       ).encoded())
   }
 

@@ -11,8 +11,9 @@ extension StateMachine {
     let place = modules.bundle(command.bundle)
     var bundle = place.map { modules.bundles[$0] } ?? BundleState(hash: command.bundle)
     let isFull = place == nil && modules.bundles.count >= StateMachine.mostBundles
-    let unused = isFull ? unusedVersion : nil
-    guard !isFull || unused != nil else {
+    let abandoned = isFull ? abandonedBundle : nil
+    let unused = isFull && abandoned == nil ? unusedVersion : nil
+    guard !isFull || abandoned != nil || unused != nil else {
       throw .quota(.bundle, count: modules.bundles.count)
     }
     if bundle.isComplete || command.chunk < bundle.chunks {
@@ -42,6 +43,7 @@ extension StateMachine {
     } else {
       bundle.state = hash.state
     }
+    if let abandoned { dropBundle(abandoned, &output) }
     if let unused { deleteVersions(withBundleOf: unused, &output) }
     if place == nil { bundle.created = time }
     bundle.chunks += 1
@@ -50,6 +52,18 @@ extension StateMachine {
     output.put(Keys.key(.bundle, command.bundle), bundle.encoded())
     modules.put(bundle)
     return answer(output) { Rendering.uploaded(bundle) }
+  }
+
+  /// The oldest upload that no module has named, if there are more than deployments under way can
+  /// explain. Otherwise one operator's uploads could push out the history of every module.
+  private var abandonedBundle: ContentHash? {
+    guard version >= AccessTable.since else { return nil }
+    let used = Set(
+      modules.modules.flatMap(\.bundles)
+        + jobs.versions.filter { $0.job >= 0 }.map(\.definition.bundle))
+    let unnamed = modules.bundles.filter { !used.contains($0.hash) }
+    return unnamed.count < 16
+      ? nil : unnamed.min { ($0.created, $0.hash) < ($1.created, $1.hash) }?.hash
   }
 
   private mutating func dropBundle(at place: Int, _ output: inout ApplyOutput) {

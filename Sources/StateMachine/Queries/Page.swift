@@ -63,6 +63,7 @@ struct Page: Sendable {
   /// Builds a page from `items`, which ascend by key. It examines at most `mostExamined` of them.
   func select<Item, Message: WireMessage>(
     _ items: some RandomAccessCollection<Item>, key: (Item) -> UInt64,
+    isShown: (Item) -> Bool = { _ in true },
     _ render: (Item) -> Message, _ value: (Item, String) -> Filter.Value
   ) -> (messages: [Message], token: String, note: ListNote?) {
     var messages: [Message] = []
@@ -72,7 +73,7 @@ struct Page: Sendable {
     func examine(_ item: Item) -> String? {
       guard followsPreviousPage(key(item)) else { return nil }
       if messages.count == size || examined == Page.mostExamined { return token(last) }
-      if filter.terms.isEmpty || filter.matches({ value(item, $0) }) {
+      if isShown(item), filter.terms.isEmpty || filter.matches({ value(item, $0) }) {
         let message = render(item)
         bytes += message.encoded().count
         if bytes > Page.mostBytes, !messages.isEmpty { return token(last) }

@@ -121,7 +121,7 @@ extension StateMachine {
     let places: [Int]
     if request.job.isEmpty {
       places = every.indices.filter {
-        !every[$0].isSuspended && visibility.shows(job: every[$0].job)
+        !every[$0].isSuspended
       }
     } else {
       guard shows(job: request.job, to: visibility) else {
@@ -136,7 +136,8 @@ extension StateMachine {
       places = jobs[job: slot].schedules.compactMap { schedules.place(of: $0) }
     }
     let selected = page.select(
-      places, key: { every[$0].id.rawValue }, { Rendering.schedule(self, $0) },
+      places, key: { every[$0].id.rawValue }, isShown: { visibility.shows(job: every[$0].job) },
+      { Rendering.schedule(self, $0) },
       { place, field in
         let schedule = every[place]
         switch field {
@@ -154,7 +155,8 @@ extension StateMachine {
     return .answer(
       ListSchedulesResponse(
         schedules: selected.messages, nextPageToken: selected.token,
-        counts: [Count(name: "SCHEDULES", count: UInt64(places.count))], note: selected.note
+        counts: visibility.isLimited ? [] : [Count(name: "SCHEDULES", count: UInt64(places.count))],
+        note: selected.note
       ).encoded())
   }
 }
