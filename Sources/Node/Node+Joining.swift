@@ -187,6 +187,7 @@ extension Node {
     }
     let joined = { [unowned self] (node: NodeID) in
       logger.info("member added", metadata: ["node": "\(node)", "name": "\(request.name)"])
+      auditJoin(request, call)
       let response = Internal.JoinResponse(
         clusterHigh: cluster.high, clusterLow: cluster.low, node: node.rawValue)
       call.respond(response.encoded(), at: appliedPosition)

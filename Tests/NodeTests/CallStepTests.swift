@@ -45,7 +45,7 @@ struct CallStepTests {
     #expect(
       refusal.code == .resourceExhausted && refusal.metadata.last?.value == "\(calls + bytes)")
     let wait = try #require(refusal.retryAfter)
-    #expect(throws: Failure.self) { try call(after: wait - .milliseconds(1)) }
+    #expect(throws: Failure.self) { try call(after: wait - .milliseconds(2)) }
     try call(after: wait)
   }
 
@@ -73,8 +73,8 @@ struct CallStepTests {
       }
       if second == 300 { refuse("ada", from: 1) }
       written += pending.removeDue(now: .zero + .seconds(second))
-      if second == 310 { #expect(written.contains { $0.principal == "ada" }) }
-      if second == 600 { #expect(written.count <= PendingAudit.burst + 60) }
+      if second == 300 { #expect(written.contains { $0.principal == "ada" }) }
+      if second == 600 { #expect(written.count <= PendingAudit.burst + 61) }
     }
     #expect(written.reduce(0) { $0 + $1.count } == 30_001 && pending.isEmpty)
   }

@@ -189,28 +189,53 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("a quota limits open streams, and slows a stream down without losing a message")
+  @Test("a quota limits open streams and a worker's reports, and never its renewals")
   func quotas() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await cluster.enableAccess()
     try await cluster.grant("ci", .admin, quota: .init(streams: 1, bytesPerSecond: 4_096))
     let (stream, _) = try await WorkStreamTests.open(cluster, 0, by: "ci")
     let refused = try await cluster.call(0, Methods.EventService.subscribe, Empty(), as: "ci")
-    #expect(refused.code == .resourceExhausted && refused.text.contains("1 streams"), "\(refused)")
-    let held = (1...200).map { HeldLease(execution: RecordID($0).text, token: $0) }
-    let took = try await ContinuousClock().measure {
-      for sequence in UInt64(1)...4 {
-        try await stream.send(WorkRequest(sequence: sequence, message: .beat(.init(held: held))))
-      }
-      try await cluster.eventually("all are confirmed") {
-        try await stream.received().messages.count == 5
-      }
+    #expect(
+      refused.code == .resourceExhausted && refused.text.contains("streams, 1 at"), "\(refused)")
+    let waiting = ExecuteJobRequest(job: "a", wait: true)
+    #expect(
+      try await cluster.call(0, Methods.JobService.executeJob, waiting, as: "ci").text
+        == refused.text)
+    let report = Fail(
+      execution: RecordID(1).text, token: 1, error: String(repeating: "x", count: 500_000))
+    for message in [WorkRequest.Message.fail(report), .fail(report), .beat(.init())] {
+      try await stream.send(WorkRequest(sequence: 7, message: message))
     }
-    #expect(took > .milliseconds(1_500))
+    _ = try await stream.next("a refusal") { $0.firstRange(of: "RATE_LIMITED".utf8) }
+    let confirmed = WorkResponse(message: .beat(.init(confirmedSequence: 7))).encoded()
+    _ = try await stream.next("a renewal") { $0 == confirmed ? true : nil }
     try await stream.cancel()
     try await cluster.eventually("the place is free") {
-      (try? await cluster.subscribe(0, by: "ci")) != nil
+      (try? await WorkStreamTests.open(cluster, 0, by: "ci")) != nil
     }
+    try await cluster.stop()
+  }
+
+  @Test("an upload beyond the quota of bytes is slowed down, and loses nothing")
+  func slowUpload() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    try await cluster.enableAccess()
+    try await cluster.grant("ci", .operator, quota: .init(bytesPerSecond: 1_024))
+    let archive = Bytes(repeating: 0, count: 4_096)
+    let parts = (0..<4).map { part in
+      var request = UploadBundleRequest(hash: ContentHash(of: archive).description, size: 4_096)
+      (request.offset, request.data) = (UInt64(part * 1_024), Bytes(archive.prefix(1_024)))
+      request.crc32c = CRC32C(request.data).value
+      return request
+    }
+    let start = ContinuousClock.now
+    let upload = try await cluster.open(
+      0, Methods.ModuleService.uploadBundle, parts[0].encoded(), by: "ci")
+    for part in parts.dropFirst() { try await upload.send(part) }
+    try await upload.halfClose()
+    let end = try await upload.waitForEnd()
+    #expect(end == .ok && .now - start > .seconds(2))
     try await cluster.stop()
   }
 

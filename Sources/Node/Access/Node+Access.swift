@@ -55,7 +55,7 @@ extension Node {
     guard pipeline.directory.isOn, end < now + Node.adminNotice else { return nil }
     let date = end.description.prefix(10)
     return end > now
-      ? "the last admin token ends on \(date): renew it with 'clusterctl access rotate NAME'"
+      ? "the last admin token ends on \(date): renew it with 'clusterctl access rotate NAME --days 365'"
       : "the last admin token ended on \(date): make one with 'clusterd access-reset --data DIRECTORY'"
   }
 

@@ -24,6 +24,13 @@ extension Node {
     if access.isOn { accessWork.audit.add(call.auditRecord(subject: options.name)) }
   }
 
+  func auditJoin(_ request: Internal.JoinRequest, _ call: NodeCall) {
+    guard access.isOn else { return }
+    var record = call.auditRecord(subject: "\(request.name) address=\(request.address)")
+    record.principal = BuiltInPrincipal.node(request.name)
+    accessWork.audit.add(record)
+  }
+
   func writePendingAudit() {
     guard !accessWork.audit.isEmpty, !accessWork.isWritingAudit, isServing else { return }
     let records = accessWork.audit.removeDue(now: turn.now)

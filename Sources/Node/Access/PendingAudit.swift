@@ -14,13 +14,14 @@ struct PendingAudit {
 
   private var sums: [AuditRecord: Sum] = [:]
   private var arrivals: UInt64 = 0
-  /// When the events written so far will have been earned.
-  private var paidAt = Monotonic.zero
+  /// When the events written so far will have been earned, by rank.
+  private var paidAt = [Monotonic](repeating: .zero, count: 3)
 
   /// Beyond so many sums, further events lose their details: those of strangers first.
   static let mostSums = (anonymous: 64, known: 256)
   static let burst = 32
-  static let interval = Timeout.seconds(10)
+  /// Between two events after a burst, by rank.
+  private static let intervals: [Timeout] = [.milliseconds(1), .seconds(1), .seconds(10)]
 
   var isEmpty: Bool { sums.isEmpty }
 
@@ -31,7 +32,7 @@ struct PendingAudit {
     let most = isAnonymous ? PendingAudit.mostSums.anonymous : PendingAudit.mostSums.known
     if sums.count >= most, sums[key] == nil {
       (key.origin, key.subject) = ("*", "")
-      // Only admins make changes that come here, so those are few.
+      // Only admins and nodes make changes that come here, so those are few.
       if key.code != .ok { (key.principal, key.method) = (isAnonymous ? key.principal : "*", "*") }
     }
     arrivals += 1
@@ -47,11 +48,10 @@ struct PendingAudit {
     let due = sums.filter { $1.count > 0 && $1.due <= now }
       .sorted { (rank($0.key), $0.value.arrival) < (rank($1.key), $1.value.arrival) }
     var records: [AuditRecord] = []
-    for (var record, sum) in due.prefix(PendingAudit.burst) {
-      if record.code != .ok {
-        guard paidAt < now + PendingAudit.interval * Int64(PendingAudit.burst) else { break }
-        paidAt = max(paidAt, now) + PendingAudit.interval
-      }
+    for (var record, sum) in due where records.count < AuditCommand.mostRecords {
+      let (rank, interval) = (rank(record), PendingAudit.intervals[rank(record)])
+      guard paidAt[rank] < now + interval * Int64(PendingAudit.burst) else { continue }
+      paidAt[rank] = max(paidAt[rank], now) + interval
       arrivals += 1
       sums[record] = record.code == .ok ? nil : Sum(arrival: arrivals, due: now + .minutes(1))
       record.count = sum.count

@@ -31,7 +31,7 @@ extension CallPipeline {
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }
     }
-    if method.isLong { principal.opened(call) }
+    if call.isLong { principal.opened(call) }
     if let answersLocally = method.answersLocally, answersLocally(call) { return }
     route(call, as: method.kind)
   }
@@ -53,10 +53,11 @@ extension CallPipeline {
   private func count(_ call: NodeCall) throws(Failure) {
     let (principal, method) = (call.requester.principal, call.method)
     if !directory.isOn { method.callers.add(call) }
-    let openStreams = method.isLong ? principal.directCalls : nil
+    let openStreams = call.isLong ? principal.directCalls : nil
     try principal.quota?.countCall(
-      bytes: call.request.count, openStreams: openStreams, now: call.call.start)
-    guard method.isStream else { return }
+      bytes: method.renewsSession ? nil : call.request.count, openStreams: openStreams,
+      now: call.call.start)
+    guard method.isStream, !method.renewsSession else { return }
     // A stream is slowed down and not ended, or no upload could be larger than the limit.
     call.call.throttle { [turn = node.turn] in
       principal.quota?.countMessage(bytes: $0, now: turn.now)
@@ -89,15 +90,25 @@ extension CallPipeline {
 
   /// Why a call that was let in may not go on; nil if it may.
   func refusal(of call: NodeCall) -> Failure? {
-    guard call.requester.epoch != directory.epoch, directory.isOn, call.method.isAPI else {
-      return nil
-    }
+    guard call.requester.epoch != directory.epoch, directory.isOn, call.method.isAPI,
+      var refusal = identifyAgain(call)
+    else { return nil }
+    guard call.method.kind == .write else { return refusal }
+    refusal.message += "; the write was under way, and may have taken effect"
+    refusal.metadata.append(Failure.Entry("outcome", "unknown"))
+    // Stock clients repeat what is UNAVAILABLE.
+    if refusal.code == .unavailable, !call.mayRepeat { refusal.code = .aborted }
+    return refusal
+  }
+
+  private func identifyAgain(_ call: NodeCall) -> Failure? {
     if let refusal = transportRefusal(call.call, call.method) { return refusal }
     do {
       let principal = try directory.principal(call.requester.proof, at: Clock.now)
       guard principal.name == call.requester.principal.name else {
         return Failure(
-          .unavailable, .notReady, "the caller has become known as \(principal.name): call again",
+          .unavailable, .notReady,
+          "the caller has become known as \(principal.name) during the call",
           retryAfter: .milliseconds(20))
       }
       return denial(of: principal, call.method)

@@ -32,6 +32,11 @@ extension NodeCall {
   /// `body` is called each time `isWritable` turns from false to true.
   public func onWritable(_ body: @escaping () -> Void) { call.onWritable(body) }
 
+  /// Counts a report on a worker's stream against its quota of bytes. Throws RATE_LIMITED.
+  public func countReport(bytes: Int, now: Monotonic) throws(Failure) {
+    try requester.principal.quota?.countBytes(bytes, now: now)
+  }
+
   /// Stops delivering messages.
   public func pause() { call.pause() }
   /// Continues to deliver messages, beginning at once with those that arrived during the pause.

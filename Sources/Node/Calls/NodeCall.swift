@@ -13,6 +13,8 @@ public struct NodeCall {
   let method: ServedMethod
   /// The request as it came. Empty if the client sends a stream of messages.
   public let request: Bytes
+  /// Whether it is among its principal's open calls.
+  let isLong: Bool
 
   /// Only for this module: an answer that does not leave through `NodeCall` is not counted.
   var call: ServerCall { requester.call }
@@ -21,6 +23,7 @@ public struct NodeCall {
     self.requester = requester
     self.method = method
     self.request = request
+    isLong = method.isLong(request)
   }
 
   public var metadata: Metadata { call.metadata }
@@ -79,13 +82,13 @@ public struct NodeCall {
 
   func respond(_ response: Bytes, trailers: Metadata) {
     method.count(.ok, call)
-    if method.isLong { requester.principal.ended(self) }
+    if isLong { requester.principal.ended(self) }
     call.respond(response, trailers: trailers)
   }
 
   func finish(_ status: Status, trailers: Metadata) {
     method.count(status.code, call)
-    if method.isLong { requester.principal.ended(self) }
+    if isLong { requester.principal.ended(self) }
     if !status.isOK { method.pipeline?.countRefusal(of: self, status) }
     call.finish(status, trailers: trailers)
   }

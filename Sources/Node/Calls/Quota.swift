@@ -19,8 +19,11 @@ struct Quota {
     init(_ perSecond: UInt64) { self.perSecond = perSecond }
 
     func wait(now: Monotonic) -> Timeout? {
-      let horizon = now + .seconds(1)
-      return paidAt < horizon ? nil : .milliseconds((paidAt - horizon).milliseconds + 1)
+      guard perSecond > 0 else { return nil }
+      // There has to be room for one more.
+      let horizon = Monotonic(
+        nanoseconds: now.nanoseconds + 1_000_000_000 - 1_000_000_000 / perSecond)
+      return paidAt <= horizon ? nil : .milliseconds((paidAt - horizon).milliseconds + 1)
     }
 
     /// More than is left may be used, so that no request is too large for ever. The next one waits.
@@ -39,20 +42,26 @@ struct Quota {
 
   /// Counts a call. Throws RATE_LIMITED, and counts nothing, if it is beyond a limit.
   ///
-  /// - Parameter openStreams: nil unless the call is a stream itself.
-  mutating func countCall(bytes size: Int, openStreams: Int?, now: Monotonic) throws(Failure) {
+  /// - Parameters:
+  ///   - size: nil if the call must not be refused for bytes.
+  ///   - openStreams: nil unless the call is a stream itself.
+  mutating func countCall(bytes size: Int?, openStreams: Int?, now: Monotonic) throws(Failure) {
     if let openStreams, limits.streams > 0, openStreams >= limits.streams {
-      throw refusal("streams", limits.streams, "have \(limits.streams) streams open", .seconds(1))
+      throw refusal("streams", limits.streams, "open streams", .seconds(1))
     }
     if let wait = calls.wait(now: now) {
       throw refusal(
-        "calls_per_second", calls.perSecond, "make \(calls.perSecond) calls a second", wait)
+        "calls_per_second", calls.perSecond, "calls a second", wait)
     }
+    if let size { try countBytes(size, now: now) }
+    calls.use(1, now: now)
+  }
+
+  mutating func countBytes(_ size: Int, now: Monotonic) throws(Failure) {
     if let wait = bytes.wait(now: now) {
       throw refusal(
-        "bytes_per_second", bytes.perSecond, "send \(ByteCount(bytes.perSecond)) a second", wait)
+        "bytes_per_second", bytes.perSecond, "bytes a second", wait)
     }
-    calls.use(1, now: now)
     bytes.use(size, now: now)
   }
 
@@ -66,7 +75,7 @@ struct Quota {
   {
     Failure(
       .resourceExhausted, .rateLimited,
-      "\(principal) may \(what) at each node, and has reached that: try again in \(wait)",
+      "\(principal) has reached its limit of \(what), \(limit) at each node: try again in \(wait)",
       metadata: [Failure.Entry("quota", quota), Failure.Entry("limit", "\(limit)")],
       retryAfter: wait)
   }

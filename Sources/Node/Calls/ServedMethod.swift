@@ -7,8 +7,10 @@ import Units
 final class ServedMethod {
   let definition: Messages.Method
   let permission: Permission
-  /// Whether a call may stay open: a stream or a long poll of the public API.
-  let isLong: Bool
+  private let isAlwaysLong: Bool
+  private let isExecuteJob: Bool
+  /// A quota of bytes does not hold such calls back: the session would expire, and its work run twice.
+  let renewsSession: Bool
   /// Weak, because a handler may end its call after the node has gone.
   private(set) weak var pipeline: CallPipeline?
   var callers = RecentCallers()
@@ -29,7 +31,10 @@ final class ServedMethod {
     self.definition = definition
     permission = Permission(definition)
     let polls = [Methods.WorkerService.leaseExecutions, Methods.ExecutionService.awaitExecution]
-    isLong =
+    isExecuteJob = definition.path == Methods.JobService.executeJob.path
+    renewsSession = [Methods.WorkerService.work, Methods.WorkerService.keepAlive]
+      .contains { $0.path == definition.path }
+    isAlwaysLong =
       definition.role != .unspecified
       && (!definition.isUnary || polls.contains { $0.path == definition.path })
     self.pipeline = pipeline
@@ -41,6 +46,13 @@ final class ServedMethod {
   }
 
   var path: String { definition.path }
+
+  /// Whether a call may stay open: a stream or a long poll of the public API.
+  func isLong(_ request: Bytes) -> Bool {
+    guard isExecuteJob else { return isAlwaysLong }
+    // A large request is not decoded on the loop just for this.
+    return request.count > 64 << 10 || (try? ExecuteJobRequest(decoding: request))?.wait == true
+  }
 
   /// Whether it is part of the public API, and so needs credentials.
   var isAPI: Bool { permission.role != .unspecified }

@@ -63,6 +63,7 @@ final class WorkStream {
       if let refusal { return answer(refusal, request.sequence) }
       if !message.hasResult { try context.checkOwner(of: session, call) }
       do throws(Failure) {
+        if message.hasResult { try call.countReport(bytes: bytes.count, now: node.turn.now) }
         try handle(message, request, session)
       } catch {
         answer(error, request.sequence)
