@@ -56,6 +56,11 @@ enum StatusText {
     if busy.count > 6 { last += "   and \(busy.count - 6) more" }
     last += "   |   DEAD LETTERS \(NumberText.grouped(status.deadLetters))"
     if let late = status.lateP99 { last += "   |   LATE p99 \(TimeText.span(late))" }
+    // Who is narrowed to a part of the cluster gets no totals.
+    if status.executions.isEmpty, status.machineVersion > 0 {
+      last =
+        "QUEUES  \(status.queues.isEmpty ? "not shown" : queues)   |   your role covers only a part"
+    }
     lines.append(last)
     for warning in status.warnings { lines.append("warning: \(warning)") }
     return lines

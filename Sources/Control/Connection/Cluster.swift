@@ -146,6 +146,13 @@ extension Problem {
       ]
     }
     hint = entry("hint")
+    if error.status.code == .unauthenticated,
+      let login = try? Logins.ofUser?.read().first(where: { $0.overlaps(context.addresses) }),
+      let other = context.addresses.first(where: { !login.covers([$0]) })
+    {
+      hint =
+        "your login does not cover \(other), so its token was not sent: run 'clusterctl login' again"
+    }
     let refusal = TLSRefusal(error)
     if let refusal {
       message = refusal.sentence

@@ -130,22 +130,20 @@ struct AccessRotate: ClusterCommand {
         "--overlap '\(overlap)' is no time span", hint: "as in 0s or 1h", status: .usage)
     }
     let new = NewToken()
-    let request = RotateTokenRequest(
+    var request = RotateTokenRequest(
       token: who, overlap: span, lifetime: try NewToken.lifetime(days: days), secretHash: new.hash)
     let caller: WhoAmIResponse = try await cluster.read(
       Methods.AccessService.whoAmI, WhoAmIRequest())
-    let made: CreateTokenResponse = try await new.send {
-      do {
-        return try await cluster.write(Methods.AccessService.rotateToken, request)
-      } catch let problem as Problem where problem.code == "UNAUTHENTICATED" {
-        // An attempt whose answer was lost may have replaced the caller's own token.
-        return try await cluster.connect(global, with: new.token)
-          .write(Methods.AccessService.rotateToken, request)
-      }
+    // Of the caller's several tokens it is the one in use, which its end tells from the others.
+    let own = try await cluster.tokens(of: caller.principal).first {
+      caller.means == "token" && [$0.expireTime, $0.previousExpireTime].contains(caller.expireTime)
     }
+    if who == caller.principal, let own { request.token = own.id }
+    let made: CreateTokenResponse = try await new.sendAsItsHolder(
+      Methods.AccessService.rotateToken, request, cluster, global)
     let old = span > .zero ? "the old one serves for at most \(overlap)" : "the old one has ended"
     new.print(made, as: cluster.output, text: new.lines(made.token) + [old])
-    guard made.token?.principal == caller.principal, let logins = Logins.ofUser,
+    guard made.token?.id == own?.id, let logins = Logins.ofUser,
       try logins.read().contains(where: { $0.token == cluster.options.token })
     else { return }
     try logins.update { logins in

@@ -1,4 +1,5 @@
 internal import ArgumentParser
+internal import GRPC
 internal import Messages
 internal import Units
 
@@ -30,6 +31,27 @@ struct NewToken {
         "this may yet take effect, and then the token is \(token.secret): try it with "
         + "'clusterctl access whoami'"
       throw problem
+    }
+  }
+
+  /// For a write after which the caller's own credentials may be worth nothing. If the answer to one
+  /// attempt is lost, the next is refused, and only the new token can ask again.
+  func sendAsItsHolder<Answer: WireMessage>(
+    _ method: Messages.Method, _ request: some WireMessage, _ cluster: Cluster,
+    _ global: GlobalOptions
+  ) async throws -> Answer {
+    try await send {
+      do {
+        return try await cluster.write(method, request)
+      } catch let refusal as Problem where refusal.status == .notPermitted {
+        var options = cluster.options
+        options.token = token
+        do {
+          return try await Cluster.connect(global, cluster.context, options).write(method, request)
+        } catch let problem as Problem where problem.status == .notPermitted {
+          throw refusal
+        }
+      }
     }
   }
 

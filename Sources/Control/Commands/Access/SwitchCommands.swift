@@ -20,7 +20,13 @@ struct AccessEnable: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let lifetime = try NewToken.lifetime(days: days)
-    // It also shows that there is a quorum, before anything is written.
+    let members: ClusterStatus = try await cluster.read(
+      Methods.ClusterService.getStatus, GetStatusRequest())
+    guard members.votersUp > members.voters / 2 else {
+      throw Problem(
+        "only \(members.votersUp) of \(members.voters) voters are up: access control needs a quorum",
+        hint: "start the others; 'clusterctl status' names them", status: .noLeader)
+    }
     let found: AccessReport = try await cluster.read(
       Methods.AccessService.getAccessReport, GetAccessReportRequest())
     if report || found.enabled {
@@ -29,31 +35,32 @@ struct AccessEnable: ClusterCommand {
     if let obstacle = found.obstacles.first {
       throw Problem("access control stays off: \(obstacle)", status: .data)
     }
+    let others = try await cluster.tokens(of: admin).count(where: \.isValid)
     let new = NewToken()
     let logins = noLogin ? nil : try Logins.required()
     let earlier = try logins?.read() ?? []
     // Kept first: whatever happens to this command, the only admin has the token.
     try logins?.add(new.token, for: await cluster.knownAddresses(), cluster.options)
-    // A repeat finds access control on, and needs the token.
-    let asAdmin = try await cluster.connect(global, with: new.token)
+
     let request = EnableAccessRequest(principal: admin, secretHash: new.hash, lifetime: lifetime)
     let status: AccessStatus
     do {
-      status = try await new.send {
-        try await asAdmin.write(Methods.AccessService.enableAccess, request)
-      }
+      status = try await new.sendAsItsHolder(
+        Methods.AccessService.enableAccess, request, cluster, global)
     } catch let problem as Problem where !problem.mayHaveTakenEffect {
       try logins?.update { if $0.first?.token == new.token { $0 = earlier } }
       throw problem
     }
-    await asAdmin.close()
+
     let kept = logins.map { ", and is kept for this machine in \($0.path)" } ?? ""
     new.print(
       CreateTokenResponse(token: status.token), as: cluster.output,
       text: [
         "access control is on. admin token, shown once: \(new.token.secret)",
         "it ends on \(AccessText.date(status.token?.expireTime ?? .epoch))\(kept)",
-      ])
+      ]
+        + (others > 0
+          ? ["earlier tokens of \(admin) stay valid: see 'clusterctl access tokens'"] : []))
   }
 }
 
@@ -74,14 +81,5 @@ struct AccessDisable: ClusterCommand {
     Printer(format: cluster.output).object(status, name: "off") {
       ["access control is off: whoever can connect may do everything"]
     }
-  }
-}
-
-extension Cluster {
-  /// Another connection to the same cluster.
-  func connect(_ global: GlobalOptions, with token: AccessToken) async throws -> Cluster {
-    var options = options
-    options.token = token
-    return try await Cluster.connect(global, context, options)
   }
 }
