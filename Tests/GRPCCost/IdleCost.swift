@@ -51,6 +51,8 @@ enum IdleCost {
       "\((after - before) / count >> 10) KiB each")
     try input.fileHandleForWriting.close()
     process.waitUntilExit()
+    // The connections must not be released by this thread, which is not their loop's.
+    withExtendedLifetime(clients) { () -> Void in exit(0) }
   }
 
   struct NoServer: Error {}
