@@ -48,7 +48,7 @@ enum IdleCost {
     let after = try memory(of: process.processIdentifier)
     print(
       "\(count) idle connections: \((after - before) >> 20) MiB,",
-      "\((after - before) / count >> 10) KiB each")
+      "\((after - before) / count / 1_024) KiB each")
     try input.fileHandleForWriting.close()
     process.waitUntilExit()
     // The connections must not be released by this thread, which is not their loop's.
