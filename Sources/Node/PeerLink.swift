@@ -5,7 +5,8 @@ import Raft
 import Units
 
 /// The connections from this node to another one. The first carries one long-lived stream of Raft
-/// messages. The second carries calls and snapshots, so that they never delay a heartbeat.
+/// messages. The second is made when it is first needed and carries calls and snapshots, so that
+/// they never delay a heartbeat.
 ///
 /// The connection reconnects by itself, and each time a new stream is opened. Messages are not
 /// queued while there is no connection, because Raft repeats what matters.
@@ -243,8 +244,6 @@ final class PeerLink {
   private func streamAccepted(_ number: Int) {
     guard !isClosed, number == streamNumber, stream != nil else { return }
     isAccepted = true
-    // Otherwise the first call that is forwarded to a new leader would wait for a TLS handshake.
-    if case .tls = security { _ = connectionForCalls() }
     onState?(self, nil)
   }
 
