@@ -71,6 +71,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
     .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
+    .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
   ],
   targets: [
@@ -128,6 +129,13 @@ let package = Package(
       ["Node", "StateMachine", "Cron", "Archives", "GRPC", "Messages", "Units", deque, logging]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "Units"] + nio),
+    module(
+      "Gateway",
+      [
+        "Client", "GRPC", "Messages", "Units", logging,
+        .product(name: "Hummingbird", package: "hummingbird"),
+        .product(name: "HummingbirdTLS", package: "hummingbird"),
+      ] + nio),
     module(
       "Worker", ["Client", "GRPC", "Sandbox", "Archives", "Messages", "Units", logging] + nio),
 

@@ -6,7 +6,7 @@ MESSAGE, ENUM, STRING, BYTES, BOOL = 11, 14, 9, 12, 8
 REPEATED = 3
 JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 72295728
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
-VALUE_SINCE_OPTION, METHOD_SINCE_OPTION = 50006, 50007
+VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
 
 
 class Docs:
@@ -39,6 +39,7 @@ class Field:
         self.since = one(options, SINCE_OPTION)
         self.is_wording = bool(one(options, WORDING_OPTION, 0))
         self.is_output_only = bool(one(options, OUTPUT_ONLY_OPTION, 0))
+        self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
         self.docs = docs
         self.is_repeated = self.label == REPEATED
 

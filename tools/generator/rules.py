@@ -5,7 +5,7 @@ from model import BYTES, ENUM, MESSAGE, STRING
 PACKAGE = "carillon.v1"
 NONE, UNKNOWN = 0xFFFF, 0xFFFE
 PRESENT, NUMBER, TEXT, ENUMERATION, NESTED = range(5)
-REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP = 1, 2, 4, 8, 16
+REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 32
 # An update's mask holds a bit for each field of its resource.
 MOST_MASKED = 64
 
@@ -57,6 +57,7 @@ class Rules:
             | EXPLICIT * (field.oneof is not None)
             | WORDING * field.is_wording
             | OUTPUT_ONLY * field.is_output_only
+            | FIRST_RELEASE * field.is_in_first_release
             | MAP * (field.type_name in self.map_entries)
         )
         oneof = 0 if field.oneof is None else field.oneof + 1

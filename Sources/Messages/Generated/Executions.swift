@@ -1178,6 +1178,51 @@ public struct FollowExecutionResponse: WireMessage {
   public init() {}
 }
 
+public struct ListOutcomesRequest: WireMessage {
+  /// Name or id; empty is the whole cluster.
+  public var job: String = ""
+  /// Minutes before this one are left out. They are kept for 24 hours.
+  public var startTime: Instant?
+
+  public init(job: String = "", startTime: Instant? = nil) {
+    self.job = job
+    self.startTime = startTime
+  }
+
+  public init() {}
+}
+
+public struct ListOutcomesResponse: WireMessage {
+  public struct Minute: WireMessage {
+    public var startTime: Instant?
+    public var completed: UInt64 = 0
+    public var failed: UInt64 = 0
+    public var timeout: UInt64 = 0
+    public var cancelled: UInt64 = 0
+    public var expired: UInt64 = 0
+
+    public init(startTime: Instant? = nil, completed: UInt64 = 0, failed: UInt64 = 0, timeout: UInt64 = 0, cancelled: UInt64 = 0, expired: UInt64 = 0) {
+      self.startTime = startTime
+      self.completed = completed
+      self.failed = failed
+      self.timeout = timeout
+      self.cancelled = cancelled
+      self.expired = expired
+    }
+
+    public init() {}
+  }
+
+  /// Oldest first, without those in which nothing ended.
+  public var minutes: [ListOutcomesResponse.Minute] = []
+
+  public init(minutes: [ListOutcomesResponse.Minute] = []) {
+    self.minutes = minutes
+  }
+
+  public init() {}
+}
+
 public struct GetFlowRequest: WireMessage {
   public var execution: String = ""
   public var depth: UInt32 = 0
@@ -3121,10 +3166,144 @@ extension FollowExecutionResponse: @unsafe Carried {
   }
 }
 
+extension ListOutcomesRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListOutcomesRequest
+  public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
+  public static var rules: MessageRules { MessageRules(83) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_outcomes_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("startTime", startTime)
+    writer.endObject()
+  }
+}
+
+extension ListOutcomesResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListOutcomesResponse
+  public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
+  public static var rules: MessageRules { MessageRules(84) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_minutes > 0 {
+      self.minutes = try unsafe Reading.messages(c.pointee.n_minutes, c.pointee.minutes, "minutes")
+    }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_outcomes_response__init(c)
+    if !minutes.isEmpty {
+      unsafe c.pointee.n_minutes = minutes.count
+      unsafe c.pointee.minutes = Writing.messages(minutes)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("minutes", minutes)
+    writer.endObject()
+  }
+}
+
+extension ListOutcomesResponse.Minute: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
+  public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
+  public static var rules: MessageRules { MessageRules(85) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    self.completed = unsafe c.pointee.completed
+    self.failed = unsafe c.pointee.failed
+    self.timeout = unsafe c.pointee.timeout
+    self.cancelled = unsafe c.pointee.cancelled
+    self.expired = unsafe c.pointee.expired
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_outcomes_response__minute__init(c)
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    unsafe c.pointee.completed = completed
+    unsafe c.pointee.failed = failed
+    unsafe c.pointee.timeout = timeout
+    unsafe c.pointee.cancelled = cancelled
+    unsafe c.pointee.expired = expired
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("startTime", startTime)
+    writer.field("completed", completed)
+    writer.field("failed", failed)
+    writer.field("timeout", timeout)
+    writer.field("cancelled", cancelled)
+    writer.field("expired", expired)
+    writer.endObject()
+  }
+}
+
 extension GetFlowRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3172,7 +3351,7 @@ extension GetFlowRequest: @unsafe Carried {
 extension FlowNode: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3222,7 +3401,7 @@ extension FlowNode: @unsafe Carried {
 extension GetFlowResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3267,7 +3446,7 @@ extension GetFlowResponse: @unsafe Carried {
 extension ApproveExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3309,7 +3488,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
 extension RefuseExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

@@ -46,7 +46,7 @@ public struct Job: WireMessage {
     set { resourcesBox = newValue.map { Box($0) } }
   }
   private var resourcesBox: Box<ResourceLimits>?
-  /// JSON Schema of the payload.
+  /// JSON Schema (2020-12) that each payload has to satisfy.
   public var payloadSchema: Bytes = []
   public var approval: Approval?
   public var retention: Retention? {
@@ -61,6 +61,8 @@ public struct Job: WireMessage {
   public var logs: LogPolicy?
   /// What a flow's parent does when a child does not complete.
   public var childPolicy: Execution.ChildPolicy = .unspecified
+  /// At most four labels by which lists find its executions through an index.
+  public var indexedLabels: [IndexedLabel] = []
   /// Output only.
   public var nextRunTime: Instant?
   public var lastRunTime: Instant?
@@ -69,6 +71,7 @@ public struct Job: WireMessage {
   /// Of the bundle that the newest executions use.
   public var bundle: String = ""
   public var counts: [Count] = []
+  /// The median of the last five attempts that completed.
   public var usualDuration: Timeout?
   /// What keeps it from running, such as a disabled module.
   public var warnings: [String] = []
@@ -78,8 +81,11 @@ public struct Job: WireMessage {
     set { disabledBox = newValue.map { Box($0) } }
   }
   private var disabledBox: Box<Pause>?
+  /// The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
+  public var lastSuccess: EndedExecution?
+  public var lastFailure: EndedExecution?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -109,6 +115,7 @@ public struct Job: WireMessage {
     self.fairnessWeight = fairnessWeight
     self.logs = logs
     self.childPolicy = childPolicy
+    self.indexedLabels = indexedLabels
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -117,11 +124,39 @@ public struct Job: WireMessage {
     self.counts = counts
     self.usualDuration = usualDuration
     self.warnings = warnings
+    self.lastSuccess = lastSuccess
+    self.lastFailure = lastFailure
     self.rateBox = rate.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.resourcesBox = resources.map { Box($0) }
     self.retentionBox = retention.map { Box($0) }
     self.disabledBox = disabled.map { Box($0) }
+  }
+
+  public init() {}
+}
+
+public struct IndexedLabel: WireMessage {
+  public var key: String = ""
+  /// A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's
+  /// value, unless the request has the label itself.
+  public var pointer: String = ""
+
+  public init(key: String = "", pointer: String = "") {
+    self.key = key
+    self.pointer = pointer
+  }
+
+  public init() {}
+}
+
+public struct EndedExecution: WireMessage {
+  public var execution: String = ""
+  public var endTime: Instant?
+
+  public init(execution: String = "", endTime: Instant? = nil) {
+    self.execution = execution
+    self.endTime = endTime
   }
 
   public init() {}
@@ -410,7 +445,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe Carried {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -490,6 +525,9 @@ extension Job: @unsafe Carried {
       self.logs = try unsafe Reading.message(c.pointee.logs, "logs")
     }
     self.childPolicy = Execution.ChildPolicy(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.child_policy.rawValue))
+    if unsafe c.pointee.n_indexed_labels > 0 {
+      self.indexedLabels = try unsafe Reading.messages(c.pointee.n_indexed_labels, c.pointee.indexed_labels, "indexed_labels")
+    }
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -504,6 +542,12 @@ extension Job: @unsafe Carried {
     }
     if unsafe c.pointee.disabled != nil {
       self.disabled = try unsafe Reading.message(c.pointee.disabled, "disabled")
+    }
+    if unsafe c.pointee.last_success != nil {
+      self.lastSuccess = try unsafe Reading.message(c.pointee.last_success, "last_success")
+    }
+    if unsafe c.pointee.last_failure != nil {
+      self.lastFailure = try unsafe Reading.message(c.pointee.last_failure, "last_failure")
     }
   }
 
@@ -608,6 +652,10 @@ extension Job: @unsafe Carried {
       unsafe c.pointee.logs = Writing.message(logs)
     }
     unsafe c.pointee.child_policy = .init(rawValue: .init(truncatingIfNeeded: childPolicy.rawValue))
+    if !indexedLabels.isEmpty {
+      unsafe c.pointee.n_indexed_labels = indexedLabels.count
+      unsafe c.pointee.indexed_labels = Writing.messages(indexedLabels)
+    }
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -634,6 +682,12 @@ extension Job: @unsafe Carried {
     }
     if let disabled {
       unsafe c.pointee.disabled = Writing.message(disabled)
+    }
+    if let lastSuccess {
+      unsafe c.pointee.last_success = Writing.message(lastSuccess)
+    }
+    if let lastFailure {
+      unsafe c.pointee.last_failure = Writing.message(lastFailure)
     }
   }
 
@@ -672,6 +726,7 @@ extension Job: @unsafe Carried {
     writer.field("fairnessWeight", fairnessWeight)
     writer.field("logs", logs)
     writer.field("childPolicy", childPolicy)
+    writer.field("indexedLabels", indexedLabels)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -681,6 +736,92 @@ extension Job: @unsafe Carried {
     writer.field("usualDuration", usualDuration)
     writer.field("warnings", warnings)
     writer.field("disabled", disabled)
+    writer.field("lastSuccess", lastSuccess)
+    writer.field("lastFailure", lastFailure)
+    writer.endObject()
+  }
+}
+
+extension IndexedLabel: @unsafe Carried {
+  typealias Carrier = Carillon__V1__IndexedLabel
+  public static var typeName: String { "carillon.v1.IndexedLabel" }
+  public static var rules: MessageRules { MessageRules(223) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__indexed_label()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    if unsafe c.pointee.pointer.len > 0 { self.pointer = try unsafe Reading.text(c.pointee.pointer, "pointer") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__indexed_label__init(c)
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
+    if !pointer.isEmpty {
+      unsafe c.pointee.pointer = Writing.bytes(pointer)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("key", key)
+    writer.field("pointer", pointer)
+    writer.endObject()
+  }
+}
+
+extension EndedExecution: @unsafe Carried {
+  typealias Carrier = Carillon__V1__EndedExecution
+  public static var typeName: String { "carillon.v1.EndedExecution" }
+  public static var rules: MessageRules { MessageRules(224) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__ended_execution()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__ended_execution__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if let endTime {
+      unsafe c.pointee.end_time = Writing.instant(endTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
+    writer.field("endTime", endTime)
     writer.endObject()
   }
 }
@@ -688,7 +829,7 @@ extension Job: @unsafe Carried {
 extension CreateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -730,7 +871,7 @@ extension CreateJobRequest: @unsafe Carried {
 extension GetJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -767,7 +908,7 @@ extension GetJobRequest: @unsafe Carried {
 extension ListJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -817,7 +958,7 @@ extension ListJobsRequest: @unsafe Carried {
 extension ListJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -877,7 +1018,7 @@ extension ListJobsResponse: @unsafe Carried {
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -927,7 +1068,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -973,7 +1114,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -1013,7 +1154,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -1058,7 +1199,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -1148,7 +1289,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -1199,7 +1340,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -1239,7 +1380,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -125,11 +125,12 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListOperationsRequest", response: "carillon.v1.ListOperationsResponse", routes: [],
       since: nil, requestRules: MessageRules(53), responseRules: MessageRules(54))
+    /// What is done stays done.
     public static let cancelOperation = Method(
       path: "/carillon.v1.OperationService/CancelOperation", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelOperationRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(55), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(55), responseRules: MessageRules(51))
     /// Answers when it is done, or at the deadline with what it is then.
     public static let waitOperation = Method(
       path: "/carillon.v1.OperationService/WaitOperation", role: .viewer,
@@ -186,16 +187,17 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueExecutionsRequest", response: "carillon.v1.RequeueExecutionsResponse", routes: [],
       since: 1, requestRules: MessageRules(73), responseRules: MessageRules(74))
+    /// Takes executions off the list of dead letters.
     public static let discardExecutions = Method(
       path: "/carillon.v1.ExecutionService/DiscardExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardExecutionsRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(76), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(76), responseRules: MessageRules(51))
     public static let cancelExecutions = Method(
       path: "/carillon.v1.ExecutionService/CancelExecutions", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelExecutionsRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(77), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(77), responseRules: MessageRules(51))
     public static let listLogs = Method(
       path: "/carillon.v1.ExecutionService/ListLogs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -207,23 +209,29 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.FollowExecutionRequest", response: "carillon.v1.FollowExecutionResponse", routes: [],
       since: nil, requestRules: MessageRules(81), responseRules: MessageRules(82))
+    /// How many executions ended in each minute of the last day, by outcome.
+    public static let listOutcomes = Method(
+      path: "/carillon.v1.ExecutionService/ListOutcomes", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListOutcomesRequest", response: "carillon.v1.ListOutcomesResponse", routes: [],
+      since: nil, requestRules: MessageRules(83), responseRules: MessageRules(84))
     public static let getFlow = Method(
       path: "/carillon.v1.ExecutionService/GetFlow", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetFlowRequest", response: "carillon.v1.GetFlowResponse", routes: [],
-      since: nil, requestRules: MessageRules(83), responseRules: MessageRules(85))
+      since: nil, requestRules: MessageRules(86), responseRules: MessageRules(88))
     public static let approveExecution = Method(
       path: "/carillon.v1.ExecutionService/ApproveExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApproveExecutionRequest", response: "carillon.v1.Execution", routes: [],
-      since: nil, requestRules: MessageRules(86), responseRules: MessageRules(57))
+      since: nil, requestRules: MessageRules(89), responseRules: MessageRules(57))
     public static let refuseExecution = Method(
       path: "/carillon.v1.ExecutionService/RefuseExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RefuseExecutionRequest", response: "carillon.v1.Execution", routes: [],
-      since: nil, requestRules: MessageRules(87), responseRules: MessageRules(57))
+      since: nil, requestRules: MessageRules(90), responseRules: MessageRules(57))
 
-    public static let all: [Method] = [enqueue, enqueueBatch, getExecution, listExecutions, awaitExecution, cancelExecution, deleteExecution, requeueExecutions, discardExecutions, cancelExecutions, listLogs, followExecution, getFlow, approveExecution, refuseExecution]
+    public static let all: [Method] = [enqueue, enqueueBatch, getExecution, listExecutions, awaitExecution, cancelExecution, deleteExecution, requeueExecutions, discardExecutions, cancelExecutions, listLogs, followExecution, listOutcomes, getFlow, approveExecution, refuseExecution]
   }
 
   /// `carillon.v1.ScheduleService`
@@ -234,94 +242,94 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/CreateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateScheduleRequest", response: "carillon.v1.Schedule", routes: [],
-      since: 1, requestRules: MessageRules(91), responseRules: MessageRules(88))
+      since: 1, requestRules: MessageRules(94), responseRules: MessageRules(91))
     public static let getSchedule = Method(
       path: "/carillon.v1.ScheduleService/GetSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetScheduleRequest", response: "carillon.v1.Schedule", routes: [],
-      since: nil, requestRules: MessageRules(92), responseRules: MessageRules(88))
+      since: nil, requestRules: MessageRules(95), responseRules: MessageRules(91))
     public static let listSchedules = Method(
       path: "/carillon.v1.ScheduleService/ListSchedules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSchedulesRequest", response: "carillon.v1.ListSchedulesResponse", routes: [],
-      since: nil, requestRules: MessageRules(93), responseRules: MessageRules(94))
+      since: nil, requestRules: MessageRules(96), responseRules: MessageRules(97))
     public static let updateSchedule = Method(
       path: "/carillon.v1.ScheduleService/UpdateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [],
-      since: 1, requestRules: MessageRules(95), responseRules: MessageRules(88))
+      since: 1, requestRules: MessageRules(98), responseRules: MessageRules(91))
     public static let deleteSchedule = Method(
       path: "/carillon.v1.ScheduleService/DeleteSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteScheduleRequest", response: "google.protobuf.Empty", routes: [],
-      since: 1, requestRules: MessageRules(96), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(99), responseRules: MessageRules(0))
     public static let pauseSchedule = Method(
       path: "/carillon.v1.ScheduleService/PauseSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseScheduleRequest", response: "carillon.v1.Schedule", routes: [],
-      since: 1, requestRules: MessageRules(97), responseRules: MessageRules(88))
+      since: 1, requestRules: MessageRules(100), responseRules: MessageRules(91))
     public static let resumeSchedule = Method(
       path: "/carillon.v1.ScheduleService/ResumeSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeScheduleRequest", response: "carillon.v1.Schedule", routes: [],
-      since: 1, requestRules: MessageRules(98), responseRules: MessageRules(88))
+      since: 1, requestRules: MessageRules(101), responseRules: MessageRules(91))
     public static let triggerSchedule = Method(
       path: "/carillon.v1.ScheduleService/TriggerSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TriggerScheduleRequest", response: "carillon.v1.TriggerScheduleResponse", routes: [],
-      since: 1, requestRules: MessageRules(99), responseRules: MessageRules(100))
+      since: 1, requestRules: MessageRules(102), responseRules: MessageRules(103))
     public static let skipDueTimes = Method(
       path: "/carillon.v1.ScheduleService/SkipDueTimes", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SkipDueTimesRequest", response: "carillon.v1.Schedule", routes: [],
-      since: nil, requestRules: MessageRules(101), responseRules: MessageRules(88))
+      since: 6, requestRules: MessageRules(104), responseRules: MessageRules(91))
     /// What will run when, with usual durations.
     public static let forecast = Method(
       path: "/carillon.v1.ScheduleService/Forecast", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForecastRequest", response: "carillon.v1.ForecastResponse", routes: [],
-      since: nil, requestRules: MessageRules(102), responseRules: MessageRules(103))
+      since: nil, requestRules: MessageRules(105), responseRules: MessageRules(106))
     public static let backfillSchedule = Method(
       path: "/carillon.v1.ScheduleService/BackfillSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.BackfillScheduleRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(105), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(108), responseRules: MessageRules(51))
     public static let previewSchedule = Method(
       path: "/carillon.v1.ScheduleService/PreviewSchedule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PreviewScheduleRequest", response: "carillon.v1.PreviewScheduleResponse", routes: [],
-      since: nil, requestRules: MessageRules(106), responseRules: MessageRules(107))
+      since: nil, requestRules: MessageRules(109), responseRules: MessageRules(110))
     /// What was skipped or missed, as ranges.
     public static let listSkips = Method(
       path: "/carillon.v1.ScheduleService/ListSkips", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSkipsRequest", response: "carillon.v1.ListSkipsResponse", routes: [],
-      since: nil, requestRules: MessageRules(110), responseRules: MessageRules(111))
+      since: nil, requestRules: MessageRules(113), responseRules: MessageRules(114))
     public static let createCalendar = Method(
       path: "/carillon.v1.ScheduleService/CreateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateCalendarRequest", response: "carillon.v1.Calendar", routes: [],
-      since: nil, requestRules: MessageRules(113), responseRules: MessageRules(112))
+      since: nil, requestRules: MessageRules(116), responseRules: MessageRules(115))
     public static let getCalendar = Method(
       path: "/carillon.v1.ScheduleService/GetCalendar", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetCalendarRequest", response: "carillon.v1.Calendar", routes: [],
-      since: nil, requestRules: MessageRules(114), responseRules: MessageRules(112))
+      since: nil, requestRules: MessageRules(117), responseRules: MessageRules(115))
     public static let listCalendars = Method(
       path: "/carillon.v1.ScheduleService/ListCalendars", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListCalendarsRequest", response: "carillon.v1.ListCalendarsResponse", routes: [],
-      since: nil, requestRules: MessageRules(115), responseRules: MessageRules(116))
+      since: nil, requestRules: MessageRules(118), responseRules: MessageRules(119))
     public static let updateCalendar = Method(
       path: "/carillon.v1.ScheduleService/UpdateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateCalendarRequest", response: "carillon.v1.Calendar", routes: [],
-      since: nil, requestRules: MessageRules(117), responseRules: MessageRules(112))
+      since: nil, requestRules: MessageRules(120), responseRules: MessageRules(115))
     public static let deleteCalendar = Method(
       path: "/carillon.v1.ScheduleService/DeleteCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteCalendarRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(118), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(121), responseRules: MessageRules(0))
 
     public static let all: [Method] = [createSchedule, getSchedule, listSchedules, updateSchedule, deleteSchedule, pauseSchedule, resumeSchedule, triggerSchedule, skipDueTimes, forecast, backfillSchedule, previewSchedule, listSkips, createCalendar, getCalendar, listCalendars, updateCalendar, deleteCalendar]
   }
@@ -334,78 +342,79 @@ public enum Methods {
       path: "/carillon.v1.QueueService/GetQueue", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetQueueRequest", response: "carillon.v1.Queue", routes: [],
-      since: nil, requestRules: MessageRules(122), responseRules: MessageRules(119))
+      since: nil, requestRules: MessageRules(125), responseRules: MessageRules(122))
     public static let listQueues = Method(
       path: "/carillon.v1.QueueService/ListQueues", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListQueuesRequest", response: "carillon.v1.ListQueuesResponse", routes: [],
-      since: nil, requestRules: MessageRules(123), responseRules: MessageRules(124))
+      since: nil, requestRules: MessageRules(126), responseRules: MessageRules(127))
     /// Makes it where it is new.
     public static let updateQueue = Method(
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [],
-      since: 1, requestRules: MessageRules(125), responseRules: MessageRules(119))
+      since: 1, requestRules: MessageRules(128), responseRules: MessageRules(122))
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseQueueRequest", response: "carillon.v1.Queue", routes: [],
-      since: 1, requestRules: MessageRules(126), responseRules: MessageRules(119))
+      since: 1, requestRules: MessageRules(129), responseRules: MessageRules(122))
     public static let resumeQueue = Method(
       path: "/carillon.v1.QueueService/ResumeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [],
-      since: 1, requestRules: MessageRules(127), responseRules: MessageRules(119))
+      since: 1, requestRules: MessageRules(130), responseRules: MessageRules(122))
+    /// Cancels the executions that wait in the queue.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PurgeQueueRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(128), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(131), responseRules: MessageRules(51))
     public static let reprioritizeQueue = Method(
       path: "/carillon.v1.QueueService/ReprioritizeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReprioritizeQueueRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(129), responseRules: MessageRules(51))
+      since: 6, requestRules: MessageRules(132), responseRules: MessageRules(51))
     public static let createPool = Method(
       path: "/carillon.v1.QueueService/CreatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreatePoolRequest", response: "carillon.v1.Pool", routes: [],
-      since: nil, requestRules: MessageRules(131), responseRules: MessageRules(130))
+      since: nil, requestRules: MessageRules(134), responseRules: MessageRules(133))
     public static let getPool = Method(
       path: "/carillon.v1.QueueService/GetPool", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetPoolRequest", response: "carillon.v1.Pool", routes: [],
-      since: nil, requestRules: MessageRules(132), responseRules: MessageRules(130))
+      since: nil, requestRules: MessageRules(135), responseRules: MessageRules(133))
     public static let listPools = Method(
       path: "/carillon.v1.QueueService/ListPools", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListPoolsRequest", response: "carillon.v1.ListPoolsResponse", routes: [],
-      since: nil, requestRules: MessageRules(133), responseRules: MessageRules(134))
+      since: nil, requestRules: MessageRules(136), responseRules: MessageRules(137))
     public static let updatePool = Method(
       path: "/carillon.v1.QueueService/UpdatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdatePoolRequest", response: "carillon.v1.Pool", routes: [],
-      since: nil, requestRules: MessageRules(135), responseRules: MessageRules(130))
+      since: nil, requestRules: MessageRules(138), responseRules: MessageRules(133))
     public static let deletePool = Method(
       path: "/carillon.v1.QueueService/DeletePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeletePoolRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(136), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(139), responseRules: MessageRules(0))
     public static let freeze = Method(
       path: "/carillon.v1.QueueService/Freeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FreezeRequest", response: "carillon.v1.FreezeRecord", routes: [],
-      since: nil, requestRules: MessageRules(137), responseRules: MessageRules(138))
+      since: nil, requestRules: MessageRules(140), responseRules: MessageRules(141))
     public static let unfreeze = Method(
       path: "/carillon.v1.QueueService/Unfreeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UnfreezeRequest", response: "carillon.v1.FreezeRecord", routes: [],
-      since: nil, requestRules: MessageRules(139), responseRules: MessageRules(138))
+      since: nil, requestRules: MessageRules(142), responseRules: MessageRules(141))
     public static let listFreezes = Method(
       path: "/carillon.v1.QueueService/ListFreezes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListFreezesRequest", response: "carillon.v1.ListFreezesResponse", routes: [],
-      since: nil, requestRules: MessageRules(140), responseRules: MessageRules(141))
+      since: nil, requestRules: MessageRules(143), responseRules: MessageRules(144))
 
     public static let all: [Method] = [getQueue, listQueues, updateQueue, pauseQueue, resumeQueue, purgeQueue, reprioritizeQueue, createPool, getPool, listPools, updatePool, deletePool, freeze, unfreeze, listFreezes]
   }
@@ -418,61 +427,61 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/GetStatus", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetStatusRequest", response: "carillon.v1.ClusterStatus", routes: [],
-      since: nil, requestRules: MessageRules(143), responseRules: MessageRules(144))
+      since: nil, requestRules: MessageRules(146), responseRules: MessageRules(147))
     public static let listMembers = Method(
       path: "/carillon.v1.ClusterService/ListMembers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListMembersRequest", response: "carillon.v1.ListMembersResponse", routes: [],
-      since: nil, requestRules: MessageRules(145), responseRules: MessageRules(146))
+      since: nil, requestRules: MessageRules(148), responseRules: MessageRules(149))
     /// Announces a node: its name and its address are kept for it, and it is let in when it asks.
     public static let addMember = Method(
       path: "/carillon.v1.ClusterService/AddMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddMemberRequest", response: "carillon.v1.ClusterMember", routes: [],
-      since: nil, requestRules: MessageRules(147), responseRules: MessageRules(142))
+      since: nil, requestRules: MessageRules(150), responseRules: MessageRules(145))
     public static let promoteMember = Method(
       path: "/carillon.v1.ClusterService/PromoteMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PromoteMemberRequest", response: "carillon.v1.ClusterMember", routes: [],
-      since: nil, requestRules: MessageRules(148), responseRules: MessageRules(142))
+      since: nil, requestRules: MessageRules(151), responseRules: MessageRules(145))
     public static let removeMember = Method(
       path: "/carillon.v1.ClusterService/RemoveMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RemoveMemberRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(149), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(152), responseRules: MessageRules(0))
     /// Another node for one of the voters: a learner first, then in its place by one joint change. The
     /// answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
     public static let replaceMember = Method(
       path: "/carillon.v1.ClusterService/ReplaceMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplaceMemberRequest", response: "carillon.v1.ReplaceMemberResponse", routes: [],
-      since: nil, requestRules: MessageRules(150), responseRules: MessageRules(151))
+      since: nil, requestRules: MessageRules(153), responseRules: MessageRules(154))
     public static let transferLeadership = Method(
       path: "/carillon.v1.ClusterService/TransferLeadership", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TransferLeadershipRequest", response: "carillon.v1.TransferLeadershipResponse", routes: [],
-      since: nil, requestRules: MessageRules(152), responseRules: MessageRules(153))
+      since: nil, requestRules: MessageRules(155), responseRules: MessageRules(156))
     public static let checkConsistency = Method(
       path: "/carillon.v1.ClusterService/CheckConsistency", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckConsistencyRequest", response: "carillon.v1.CheckConsistencyResponse", routes: [],
-      since: nil, requestRules: MessageRules(154), responseRules: MessageRules(155))
+      since: nil, requestRules: MessageRules(157), responseRules: MessageRules(158))
     /// After a restore.
     public static let release = Method(
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [],
-      since: 1, requestRules: MessageRules(157), responseRules: MessageRules(158))
+      since: 1, requestRules: MessageRules(160), responseRules: MessageRules(161))
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [],
-      since: 1, requestRules: MessageRules(159), responseRules: MessageRules(160))
+      since: 1, requestRules: MessageRules(162), responseRules: MessageRules(163))
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetZonesRequest", response: "carillon.v1.ZoneData", routes: [],
-      since: nil, requestRules: MessageRules(162), responseRules: MessageRules(163))
+      since: nil, requestRules: MessageRules(165), responseRules: MessageRules(166))
 
     public static let all: [Method] = [getStatus, listMembers, addMember, promoteMember, removeMember, replaceMember, transferLeadership, checkConsistency, release, updateZones, getZones]
   }
@@ -486,59 +495,59 @@ public enum Methods {
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
-      since: 1, requestRules: MessageRules(165), responseRules: MessageRules(166))
+      since: 1, requestRules: MessageRules(168), responseRules: MessageRules(169))
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventRequest", response: "carillon.v1.Event", routes: [],
-      since: nil, requestRules: MessageRules(168), responseRules: MessageRules(164))
+      since: nil, requestRules: MessageRules(171), responseRules: MessageRules(167))
     public static let listEvents = Method(
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
-      since: nil, requestRules: MessageRules(170), responseRules: MessageRules(171))
+      since: nil, requestRules: MessageRules(173), responseRules: MessageRules(174))
     /// From now, an offset or a time, then the live tail, without a gap between.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [],
-      since: nil, requestRules: MessageRules(172), responseRules: MessageRules(173))
+      since: nil, requestRules: MessageRules(175), responseRules: MessageRules(176))
     /// The chain up and down from an event or an execution.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [],
-      since: nil, requestRules: MessageRules(176), responseRules: MessageRules(177))
+      since: nil, requestRules: MessageRules(179), responseRules: MessageRules(180))
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(181), responseRules: MessageRules(51))
+      since: nil, requestRules: MessageRules(184), responseRules: MessageRules(51))
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [],
-      since: nil, requestRules: MessageRules(183), responseRules: MessageRules(182))
+      since: nil, requestRules: MessageRules(186), responseRules: MessageRules(185))
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [],
-      since: nil, requestRules: MessageRules(184), responseRules: MessageRules(182))
+      since: nil, requestRules: MessageRules(187), responseRules: MessageRules(185))
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [],
-      since: nil, requestRules: MessageRules(185), responseRules: MessageRules(186))
+      since: nil, requestRules: MessageRules(188), responseRules: MessageRules(189))
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [],
-      since: nil, requestRules: MessageRules(187), responseRules: MessageRules(182))
+      since: nil, requestRules: MessageRules(190), responseRules: MessageRules(185))
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(188), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(191), responseRules: MessageRules(0))
 
     public static let all: [Method] = [publishEvents, getEvent, listEvents, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
@@ -551,78 +560,78 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(190), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(193), responseRules: MessageRules(192))
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(191), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(194), responseRules: MessageRules(192))
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [],
-      since: nil, requestRules: MessageRules(192), responseRules: MessageRules(193))
+      since: nil, requestRules: MessageRules(195), responseRules: MessageRules(196))
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(194), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(197), responseRules: MessageRules(192))
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(195), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(198), responseRules: MessageRules(0))
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(196), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(199), responseRules: MessageRules(192))
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(197), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(200), responseRules: MessageRules(192))
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [],
-      since: nil, requestRules: MessageRules(198), responseRules: MessageRules(189))
+      since: nil, requestRules: MessageRules(201), responseRules: MessageRules(192))
     /// Long poll.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [],
-      since: nil, requestRules: MessageRules(200), responseRules: MessageRules(201))
+      since: nil, requestRules: MessageRules(203), responseRules: MessageRules(204))
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [],
-      since: nil, requestRules: MessageRules(203), responseRules: MessageRules(208))
+      since: nil, requestRules: MessageRules(206), responseRules: MessageRules(211))
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [],
-      since: nil, requestRules: MessageRules(210), responseRules: MessageRules(211))
+      since: nil, requestRules: MessageRules(213), responseRules: MessageRules(214))
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [],
-      since: nil, requestRules: MessageRules(212), responseRules: MessageRules(213))
+      since: nil, requestRules: MessageRules(215), responseRules: MessageRules(216))
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [],
-      since: nil, requestRules: MessageRules(215), responseRules: MessageRules(216))
+      since: nil, requestRules: MessageRules(218), responseRules: MessageRules(219))
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(217), responseRules: MessageRules(51))
+      since: nil, requestRules: MessageRules(220), responseRules: MessageRules(51))
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [],
-      since: nil, requestRules: MessageRules(218), responseRules: MessageRules(51))
+      since: nil, requestRules: MessageRules(221), responseRules: MessageRules(51))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -635,49 +644,49 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(220), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(225), responseRules: MessageRules(222))
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
-      since: nil, requestRules: MessageRules(221), responseRules: MessageRules(219))
+      since: nil, requestRules: MessageRules(226), responseRules: MessageRules(222))
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
-      since: nil, requestRules: MessageRules(222), responseRules: MessageRules(223))
+      since: nil, requestRules: MessageRules(227), responseRules: MessageRules(228))
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(224), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(229), responseRules: MessageRules(222))
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(225), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(230), responseRules: MessageRules(0))
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(226), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(231), responseRules: MessageRules(222))
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(227), responseRules: MessageRules(219))
+      since: 1, requestRules: MessageRules(232), responseRules: MessageRules(222))
     /// The manual trigger.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(228), responseRules: MessageRules(57))
+      since: 1, requestRules: MessageRules(233), responseRules: MessageRules(57))
     /// Many definitions in one entry; `validate_only` makes it a diff.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [],
-      since: 1, requestRules: MessageRules(229), responseRules: MessageRules(230))
+      since: 1, requestRules: MessageRules(234), responseRules: MessageRules(235))
 
     public static let all: [Method] = [createJob, getJob, listJobs, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs]
   }
@@ -692,22 +701,22 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [],
-      since: nil, requestRules: MessageRules(232), responseRules: MessageRules(233))
+      since: nil, requestRules: MessageRules(237), responseRules: MessageRules(238))
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [],
-      since: nil, requestRules: MessageRules(237), responseRules: MessageRules(238))
+      since: nil, requestRules: MessageRules(242), responseRules: MessageRules(243))
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(239), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(244), responseRules: MessageRules(0))
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [],
-      since: nil, requestRules: MessageRules(240), responseRules: MessageRules(241))
+      since: nil, requestRules: MessageRules(245), responseRules: MessageRules(246))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -720,59 +729,59 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [],
-      since: 1, requestRules: MessageRules(243), responseRules: MessageRules(244))
+      since: 1, requestRules: MessageRules(248), responseRules: MessageRules(249))
     /// How much of an upload is here, to go on after.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [],
-      since: nil, requestRules: MessageRules(245), responseRules: MessageRules(242))
+      since: nil, requestRules: MessageRules(250), responseRules: MessageRules(247))
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [],
-      since: nil, requestRules: MessageRules(246), responseRules: MessageRules(247))
+      since: nil, requestRules: MessageRules(251), responseRules: MessageRules(252))
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [],
-      since: 1, requestRules: MessageRules(254), responseRules: MessageRules(255))
+      since: 1, requestRules: MessageRules(259), responseRules: MessageRules(260))
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [],
-      since: nil, requestRules: MessageRules(257), responseRules: MessageRules(248))
+      since: nil, requestRules: MessageRules(262), responseRules: MessageRules(253))
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [],
-      since: nil, requestRules: MessageRules(258), responseRules: MessageRules(259))
+      since: nil, requestRules: MessageRules(263), responseRules: MessageRules(264))
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [],
-      since: 1, requestRules: MessageRules(260), responseRules: MessageRules(248))
+      since: 1, requestRules: MessageRules(265), responseRules: MessageRules(253))
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [],
-      since: 1, requestRules: MessageRules(261), responseRules: MessageRules(248))
+      since: 1, requestRules: MessageRules(266), responseRules: MessageRules(253))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [],
-      since: 3, requestRules: MessageRules(262), responseRules: MessageRules(248))
+      since: 3, requestRules: MessageRules(267), responseRules: MessageRules(253))
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [],
-      since: 1, requestRules: MessageRules(263), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(268), responseRules: MessageRules(0))
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [],
-      since: nil, requestRules: MessageRules(264), responseRules: MessageRules(265))
+      since: nil, requestRules: MessageRules(269), responseRules: MessageRules(270))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, validateManifest]
   }
@@ -785,28 +794,28 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [],
-      since: nil, requestRules: MessageRules(268), responseRules: MessageRules(267))
+      since: nil, requestRules: MessageRules(273), responseRules: MessageRules(272))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [],
-      since: nil, requestRules: MessageRules(269), responseRules: MessageRules(270))
+      since: nil, requestRules: MessageRules(274), responseRules: MessageRules(275))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [],
-      since: nil, requestRules: MessageRules(271), responseRules: MessageRules(267))
+      since: nil, requestRules: MessageRules(276), responseRules: MessageRules(272))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "google.protobuf.Empty", routes: [],
-      since: nil, requestRules: MessageRules(272), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(0))
     /// For a held lease.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [],
-      since: nil, requestRules: MessageRules(273), responseRules: MessageRules(274))
+      since: nil, requestRules: MessageRules(278), responseRules: MessageRules(279))
 
     public static let all: [Method] = [createSecret, listSecrets, updateSecret, deleteSecret, resolveSecrets]
   }
@@ -819,17 +828,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [],
-      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(276))
+      since: nil, requestRules: MessageRules(282), responseRules: MessageRules(281))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [],
-      since: 1, requestRules: MessageRules(278), responseRules: MessageRules(276))
+      since: 1, requestRules: MessageRules(283), responseRules: MessageRules(281))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [],
-      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(280))
+      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(285))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -842,68 +851,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [],
-      since: 1, requestRules: MessageRules(295), responseRules: MessageRules(299))
+      since: 1, requestRules: MessageRules(300), responseRules: MessageRules(304))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [],
-      since: 1, requestRules: MessageRules(306), responseRules: MessageRules(307))
+      since: 1, requestRules: MessageRules(311), responseRules: MessageRules(312))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [],
-      since: nil, requestRules: MessageRules(308), responseRules: MessageRules(309))
+      since: nil, requestRules: MessageRules(313), responseRules: MessageRules(314))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [],
-      since: nil, requestRules: MessageRules(310), responseRules: MessageRules(311))
+      since: nil, requestRules: MessageRules(315), responseRules: MessageRules(316))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [],
-      since: 1, requestRules: MessageRules(312), responseRules: MessageRules(313))
+      since: 1, requestRules: MessageRules(317), responseRules: MessageRules(318))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [],
-      since: 1, requestRules: MessageRules(314), responseRules: MessageRules(315))
+      since: 1, requestRules: MessageRules(319), responseRules: MessageRules(320))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [],
-      since: 1, requestRules: MessageRules(316), responseRules: MessageRules(317))
+      since: 1, requestRules: MessageRules(321), responseRules: MessageRules(322))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [],
-      since: 1, requestRules: MessageRules(318), responseRules: MessageRules(319))
+      since: 1, requestRules: MessageRules(323), responseRules: MessageRules(324))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [],
-      since: 1, requestRules: MessageRules(320), responseRules: MessageRules(321))
+      since: 1, requestRules: MessageRules(325), responseRules: MessageRules(326))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [],
-      since: 1, requestRules: MessageRules(322), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [],
-      since: nil, requestRules: MessageRules(324), responseRules: MessageRules(325))
+      since: nil, requestRules: MessageRules(329), responseRules: MessageRules(330))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [],
-      since: nil, requestRules: MessageRules(326), responseRules: MessageRules(323))
+      since: nil, requestRules: MessageRules(331), responseRules: MessageRules(328))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [],
-      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(323))
+      since: 1, requestRules: MessageRules(332), responseRules: MessageRules(328))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }

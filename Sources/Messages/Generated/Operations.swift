@@ -131,6 +131,7 @@ public struct Operation: WireMessage {
   public var total: UInt64 = 0
   public var done: UInt64 = 0
   public var failed: UInt64 = 0
+  /// Counted, but changed or gone when their turn came; due times that the overlap policy left out.
   public var skipped: UInt64 = 0
   /// What it was asked to do, in one sentence.
   public var description: String = ""
@@ -147,8 +148,16 @@ public struct Operation: WireMessage {
   public var selection: Selection?
   /// What it is about: a schedule, a queue, a consumer.
   public var subject: String = ""
+  /// The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
+  public var counting: Bool = false
+  /// Who stopped it.
+  public var cancelledBy: String = ""
+  /// Of a backfill.
+  public var range: TimeRange?
+  /// Of REPRIORITIZE.
+  public var priority: UInt32 = 0
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: Timeout? = nil, selection: Selection? = nil, subject: String = "") {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: Timeout? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -168,6 +177,10 @@ public struct Operation: WireMessage {
     self.estimate = estimate
     self.selection = selection
     self.subject = subject
+    self.counting = counting
+    self.cancelledBy = cancelledBy
+    self.range = range
+    self.priority = priority
   }
 
   public init() {}
@@ -283,6 +296,12 @@ extension Operation: @unsafe Carried {
       self.selection = try unsafe Reading.message(c.pointee.selection, "selection")
     }
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    self.counting = unsafe c.pointee.counting != 0
+    if unsafe c.pointee.cancelled_by.len > 0 { self.cancelledBy = try unsafe Reading.text(c.pointee.cancelled_by, "cancelled_by") }
+    if unsafe c.pointee.range != nil {
+      self.range = try unsafe Reading.message(c.pointee.range, "range")
+    }
+    self.priority = unsafe c.pointee.priority
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -336,6 +355,14 @@ extension Operation: @unsafe Carried {
     if !subject.isEmpty {
       unsafe c.pointee.subject = Writing.bytes(subject)
     }
+    unsafe c.pointee.counting = counting ? 1 : 0
+    if !cancelledBy.isEmpty {
+      unsafe c.pointee.cancelled_by = Writing.bytes(cancelledBy)
+    }
+    if let range {
+      unsafe c.pointee.range = Writing.message(range)
+    }
+    unsafe c.pointee.priority = priority
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -359,6 +386,10 @@ extension Operation: @unsafe Carried {
     writer.field("estimate", estimate)
     writer.field("selection", selection)
     writer.field("subject", subject)
+    writer.field("counting", counting)
+    writer.field("cancelledBy", cancelledBy)
+    writer.field("range", range)
+    writer.field("priority", priority)
     writer.endObject()
   }
 }

@@ -463,7 +463,7 @@ public struct SkipDueTimesRequest: WireMessage {
   public var count: UInt32 = 0
   /// Or these.
   public var dueTimes: [Instant] = []
-  /// Takes back what was left out before.
+  /// Takes back these times, or so many of the count; with neither, all.
   public var undo: Bool = false
 
   public init(schedule: String = "", count: UInt32 = 0, dueTimes: [Instant] = [], undo: Bool = false) {
@@ -477,7 +477,9 @@ public struct SkipDueTimesRequest: WireMessage {
 }
 
 public struct ForecastRequest: WireMessage {
+  /// From now, and for 24 hours, where absent.
   public var range: TimeRange?
+  /// As for ListSchedules.
   public var filter: String = ""
   public var pageSize: UInt32 = 0
   public var pageToken: String = ""
@@ -498,19 +500,27 @@ public struct ForecastResponse: WireMessage {
     public var job: String = ""
     public var dueTime: Instant?
     public var usualDuration: Timeout?
+    /// Why it will not run, or may not, and what a transition of the zone did to it.
     public var note: String = ""
+    /// It is left out on request: SkipDueTimes.
+    public var skipped: Bool = false
+    /// The schedule's zone.
+    public var zone: String = ""
 
-    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: Timeout? = nil, note: String = "") {
+    public init(schedule: String = "", job: String = "", dueTime: Instant? = nil, usualDuration: Timeout? = nil, note: String = "", skipped: Bool = false, zone: String = "") {
       self.schedule = schedule
       self.job = job
       self.dueTime = dueTime
       self.usualDuration = usualDuration
       self.note = note
+      self.skipped = skipped
+      self.zone = zone
     }
 
     public init() {}
   }
 
+  /// Soonest first.
   public var items: [ForecastResponse.Item] = []
   public var nextPageToken: String = ""
 
@@ -525,7 +535,10 @@ public struct ForecastResponse: WireMessage {
 public struct BackfillScheduleRequest: WireMessage {
   public var schedule: String = ""
   public var range: TimeRange?
+  /// BUFFER_ALL, the default, runs one after the other; ALLOW does not wait; SKIP leaves out what is due
+  /// while an execution of the schedule is live.
   public var overlap: Schedule.Overlap = .unspecified
+  /// At most `permits` due times in each `period`.
   public var rate: RateLimit?
   public var validateOnly: Bool = false
   /// A recorded skip to make up, instead of a range.
@@ -835,7 +848,7 @@ public struct DeleteCalendarRequest: WireMessage {
 extension Schedule: @unsafe Carried {
   typealias Carrier = Carillon__V1__Schedule
   public static var typeName: String { "carillon.v1.Schedule" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__schedule()
   }
@@ -1114,7 +1127,7 @@ extension Schedule: @unsafe Carried {
 extension Interval: @unsafe Carried {
   typealias Carrier = Carillon__V1__Interval
   public static var typeName: String { "carillon.v1.Interval" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__interval()
   }
@@ -1157,7 +1170,7 @@ extension Interval: @unsafe Carried {
 extension Pause: @unsafe Carried {
   typealias Carrier = Carillon__V1__Pause
   public static var typeName: String { "carillon.v1.Pause" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause()
   }
@@ -1209,7 +1222,7 @@ extension Pause: @unsafe Carried {
 extension CreateScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateScheduleRequest
   public static var typeName: String { "carillon.v1.CreateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_schedule_request()
   }
@@ -1251,7 +1264,7 @@ extension CreateScheduleRequest: @unsafe Carried {
 extension GetScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetScheduleRequest
   public static var typeName: String { "carillon.v1.GetScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_schedule_request()
   }
@@ -1288,7 +1301,7 @@ extension GetScheduleRequest: @unsafe Carried {
 extension ListSchedulesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSchedulesRequest
   public static var typeName: String { "carillon.v1.ListSchedulesRequest" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_request()
   }
@@ -1343,7 +1356,7 @@ extension ListSchedulesRequest: @unsafe Carried {
 extension ListSchedulesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSchedulesResponse
   public static var typeName: String { "carillon.v1.ListSchedulesResponse" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_schedules_response()
   }
@@ -1403,7 +1416,7 @@ extension ListSchedulesResponse: @unsafe Carried {
 extension UpdateScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateScheduleRequest
   public static var typeName: String { "carillon.v1.UpdateScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(98) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_schedule_request()
   }
@@ -1453,7 +1466,7 @@ extension UpdateScheduleRequest: @unsafe Carried {
 extension DeleteScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteScheduleRequest
   public static var typeName: String { "carillon.v1.DeleteScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(99) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_schedule_request()
   }
@@ -1496,7 +1509,7 @@ extension DeleteScheduleRequest: @unsafe Carried {
 extension PauseScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PauseScheduleRequest
   public static var typeName: String { "carillon.v1.PauseScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(97) }
+  public static var rules: MessageRules { MessageRules(100) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_schedule_request()
   }
@@ -1543,7 +1556,7 @@ extension PauseScheduleRequest: @unsafe Carried {
 extension ResumeScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResumeScheduleRequest
   public static var typeName: String { "carillon.v1.ResumeScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(98) }
+  public static var rules: MessageRules { MessageRules(101) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_schedule_request()
   }
@@ -1580,7 +1593,7 @@ extension ResumeScheduleRequest: @unsafe Carried {
 extension TriggerScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TriggerScheduleRequest
   public static var typeName: String { "carillon.v1.TriggerScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(99) }
+  public static var rules: MessageRules { MessageRules(102) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_request()
   }
@@ -1630,7 +1643,7 @@ extension TriggerScheduleRequest: @unsafe Carried {
 extension TriggerScheduleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TriggerScheduleResponse
   public static var typeName: String { "carillon.v1.TriggerScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(100) }
+  public static var rules: MessageRules { MessageRules(103) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trigger_schedule_response()
   }
@@ -1675,7 +1688,7 @@ extension TriggerScheduleResponse: @unsafe Carried {
 extension SkipDueTimesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SkipDueTimesRequest
   public static var typeName: String { "carillon.v1.SkipDueTimesRequest" }
-  public static var rules: MessageRules { MessageRules(101) }
+  public static var rules: MessageRules { MessageRules(104) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip_due_times_request()
   }
@@ -1726,7 +1739,7 @@ extension SkipDueTimesRequest: @unsafe Carried {
 extension ForecastRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ForecastRequest
   public static var typeName: String { "carillon.v1.ForecastRequest" }
-  public static var rules: MessageRules { MessageRules(102) }
+  public static var rules: MessageRules { MessageRules(105) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_request()
   }
@@ -1778,7 +1791,7 @@ extension ForecastRequest: @unsafe Carried {
 extension ForecastResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ForecastResponse
   public static var typeName: String { "carillon.v1.ForecastResponse" }
-  public static var rules: MessageRules { MessageRules(103) }
+  public static var rules: MessageRules { MessageRules(106) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response()
   }
@@ -1823,7 +1836,7 @@ extension ForecastResponse: @unsafe Carried {
 extension ForecastResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ForecastResponse__Item
   public static var typeName: String { "carillon.v1.ForecastResponse.Item" }
-  public static var rules: MessageRules { MessageRules(104) }
+  public static var rules: MessageRules { MessageRules(107) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__forecast_response__item()
   }
@@ -1845,6 +1858,8 @@ extension ForecastResponse.Item: @unsafe Carried {
     if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
     if unsafe c.pointee.usual_duration != nil { self.usualDuration = try unsafe Reading.timeout(c.pointee.usual_duration, "usual_duration") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.skipped = unsafe c.pointee.skipped != 0
+    if unsafe c.pointee.zone.len > 0 { self.zone = try unsafe Reading.text(c.pointee.zone, "zone") }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -1864,6 +1879,10 @@ extension ForecastResponse.Item: @unsafe Carried {
     if !note.isEmpty {
       unsafe c.pointee.note = Writing.bytes(note)
     }
+    unsafe c.pointee.skipped = skipped ? 1 : 0
+    if !zone.isEmpty {
+      unsafe c.pointee.zone = Writing.bytes(zone)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1873,6 +1892,8 @@ extension ForecastResponse.Item: @unsafe Carried {
     writer.field("dueTime", dueTime)
     writer.field("usualDuration", usualDuration)
     writer.field("note", note)
+    writer.field("skipped", skipped)
+    writer.field("zone", zone)
     writer.endObject()
   }
 }
@@ -1880,7 +1901,7 @@ extension ForecastResponse.Item: @unsafe Carried {
 extension BackfillScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__BackfillScheduleRequest
   public static var typeName: String { "carillon.v1.BackfillScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(105) }
+  public static var rules: MessageRules { MessageRules(108) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__backfill_schedule_request()
   }
@@ -1942,7 +1963,7 @@ extension BackfillScheduleRequest: @unsafe Carried {
 extension PreviewScheduleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PreviewScheduleRequest
   public static var typeName: String { "carillon.v1.PreviewScheduleRequest" }
-  public static var rules: MessageRules { MessageRules(106) }
+  public static var rules: MessageRules { MessageRules(109) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_request()
   }
@@ -1994,7 +2015,7 @@ extension PreviewScheduleRequest: @unsafe Carried {
 extension PreviewScheduleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse" }
-  public static var rules: MessageRules { MessageRules(107) }
+  public static var rules: MessageRules { MessageRules(110) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response()
   }
@@ -2050,7 +2071,7 @@ extension PreviewScheduleResponse: @unsafe Carried {
 extension PreviewScheduleResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__PreviewScheduleResponse__Item
   public static var typeName: String { "carillon.v1.PreviewScheduleResponse.Item" }
-  public static var rules: MessageRules { MessageRules(108) }
+  public static var rules: MessageRules { MessageRules(111) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__preview_schedule_response__item()
   }
@@ -2102,7 +2123,7 @@ extension PreviewScheduleResponse.Item: @unsafe Carried {
 extension Skip: @unsafe Carried {
   typealias Carrier = Carillon__V1__Skip
   public static var typeName: String { "carillon.v1.Skip" }
-  public static var rules: MessageRules { MessageRules(109) }
+  public static var rules: MessageRules { MessageRules(112) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__skip()
   }
@@ -2172,7 +2193,7 @@ extension Skip: @unsafe Carried {
 extension ListSkipsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSkipsRequest
   public static var typeName: String { "carillon.v1.ListSkipsRequest" }
-  public static var rules: MessageRules { MessageRules(110) }
+  public static var rules: MessageRules { MessageRules(113) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_request()
   }
@@ -2227,7 +2248,7 @@ extension ListSkipsRequest: @unsafe Carried {
 extension ListSkipsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSkipsResponse
   public static var typeName: String { "carillon.v1.ListSkipsResponse" }
-  public static var rules: MessageRules { MessageRules(111) }
+  public static var rules: MessageRules { MessageRules(114) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_skips_response()
   }
@@ -2272,7 +2293,7 @@ extension ListSkipsResponse: @unsafe Carried {
 extension Calendar: @unsafe Carried {
   typealias Carrier = Carillon__V1__Calendar
   public static var typeName: String { "carillon.v1.Calendar" }
-  public static var rules: MessageRules { MessageRules(112) }
+  public static var rules: MessageRules { MessageRules(115) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__calendar()
   }
@@ -2370,7 +2391,7 @@ extension Calendar: @unsafe Carried {
 extension CreateCalendarRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateCalendarRequest
   public static var typeName: String { "carillon.v1.CreateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(113) }
+  public static var rules: MessageRules { MessageRules(116) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_calendar_request()
   }
@@ -2412,7 +2433,7 @@ extension CreateCalendarRequest: @unsafe Carried {
 extension GetCalendarRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetCalendarRequest
   public static var typeName: String { "carillon.v1.GetCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(114) }
+  public static var rules: MessageRules { MessageRules(117) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_calendar_request()
   }
@@ -2449,7 +2470,7 @@ extension GetCalendarRequest: @unsafe Carried {
 extension ListCalendarsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListCalendarsRequest
   public static var typeName: String { "carillon.v1.ListCalendarsRequest" }
-  public static var rules: MessageRules { MessageRules(115) }
+  public static var rules: MessageRules { MessageRules(118) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_request()
   }
@@ -2499,7 +2520,7 @@ extension ListCalendarsRequest: @unsafe Carried {
 extension ListCalendarsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListCalendarsResponse
   public static var typeName: String { "carillon.v1.ListCalendarsResponse" }
-  public static var rules: MessageRules { MessageRules(116) }
+  public static var rules: MessageRules { MessageRules(119) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_calendars_response()
   }
@@ -2544,7 +2565,7 @@ extension ListCalendarsResponse: @unsafe Carried {
 extension UpdateCalendarRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateCalendarRequest
   public static var typeName: String { "carillon.v1.UpdateCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(117) }
+  public static var rules: MessageRules { MessageRules(120) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_calendar_request()
   }
@@ -2594,7 +2615,7 @@ extension UpdateCalendarRequest: @unsafe Carried {
 extension DeleteCalendarRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteCalendarRequest
   public static var typeName: String { "carillon.v1.DeleteCalendarRequest" }
-  public static var rules: MessageRules { MessageRules(118) }
+  public static var rules: MessageRules { MessageRules(121) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_calendar_request()
   }

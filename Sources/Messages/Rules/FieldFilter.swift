@@ -16,7 +16,10 @@ struct FieldFilter {
   }
 
   private func isDropped(_ rule: carillon_field_rule) -> Bool {
-    if dropsNewerOnly { return rule.since > version && rule.since < UInt16(CARILLON_SINCE_UNKNOWN) }
+    if dropsNewerOnly {
+      return rule.since > version && rule.since < UInt16(CARILLON_SINCE_UNKNOWN)
+        && !rule.has(CARILLON_FIELD_IN_FIRST_RELEASE)
+    }
     return rule.since > version || rule.has(CARILLON_FIELD_WORDING)
   }
 

@@ -27,6 +27,8 @@ extension Refusal {
 
     // A field of the request.
     case .required: "it is required"
+    case .badPointer(_, let text):
+      "\(quoted(text)) is no JSON pointer: it begins with '/', as '/vm/name', and writes '~' as '~0'"
     case .unreadable:
       "the request cannot be decoded: it is cut, or a text in it is no UTF-8 or holds a NUL character"
     case .textTooLong(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
@@ -125,6 +127,8 @@ extension Refusal {
     case .zonesChanged(let inForce, let replaced):
       "the zone data in force is \(inForce), not \(replaced): read it again"
     case .newestMember(let node): "\(node) is the newest number, which stays known"
+    case .dueTimeDecided(let due): "\(due) is decided already: only coming due times can be changed"
+    case .operationEnded(let id): "the operation \(id) has ended"
 
     // Limits.
     case .entryFull: "too many records in one batch of commands: try again, with less at once"
@@ -182,7 +186,7 @@ extension Refusal {
       switch kind {
       case .job:
         "module, handler, enabled, description, queue, priority, config, retry, timeouts, concurrency, "
-          + "schedule, zone, labels, resources"
+          + "schedule, zone, labels, resources, payload_schema, indexed_labels"
       case .queue: "description, labels, concurrency, depth_limit"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "

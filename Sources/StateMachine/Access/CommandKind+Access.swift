@@ -20,6 +20,7 @@ extension CommandKind {
     case .pauseSchedule: ("PauseSchedule", .operator)
     case .resumeSchedule: ("ResumeSchedule", .operator)
     case .triggerSchedule: ("TriggerSchedule", .operator)
+    case .skipDueTimes: ("SkipDueTimes", .operator)
     case .enqueue: ("Enqueue", .operator)
     case .enqueueBatch, .enqueueItems: ("EnqueueBatch", .operator)
     case .cancelExecution: ("CancelExecution", .operator)

@@ -29,6 +29,7 @@ extension StateMachine {
     case .pauseSchedule: return scope(schedule: try read(PauseScheduleRequest.self).schedule)
     case .resumeSchedule: return scope(schedule: try read(ResumeScheduleRequest.self).schedule)
     case .triggerSchedule: return scope(schedule: try read(TriggerScheduleRequest.self).schedule)
+    case .skipDueTimes: return scope(schedule: try read(SkipDueTimesRequest.self).schedule)
 
     case .executeJob:
       let request = try read(ExecuteJobRequest.self)

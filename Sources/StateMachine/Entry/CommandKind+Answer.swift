@@ -8,7 +8,8 @@ extension CommandKind {
     case .createJob, .updateJob, .enableJob, .disableJob: Job.rules
     case .executeJob, .cancelExecution: Execution.rules
     case .applyJobs: ApplyJobsResponse.rules
-    case .createSchedule, .updateSchedule, .pauseSchedule, .resumeSchedule: Schedule.rules
+    case .createSchedule, .updateSchedule, .pauseSchedule, .resumeSchedule, .skipDueTimes:
+      Schedule.rules
     case .triggerSchedule: TriggerScheduleResponse.rules
     case .enqueue: EnqueueResponse.rules
     case .enqueueBatch, .enqueueItems: EnqueueBatchResponse.rules

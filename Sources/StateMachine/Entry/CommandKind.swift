@@ -23,6 +23,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case fire = 26
   /// `NextDueCommand`, by the leader.
   case setNextDue = 27
+  case skipDueTimes = 28
 
   // Executions.
   case enqueue = 40
@@ -114,7 +115,8 @@ extension CommandKind {
       .publishEvents, .putBundleChunk, .applyModule, .enableModule, .updateQueue, .setZones:
       true
     case .deleteJob, .enableJob, .disableJob, .deleteSchedule, .pauseSchedule, .resumeSchedule,
-      .fire, .setNextDue, .cancelExecution, .deleteExecution, .discardExecutions, .grant,
+      .skipDueTimes, .fire, .setNextDue, .cancelExecution, .deleteExecution, .discardExecutions,
+      .grant,
       .returnLeases, .timeoutAttempts, .retain, .tick, .closeSession, .sessionLost, .complete,
       .fail, .reportProgress, .extendLease, .drainWorker, .disableModule, .deleteModule,
       .pauseQueue, .resumeQueue, .updateSettings, .setMember, .recover, .release, .check,

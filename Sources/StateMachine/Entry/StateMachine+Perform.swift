@@ -42,6 +42,7 @@ extension StateMachine {
     case .pauseSchedule: try pauseSchedule(command.request(), command, &output)
     case .resumeSchedule: try resumeSchedule(command.request(), command, &output)
     case .triggerSchedule: try triggerSchedule(command.request(), &output)
+    case .skipDueTimes: try skipDueTimes(command.request(), command, &output)
     case .fire: fire(try command.decode(FireCommand.init), &output)
     case .setNextDue: setNextDue(try command.decode(NextDueCommand.init), &output)
 

@@ -23,7 +23,7 @@ extension Refusal {
     case .required, .tooMany, .textTooLong, .outOfRange, .spanOutOfRange, .unknownValue, .badHash,
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
-      .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope:
+      .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer:
       (.invalidArgument, .fieldInvalid)
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
@@ -48,7 +48,8 @@ extension Refusal {
     case .jobHasLiveExecutions: (.failedPrecondition, .jobHasLiveExecutions)
     case .executionLive: (.failedPrecondition, .executionLive)
     case .executionEnded: (.failedPrecondition, .executionTerminal)
-    case .moduleEnabled, .newestMember: (.failedPrecondition, .fieldInvalid)
+    case .moduleEnabled, .newestMember, .dueTimeDecided, .operationEnded:
+      (.failedPrecondition, .fieldInvalid)
     case .sessionExpired: (.failedPrecondition, .sessionExpired)
     case .bundleUnknown, .bundleIncomplete: (.failedPrecondition, .bundleUnknown)
     case .tooManyListeners: (.failedPrecondition, .tooManyListeners)
@@ -74,11 +75,12 @@ extension Refusal {
       .ambiguous(let field, _, _, _), .tooLarge(let field, _, _), .badName(let field, _, _),
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
-      .publisherScope(let field):
+      .publisherScope(let field), .badPointer(let field, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
     case .chunkSize: "data"
+    case .dueTimeDecided: "due_times"
     case .badSecretHash: "secret_hash"
     case .rerunNotConfirmed: "rerun_running"
     default: nil
@@ -151,6 +153,7 @@ extension Refusal.ResourceKind {
     case .binding: "binding"
     case .principal: "principal"
     case .event: "event"
+    case .operation: "operation"
     }
   }
 }

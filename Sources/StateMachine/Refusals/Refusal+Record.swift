@@ -238,6 +238,16 @@ extension Refusal {
     case .publisherScope(let field):
       record.number(103)
       record.shortText(field)
+    case .badPointer(let field, let text):
+      record.number(110)
+      record.shortText(field)
+      record.shortText(text)
+    case .dueTimeDecided(let due):
+      record.number(111)
+      record.time(due)
+    case .operationEnded(let id):
+      record.number(112)
+      record.id(id)
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -347,6 +357,9 @@ extension Refusal {
     case 101: self = .belongsToAnother(record.value(), principal: record.text())
     case 102: self = .badSecretHash(bytes: record.integer())
     case 103: self = .publisherScope(record.text())
+    case 110: self = .badPointer(record.text(), text: record.text())
+    case 111: self = .dueTimeDecided(record.time())
+    case 112: self = .operationEnded(record.id())
     default: return nil
     }
   }

@@ -48,6 +48,8 @@ public enum Refusal: Error, Hashable, Sendable {
   case unsupportedHere(String, instead: [String])
   /// A schedule without cron, interval or time.
   case noTiming(String)
+  /// The text is no JSON pointer.
+  case badPointer(String, text: String)
 
   // MARK: What the request names
   case notFound(ResourceKind, name: String)
@@ -95,6 +97,9 @@ public enum Refusal: Error, Hashable, Sendable {
   /// The request to release a restored cluster lacks the confirmation that interrupted work runs
   /// again.
   case rerunNotConfirmed
+  /// The due time has run or was left out already.
+  case dueTimeDecided(Instant)
+  case operationEnded(RecordID)
 
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
@@ -161,5 +166,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case binding = 13
     case principal = 14
     case event = 15
+    case operation = 16
   }
 }

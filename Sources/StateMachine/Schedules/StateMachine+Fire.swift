@@ -101,6 +101,20 @@ extension StateMachine {
     return true
   }
 
+  /// Uses up the requests to skip due times of a missed range, and returns how many it had.
+  @discardableResult
+  private mutating func useSkipRequests(
+    in command: FireCommand, _ place: Int, most: UInt64 = .max
+  ) -> UInt64 {
+    let most = min(most, command.count)
+    let times = schedules[place].skipTimes
+    let named = min(most, UInt64(times.count { command.due <= $0 && $0 <= command.through }))
+    schedules[place].skipTimes.removeAll { $0 <= command.through }
+    let counted = min(UInt64(schedules[place].skipNext), most - named)
+    schedules[place].skipNext -= UInt32(counted)
+    return named + counted
+  }
+
   private mutating func catchUp(
     _ command: FireCommand, _ place: Int, _ output: inout ApplyOutput
   ) {
@@ -108,17 +122,29 @@ extension StateMachine {
     switch schedules[place].catchUp {
     case .latest:
       if time - command.through <= schedules[place].catchUpWindow {
+        let asked = useSkipRequests(in: command, place)
+        if asked == command.count {
+          schedules[place].skipped += asked - 1
+          return skip(place, command.through, .requested, &output)
+        }
+        schedules[place].skipped += asked
         left = 0
-        decide(place, command.through, standsFor: command.count, &output)
+        decide(place, command.through, standsFor: command.count - asked, &output)
       }
     case .all:
       for due in command.madeUp where schedules[place].isActive {
         left -= 1
-        decide(place, due, standsFor: 1, &output)
+        if useSkipRequest(for: due, place) {
+          skip(place, due, .requested, &output)
+        } else {
+          decide(place, due, standsFor: 1, &output)
+        }
       }
     case .none: break
     }
     guard left > 0 else { return }
+    // Requests for what was missed must not hit later due times.
+    useSkipRequests(in: command, place, most: left)
     schedules[place].missed += left
     var text = scheduleText(place, "")
     text.member("first", command.due)

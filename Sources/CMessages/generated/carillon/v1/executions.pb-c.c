@@ -175,6 +175,24 @@ void   carillon__v1__follow_execution_response__init
   static const Carillon__V1__FollowExecutionResponse init_value = CARILLON__V1__FOLLOW_EXECUTION_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__list_outcomes_request__init
+                     (Carillon__V1__ListOutcomesRequest         *message)
+{
+  static const Carillon__V1__ListOutcomesRequest init_value = CARILLON__V1__LIST_OUTCOMES_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_outcomes_response__minute__init
+                     (Carillon__V1__ListOutcomesResponse__Minute         *message)
+{
+  static const Carillon__V1__ListOutcomesResponse__Minute init_value = CARILLON__V1__LIST_OUTCOMES_RESPONSE__MINUTE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_outcomes_response__init
+                     (Carillon__V1__ListOutcomesResponse         *message)
+{
+  static const Carillon__V1__ListOutcomesResponse init_value = CARILLON__V1__LIST_OUTCOMES_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__get_flow_request__init
                      (Carillon__V1__GetFlowRequest         *message)
 {
@@ -3997,6 +4015,198 @@ const ProtobufCMessageDescriptor carillon__v1__follow_execution_response__descri
   carillon__v1__follow_execution_response__field_indices_by_name,
   1,  carillon__v1__follow_execution_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__follow_execution_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_outcomes_request__field_descriptors[2] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesRequest, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_outcomes_request__field_indices_by_name[] = {
+  0,   /* field[0] = job */
+  1,   /* field[1] = start_time */
+};
+static const ProtobufCIntRange carillon__v1__list_outcomes_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_outcomes_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListOutcomesRequest",
+  "ListOutcomesRequest",
+  "Carillon__V1__ListOutcomesRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListOutcomesRequest),
+  2,
+  carillon__v1__list_outcomes_request__field_descriptors,
+  carillon__v1__list_outcomes_request__field_indices_by_name,
+  1,  carillon__v1__list_outcomes_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_outcomes_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_outcomes_response__minute__field_descriptors[6] =
+{
+  {
+    "start_time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "completed",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, completed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failed",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, failed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "timeout",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, timeout),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cancelled",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, cancelled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "expired",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListOutcomesResponse__Minute, expired),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_outcomes_response__minute__field_indices_by_name[] = {
+  4,   /* field[4] = cancelled */
+  1,   /* field[1] = completed */
+  5,   /* field[5] = expired */
+  2,   /* field[2] = failed */
+  0,   /* field[0] = start_time */
+  3,   /* field[3] = timeout */
+};
+static const ProtobufCIntRange carillon__v1__list_outcomes_response__minute__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__minute__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListOutcomesResponse.Minute",
+  "Minute",
+  "Carillon__V1__ListOutcomesResponse__Minute",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListOutcomesResponse__Minute),
+  6,
+  carillon__v1__list_outcomes_response__minute__field_descriptors,
+  carillon__v1__list_outcomes_response__minute__field_indices_by_name,
+  1,  carillon__v1__list_outcomes_response__minute__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_outcomes_response__minute__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_outcomes_response__field_descriptors[1] =
+{
+  {
+    "minutes",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListOutcomesResponse, n_minutes),
+    offsetof(Carillon__V1__ListOutcomesResponse, minutes),
+    &carillon__v1__list_outcomes_response__minute__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_outcomes_response__field_indices_by_name[] = {
+  0,   /* field[0] = minutes */
+};
+static const ProtobufCIntRange carillon__v1__list_outcomes_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListOutcomesResponse",
+  "ListOutcomesResponse",
+  "Carillon__V1__ListOutcomesResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListOutcomesResponse),
+  1,
+  carillon__v1__list_outcomes_response__field_descriptors,
+  carillon__v1__list_outcomes_response__field_indices_by_name,
+  1,  carillon__v1__list_outcomes_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_outcomes_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__get_flow_request__field_descriptors[4] =

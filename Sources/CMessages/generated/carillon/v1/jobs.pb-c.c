@@ -19,6 +19,18 @@ void   carillon__v1__job__init
   static const Carillon__V1__Job init_value = CARILLON__V1__JOB__INIT;
   *message = init_value;
 }
+void   carillon__v1__indexed_label__init
+                     (Carillon__V1__IndexedLabel         *message)
+{
+  static const Carillon__V1__IndexedLabel init_value = CARILLON__V1__INDEXED_LABEL__INIT;
+  *message = init_value;
+}
+void   carillon__v1__ended_execution__init
+                     (Carillon__V1__EndedExecution         *message)
+{
+  static const Carillon__V1__EndedExecution init_value = CARILLON__V1__ENDED_EXECUTION__INIT;
+  *message = init_value;
+}
 void   carillon__v1__create_job_request__init
                      (Carillon__V1__CreateJobRequest         *message)
 {
@@ -148,7 +160,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__job__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[42] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[45] =
 {
   {
     "name",
@@ -547,6 +559,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[42] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "indexed_labels",
+    34,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Job, n_indexed_labels),
+    offsetof(Carillon__V1__Job, indexed_labels),
+    &carillon__v1__indexed_label__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "next_run_time",
     40,
     PROTOBUF_C_LABEL_NONE,
@@ -654,32 +678,59 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[42] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "last_success",
+    49,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, last_success),
+    &carillon__v1__ended_execution__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_failure",
+    50,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, last_failure),
+    &carillon__v1__ended_execution__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
-  37,   /* field[37] = bundle */
+  38,   /* field[38] = bundle */
   32,   /* field[32] = child_policy */
   12,   /* field[12] = concurrency */
   9,   /* field[9] = config */
-  38,   /* field[38] = counts */
+  39,   /* field[39] = counts */
   15,   /* field[15] = create_time */
   18,   /* field[18] = creator */
   20,   /* field[20] = deduplication */
   6,   /* field[6] = description */
-  41,   /* field[41] = disabled */
+  42,   /* field[42] = disabled */
   5,   /* field[5] = enabled */
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
   4,   /* field[4] = handler */
   1,   /* field[1] = id */
+  33,   /* field[33] = indexed_labels */
   17,   /* field[17] = labels */
-  36,   /* field[36] = last_execution */
-  34,   /* field[34] = last_run_time */
-  35,   /* field[35] = last_state */
+  37,   /* field[37] = last_execution */
+  44,   /* field[44] = last_failure */
+  35,   /* field[35] = last_run_time */
+  36,   /* field[36] = last_state */
+  43,   /* field[43] = last_success */
   31,   /* field[31] = logs */
   3,   /* field[3] = module */
   0,   /* field[0] = name */
-  33,   /* field[33] = next_run_time */
+  34,   /* field[34] = next_run_time */
   24,   /* field[24] = payload_schema */
   21,   /* field[21] = placement */
   28,   /* field[28] = pools */
@@ -694,16 +745,16 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
   16,   /* field[16] = update_time */
-  39,   /* field[39] = usual_duration */
+  40,   /* field[40] = usual_duration */
   2,   /* field[2] = version */
-  40,   /* field[40] = warnings */
+  41,   /* field[41] = warnings */
   14,   /* field[14] = zone */
 };
 static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 40, 33 },
-  { 0, 42 }
+  { 40, 34 },
+  { 0, 45 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -713,11 +764,113 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  42,
+  45,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   2,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__indexed_label__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__IndexedLabel, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "pointer",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__IndexedLabel, pointer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__indexed_label__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = pointer */
+};
+static const ProtobufCIntRange carillon__v1__indexed_label__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__indexed_label__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.IndexedLabel",
+  "IndexedLabel",
+  "Carillon__V1__IndexedLabel",
+  "carillon.v1",
+  sizeof(Carillon__V1__IndexedLabel),
+  2,
+  carillon__v1__indexed_label__field_descriptors,
+  carillon__v1__indexed_label__field_indices_by_name,
+  1,  carillon__v1__indexed_label__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__indexed_label__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__ended_execution__field_descriptors[2] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EndedExecution, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "end_time",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EndedExecution, end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__ended_execution__field_indices_by_name[] = {
+  1,   /* field[1] = end_time */
+  0,   /* field[0] = execution */
+};
+static const ProtobufCIntRange carillon__v1__ended_execution__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__ended_execution__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.EndedExecution",
+  "EndedExecution",
+  "Carillon__V1__EndedExecution",
+  "carillon.v1",
+  sizeof(Carillon__V1__EndedExecution),
+  2,
+  carillon__v1__ended_execution__field_descriptors,
+  carillon__v1__ended_execution__field_indices_by_name,
+  1,  carillon__v1__ended_execution__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__ended_execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__create_job_request__field_descriptors[2] =

@@ -182,7 +182,7 @@ const ProtobufCEnumDescriptor carillon__v1__operation__state__descriptor =
   carillon__v1__operation__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[19] =
+static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[23] =
 {
   {
     "id",
@@ -412,8 +412,58 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "counting",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, counting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cancelled_by",
+    25,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, cancelled_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "range",
+    26,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, range),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "priority",
+    27,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Operation, priority),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__operation__field_indices_by_name[] = {
+  20,   /* field[20] = cancelled_by */
+  19,   /* field[19] = counting */
   11,   /* field[11] = create_time */
   14,   /* field[14] = creator */
   7,   /* field[7] = description */
@@ -426,6 +476,8 @@ static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   9,   /* field[9] = item_errors */
   1,   /* field[1] = kind */
   13,   /* field[13] = labels */
+  22,   /* field[22] = priority */
+  21,   /* field[21] = range */
   17,   /* field[17] = selection */
   6,   /* field[6] = skipped */
   2,   /* field[2] = state */
@@ -438,7 +490,7 @@ static const ProtobufCIntRange carillon__v1__operation__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 16, 11 },
-  { 0, 19 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
 {
@@ -448,7 +500,7 @@ const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
   "Carillon__V1__Operation",
   "carillon.v1",
   sizeof(Carillon__V1__Operation),
-  19,
+  23,
   carillon__v1__operation__field_descriptors,
   carillon__v1__operation__field_indices_by_name,
   2,  carillon__v1__operation__number_ranges,

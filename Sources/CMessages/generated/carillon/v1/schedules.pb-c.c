@@ -1952,7 +1952,7 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__forecast_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__field_descriptors[7] =
 {
   {
     "schedule",
@@ -2014,18 +2014,44 @@ static const ProtobufCFieldDescriptor carillon__v1__forecast_response__item__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "skipped",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ForecastResponse__Item, skipped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "zone",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ForecastResponse__Item, zone),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__forecast_response__item__field_indices_by_name[] = {
   2,   /* field[2] = due_time */
   1,   /* field[1] = job */
   4,   /* field[4] = note */
   0,   /* field[0] = schedule */
+  5,   /* field[5] = skipped */
   3,   /* field[3] = usual_duration */
+  6,   /* field[6] = zone */
 };
 static const ProtobufCIntRange carillon__v1__forecast_response__item__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__forecast_response__item__descriptor =
 {
@@ -2035,7 +2061,7 @@ const ProtobufCMessageDescriptor carillon__v1__forecast_response__item__descript
   "Carillon__V1__ForecastResponse__Item",
   "carillon.v1",
   sizeof(Carillon__V1__ForecastResponse__Item),
-  5,
+  7,
   carillon__v1__forecast_response__item__field_descriptors,
   carillon__v1__forecast_response__item__field_indices_by_name,
   1,  carillon__v1__forecast_response__item__number_ranges,

@@ -49,6 +49,9 @@ typedef struct Carillon__V1__ListLogsRequest Carillon__V1__ListLogsRequest;
 typedef struct Carillon__V1__ListLogsResponse Carillon__V1__ListLogsResponse;
 typedef struct Carillon__V1__FollowExecutionRequest Carillon__V1__FollowExecutionRequest;
 typedef struct Carillon__V1__FollowExecutionResponse Carillon__V1__FollowExecutionResponse;
+typedef struct Carillon__V1__ListOutcomesRequest Carillon__V1__ListOutcomesRequest;
+typedef struct Carillon__V1__ListOutcomesResponse Carillon__V1__ListOutcomesResponse;
+typedef struct Carillon__V1__ListOutcomesResponse__Minute Carillon__V1__ListOutcomesResponse__Minute;
 typedef struct Carillon__V1__GetFlowRequest Carillon__V1__GetFlowRequest;
 typedef struct Carillon__V1__FlowNode Carillon__V1__FlowNode;
 typedef struct Carillon__V1__GetFlowResponse Carillon__V1__GetFlowResponse;
@@ -654,6 +657,43 @@ struct  Carillon__V1__FollowExecutionResponse
     , {0,NULL}, {0,NULL}, CARILLON__V1__FOLLOW_EXECUTION_RESPONSE__ITEM__NOT_SET, {0} }
 
 
+struct  Carillon__V1__ListOutcomesRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  Google__Protobuf__Timestamp *start_time;
+};
+#define CARILLON__V1__LIST_OUTCOMES_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_outcomes_request__descriptor) \
+    , {0,NULL}, NULL }
+
+
+struct  Carillon__V1__ListOutcomesResponse__Minute
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *start_time;
+  uint64_t completed;
+  uint64_t failed;
+  uint64_t timeout;
+  uint64_t cancelled;
+  uint64_t expired;
+};
+#define CARILLON__V1__LIST_OUTCOMES_RESPONSE__MINUTE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_outcomes_response__minute__descriptor) \
+    , NULL, 0, 0, 0, 0, 0 }
+
+
+struct  Carillon__V1__ListOutcomesResponse
+{
+  ProtobufCMessage base;
+  size_t n_minutes;
+  Carillon__V1__ListOutcomesResponse__Minute **minutes;
+};
+#define CARILLON__V1__LIST_OUTCOMES_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_outcomes_response__descriptor) \
+    , 0,NULL }
+
+
 struct  Carillon__V1__GetFlowRequest
 {
   ProtobufCMessage base;
@@ -798,6 +838,15 @@ void   carillon__v1__follow_execution_request__init
 /* Carillon__V1__FollowExecutionResponse methods */
 void   carillon__v1__follow_execution_response__init
                      (Carillon__V1__FollowExecutionResponse         *message);
+/* Carillon__V1__ListOutcomesRequest methods */
+void   carillon__v1__list_outcomes_request__init
+                     (Carillon__V1__ListOutcomesRequest         *message);
+/* Carillon__V1__ListOutcomesResponse__Minute methods */
+void   carillon__v1__list_outcomes_response__minute__init
+                     (Carillon__V1__ListOutcomesResponse__Minute         *message);
+/* Carillon__V1__ListOutcomesResponse methods */
+void   carillon__v1__list_outcomes_response__init
+                     (Carillon__V1__ListOutcomesResponse         *message);
 /* Carillon__V1__GetFlowRequest methods */
 void   carillon__v1__get_flow_request__init
                      (Carillon__V1__GetFlowRequest         *message);
@@ -899,6 +948,15 @@ typedef void (*Carillon__V1__FollowExecutionRequest_Closure)
 typedef void (*Carillon__V1__FollowExecutionResponse_Closure)
                  (const Carillon__V1__FollowExecutionResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ListOutcomesRequest_Closure)
+                 (const Carillon__V1__ListOutcomesRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListOutcomesResponse__Minute_Closure)
+                 (const Carillon__V1__ListOutcomesResponse__Minute *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListOutcomesResponse_Closure)
+                 (const Carillon__V1__ListOutcomesResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__GetFlowRequest_Closure)
                  (const Carillon__V1__GetFlowRequest *message,
                   void *closure_data);
@@ -956,6 +1014,9 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descrip
 extern const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__follow_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__follow_execution_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_outcomes_response__minute__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_flow_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_flow_response__descriptor;

@@ -25,6 +25,8 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Job Carillon__V1__Job;
 typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
+typedef struct Carillon__V1__IndexedLabel Carillon__V1__IndexedLabel;
+typedef struct Carillon__V1__EndedExecution Carillon__V1__EndedExecution;
 typedef struct Carillon__V1__CreateJobRequest Carillon__V1__CreateJobRequest;
 typedef struct Carillon__V1__GetJobRequest Carillon__V1__GetJobRequest;
 typedef struct Carillon__V1__ListJobsRequest Carillon__V1__ListJobsRequest;
@@ -115,6 +117,8 @@ struct  Carillon__V1__Job
   uint32_t fairness_weight;
   Carillon__V1__LogPolicy *logs;
   Carillon__V1__Execution__ChildPolicy child_policy;
+  size_t n_indexed_labels;
+  Carillon__V1__IndexedLabel **indexed_labels;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -126,6 +130,8 @@ struct  Carillon__V1__Job
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
   Carillon__V1__Pause *disabled;
+  Carillon__V1__EndedExecution *last_success;
+  Carillon__V1__EndedExecution *last_failure;
   Carillon__V1__Job__EnabledPresenceCase enabled_presence_case;
   union {
     protobuf_c_boolean enabled;
@@ -133,7 +139,29 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+
+
+struct  Carillon__V1__IndexedLabel
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData pointer;
+};
+#define CARILLON__V1__INDEXED_LABEL__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__indexed_label__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__EndedExecution
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+  Google__Protobuf__Timestamp *end_time;
+};
+#define CARILLON__V1__ENDED_EXECUTION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__ended_execution__descriptor) \
+    , {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateJobRequest
@@ -312,6 +340,12 @@ void   carillon__v1__job__labels_entry__init
 /* Carillon__V1__Job methods */
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message);
+/* Carillon__V1__IndexedLabel methods */
+void   carillon__v1__indexed_label__init
+                     (Carillon__V1__IndexedLabel         *message);
+/* Carillon__V1__EndedExecution methods */
+void   carillon__v1__ended_execution__init
+                     (Carillon__V1__EndedExecution         *message);
 /* Carillon__V1__CreateJobRequest methods */
 void   carillon__v1__create_job_request__init
                      (Carillon__V1__CreateJobRequest         *message);
@@ -358,6 +392,12 @@ typedef void (*Carillon__V1__Job__LabelsEntry_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__Job_Closure)
                  (const Carillon__V1__Job *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__IndexedLabel_Closure)
+                 (const Carillon__V1__IndexedLabel *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__EndedExecution_Closure)
+                 (const Carillon__V1__EndedExecution *message,
                   void *closure_data);
 typedef void (*Carillon__V1__CreateJobRequest_Closure)
                  (const Carillon__V1__CreateJobRequest *message,
@@ -406,6 +446,8 @@ typedef void (*Carillon__V1__ApplyJobsResponse_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__indexed_label__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__ended_execution__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor;

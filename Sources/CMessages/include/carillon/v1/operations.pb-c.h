@@ -91,10 +91,14 @@ struct  Carillon__V1__Operation
   Google__Protobuf__Duration *estimate;
   Carillon__V1__Selection *selection;
   ProtobufCBinaryData subject;
+  protobuf_c_boolean counting;
+  ProtobufCBinaryData cancelled_by;
+  Carillon__V1__TimeRange *range;
+  uint32_t priority;
 };
 #define CARILLON__V1__OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__descriptor) \
-    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0 }
 
 
 struct  Carillon__V1__GetOperationRequest

@@ -379,10 +379,12 @@ struct  Carillon__V1__ForecastResponse__Item
   Google__Protobuf__Timestamp *due_time;
   Google__Protobuf__Duration *usual_duration;
   ProtobufCBinaryData note;
+  protobuf_c_boolean skipped;
+  ProtobufCBinaryData zone;
 };
 #define CARILLON__V1__FORECAST_RESPONSE__ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__forecast_response__item__descriptor) \
-    , {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, NULL, NULL, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Carillon__V1__ForecastResponse
