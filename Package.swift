@@ -95,9 +95,10 @@ let package = Package(
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
+    module("JSONSchema", ["Units", "Messages"]),
     module(
       "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"]),
-    module("Scheduler", ["StateMachine", "Cron", "Units", "Messages"]),
+    module("Scheduler", ["StateMachine", "Cron", "Units", "Messages", heap]),
     module(
       "Replica",
       ["Raft", "StateMachine", "Scheduler", "Journal", "Units", "Messages", deque, heap, ordered],
@@ -126,7 +127,10 @@ let package = Package(
       ["Storage", "Journal", "Replica", "Raft", "StateMachine", "Messages", "Units"]),
     module(
       "Services",
-      ["Node", "StateMachine", "Cron", "Archives", "GRPC", "Messages", "Units", deque, logging]
+      [
+        "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Messages",
+        "Units", deque, logging,
+      ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "Units"] + nio),
     module(
@@ -197,6 +201,7 @@ let package = Package(
       "RaftTests", ["TestKit", "Raft", "RaftScripts", "Simulator", "Messages", "Units"],
       exclude: ["Scripts", "JSONScripts"]),
     tests("JournalTests", ["Journal", "Units"], exclude: ["Cases"]),
+    tests("JSONSchemaTests", ["TestKit", "JSONSchema", "Messages", "Units"]),
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests", ["StateMachine", "ReleasedLog", "Messages", "Units"],

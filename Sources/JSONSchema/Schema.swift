@@ -1,0 +1,2 @@
+/// A compiled JSON Schema.
+public struct Schema: Sendable {}
