@@ -31,6 +31,7 @@ import Units
       (.listener, "A listener: an item of `capabilities.events.listeners`"),
       (.emitter, "An event that it publishes: an item of `capabilities.events.emitters`"),
       (.resources, "Limits: `resources` of a job or a listener"),
+      (.indexedLabel, "An indexed label: an item of `indexedLabels`"),
     ]
     return titles.map { part, title in
       let rows = part.keys.map { key in

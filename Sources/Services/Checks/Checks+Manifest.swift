@@ -31,7 +31,7 @@ extension Checks {
       add(place, .fieldInvalid, Checks.nulMessage)
     }
     guard response.problems.isEmpty else { return response }
-    let check = ManifestCheck(manifest)
+    let check = ManifestCheck(manifest, at: version)
     for refusal in check.refusals {
       add(ManifestCheck.pointer(refusal), refusal.reason, refusal.sentence)
     }

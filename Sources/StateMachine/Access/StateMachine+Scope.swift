@@ -162,7 +162,7 @@ extension StateMachine {
     let new = request.job ?? Job()
     let before = item(job: new.name.isEmpty ? new.id : new.name)
     let old = Job(module: before.target.module, queue: before.target.queue)
-    var merged = (try? JobReading.merge(old, new, request.updateMask)) ?? old
+    var merged = (try? JobReading.merge(old, new, request.updateMask, at: version)) ?? old
     merged.name = before.target.name
     return [before] + defining(merged)
   }

@@ -3,8 +3,12 @@ import Units
 
 /// Converts job messages to definitions and checks everything that needs no state.
 enum JobReading {
+  static let mostSchemaBytes = 256 << 10
+
   /// The definition in `job`, with defaults filled in. `ScheduleReading` reads its schedule.
-  static func definition(_ job: Job, _ path: String = "job") throws(Refusal) -> JobDefinition {
+  static func definition(
+    _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
+  ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
     var definition = JobDefinition()
     definition.name = job.name
@@ -51,8 +55,27 @@ enum JobReading {
       definition.limits.files = limits.openFiles
       definition.limits.fileSize = limits.fileBytes
     }
-    definition.resource = stored(job).encoded()
+    var resource = stored(job)
+    if version >= StateMachine.listsVersion {
+      try checkPayloadFields(of: job, path)
+    } else {
+      // Builds of these versions do not know the field, and drop it.
+      resource.indexedLabels = []
+    }
+    definition.resource = resource.encoded()
     return definition
+  }
+
+  /// `Services` has checked that the schema is one.
+  private static func checkPayloadFields(of job: Job, _ path: String) throws(Refusal) {
+    guard job.payloadSchema.count <= mostSchemaBytes else {
+      throw .tooLarge(
+        "\(path).payload_schema", bytes: UInt64(job.payloadSchema.count),
+        most: UInt64(mostSchemaBytes))
+    }
+    try IndexedLabelReading.check(job.indexedLabels, "\(path).indexed_labels") {
+      "\(path).indexed_labels[\($0)].\($1)"
+    }
   }
 
   /// 1 to 9; nil for 0, which stands for a default.
@@ -114,6 +137,8 @@ enum JobReading {
     plain.counts = []
     plain.usualDuration = nil
     plain.warnings = []
+    plain.lastSuccess = nil
+    plain.lastFailure = nil
     return plain
   }
 
@@ -121,6 +146,12 @@ enum JobReading {
   private enum Field: String, CaseIterable {
     case module, handler, enabled, description, queue, priority, config, retry, timeouts
     case concurrency, schedule, zone, labels, resources
+    case payloadSchema = "payload_schema"
+    case indexedLabels = "indexed_labels"
+
+    func exists(at version: UInt32) -> Bool {
+      version >= StateMachine.listsVersion || self != .payloadSchema && self != .indexedLabels
+    }
   }
 
   /// Copies a field of `new` to `job`, and returns whether it differed.
@@ -145,25 +176,34 @@ enum JobReading {
     case .zone: return set(&job.zone, new.zone)
     case .labels: return set(&job.labels, new.labels)
     case .resources: return set(&job.resources, new.resources)
+    case .payloadSchema: return set(&job.payloadSchema, new.payloadSchema)
+    case .indexedLabels: return set(&job.indexedLabels, new.indexedLabels)
     }
   }
 
   /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
-  static func merge(_ base: Job, _ new: Job, _ mask: [String]) throws(Refusal) -> Job {
+  static func merge(
+    _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
+  ) throws(Refusal) -> Job {
     if mask.isEmpty { return new }
     var job = base
     for path in mask where path != "name" {
-      guard let field = Field(rawValue: path) else { throw .notUpdatable(.job, path: path) }
+      guard let field = Field(rawValue: path), field.exists(at: version) else {
+        throw .notUpdatable(.job, path: path)
+      }
       copyField(field, of: new, to: &job)
     }
     return job
   }
 
   /// Names of the fields in which two jobs differ.
-  static func changed(_ left: Job, _ right: Job) -> [String] {
+  static func changed(
+    _ left: Job, _ right: Job, at version: UInt32 = StateMachine.newestVersion
+  ) -> [String] {
     var (job, new) = (left, right)
     job.enabled = left.enabled ?? true
     new.enabled = right.enabled ?? true
-    return Field.allCases.filter { copyField($0, of: new, to: &job) }.map(\.rawValue)
+    return Field.allCases.filter { $0.exists(at: version) && copyField($0, of: new, to: &job) }
+      .map(\.rawValue)
   }
 }

@@ -6,7 +6,7 @@ extension StateMachine {
     _ request: CreateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     guard let job = request.job else { throw .required("job") }
-    var definition = try JobReading.definition(job)
+    var definition = try JobReading.definition(job, at: version)
     let schedule = try ScheduleReading.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }
     try resolveModule(of: &definition, "job.module")
@@ -35,9 +35,9 @@ extension StateMachine {
     let slot = try job(new.name.isEmpty ? new.id : new.name, "job.name")
     try expect(request.expectedVersion, of: slot)
     let before = Rendering.jobSource(self, slot)
-    var merged = try JobReading.merge(before, new, request.updateMask)
+    var merged = try JobReading.merge(before, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
-    var definition = try JobReading.definition(merged)
+    var definition = try JobReading.definition(merged, at: version)
     let old = jobs[version: jobs[job: slot].current].definition
     definition.bundle = old.bundle
     // The message of a module's job lacks these fields, so they only change if the request changes

@@ -79,7 +79,7 @@ extension StateMachine {
   }
 
   private func plan(_ job: Job, _ path: String) throws(Refusal) -> JobPlan {
-    var definition = try JobReading.definition(job, path)
+    var definition = try JobReading.definition(job, path, at: version)
     let schedule = try ScheduleReading.ofJob(job, path)
     try resolveModule(of: &definition, "\(path).module")
     guard let slot = jobs.slot(named: job.name), !jobs[job: slot].isHidden else {
@@ -118,7 +118,7 @@ extension StateMachine {
     let before = Rendering.job(self, slot)
     item.before = before
     item.changedFields = JobReading.changed(
-      Rendering.jobSource(self, slot), plan.message)
+      Rendering.jobSource(self, slot), plan.message, at: version)
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
     if !request.validateOnly {

@@ -49,6 +49,8 @@ extension JobDefinition {
     job.priority = UInt32(merged.priority)
     job.config = merged.config
     if new.description != old.description { job.description = new.description }
+    if new.payloadSchema != old.payloadSchema { job.payloadSchema = new.payloadSchema }
+    if new.indexedLabels != old.indexedLabels { job.indexedLabels = new.indexedLabels }
     if attempts != base.attempts {
       job.retry = job.retry ?? RetryPolicy()
       job.retry?.retries = attempts - 1
@@ -66,9 +68,10 @@ extension JobDefinition {
   func differences(from other: JobDefinition) -> [String] {
     var names: [String] = []
     func compare(_ name: String, _ isSame: Bool) { if !isSame { names.append(name) } }
+    let (own, others) = resource == other.resource ? (Job(), Job()) : (message, other.message)
     compare("handler", handler == other.handler)
     compare("enabled", isEnabled == other.isEnabled)
-    compare("description", resource == other.resource || description == other.description)
+    compare("description", own.description == others.description)
     compare("queue", queue == other.queue)
     compare("priority", priority == other.priority)
     compare("config", config == other.config)
@@ -76,9 +79,11 @@ extension JobDefinition {
     compare("timeouts", timeout == other.timeout && startWithin == other.startWithin)
     compare("concurrency", concurrency == other.concurrency)
     compare("resources", limits == other.limits)
+    compare("payload_schema", own.payloadSchema == others.payloadSchema)
+    compare("indexed_labels", own.indexedLabels == others.indexedLabels)
     compare("bundle", bundle == other.bundle)
     return names
   }
 
-  private var description: String { (try? Job(decoding: resource[...]))?.description ?? "" }
+  private var message: Job { (try? Job(decoding: resource[...])) ?? Job() }
 }

@@ -18,7 +18,8 @@ struct Manifest {
   /// - Parameter known: gives the current listeners of the module with that name; they keep their
   ///   names.
   init(
-    parsing bytes: Bytes, known: (String) -> [ModuleState.Subscription] = { _ in [] }
+    parsing bytes: Bytes, at version: UInt32 = StateMachine.newestVersion,
+    known: (String) -> [ModuleState.Subscription] = { _ in [] }
   ) throws(Refusal) {
     guard bytes.count <= Manifest.mostBytes else {
       throw .tooLarge("manifest", bytes: UInt64(bytes.count), most: UInt64(Manifest.mostBytes))
@@ -29,7 +30,7 @@ struct Manifest {
     } catch {
       throw .jsonSyntax("manifest", line: error.line, column: error.column)
     }
-    let root = try ManifestObject(json, "", .module)
+    let root = try ManifestObject(json, "", .module, version)
     name = try root.text("name") ?? ""
     if let refusal = Names.refuse(name, "manifest/name") { throw refusal }
     release = try root.text("version") ?? ""
@@ -58,7 +59,9 @@ struct Manifest {
     definition.isEnabled = try item.flag("enabled") ?? true
     let schedule = try item.text("schedule") ?? ""
     let zone = try item.text("timezone") ?? ""
-    definition.resource = resource(definition, try item.text("description") ?? "")
+    var job = try message(definition, item)
+    job.payloadSchema = try item.json("payloadSchema")
+    definition.resource = job.encoded()
     return ModuleState.Handler(
       definition: definition, schedule: schedule, zone: zone.isEmpty ? "UTC" : zone)
   }
@@ -71,7 +74,7 @@ struct Manifest {
     let own = try item.text("name") ?? ""
     if !own.isEmpty, let refusal = Names.refuse(own, item.field("name")) { throw refusal }
     definition.name = own
-    definition.resource = resource(definition, try item.text("description") ?? "")
+    definition.resource = try message(definition, item).encoded()
     return ModuleState.Subscription(pattern: pattern, definition: definition)
   }
 
@@ -132,16 +135,23 @@ struct Manifest {
     }
   }
 
-  private func resource(_ definition: JobDefinition, _ description: String) -> Bytes {
+  /// The message that is stored with a definition.
+  private func message(_ definition: JobDefinition, _ item: ManifestObject) throws(Refusal) -> Job {
     var job = Job(name: definition.name, module: definition.module, handler: definition.handler)
-    job.description = description
+    job.description = try item.text("description") ?? ""
     job.queue = definition.queue
     job.priority = UInt32(definition.priority)
     job.config = definition.config
     job.retry = RetryPolicy(retries: definition.attempts - 1)
     job.timeouts = Timeouts(attempt: definition.timeout)
     if definition.concurrency > 0 { job.concurrency = Concurrency(limit: definition.concurrency) }
-    return JobReading.stored(job).encoded()
+    for label in try item.objects("indexedLabels") {
+      job.indexedLabels.append(
+        IndexedLabel(key: try label.text("key") ?? "", pointer: try label.text("pointer") ?? ""))
+    }
+    let field = item.field("indexedLabels")
+    try IndexedLabelReading.check(job.indexedLabels, field) { "\(field)/\($0)/\($1)" }
+    return JobReading.stored(job)
   }
 
   private func refuseDuplicateNames() throws(Refusal) {
@@ -164,18 +174,20 @@ private struct ManifestObject {
   private let members: [JSON.Member]
   private let path: String
   private let part: ManifestPart
+  private let version: UInt32
 
-  init(_ json: JSON, _ path: String, _ part: ManifestPart) throws(Refusal) {
+  init(_ json: JSON, _ path: String, _ part: ManifestPart, _ version: UInt32) throws(Refusal) {
     guard case .object(let members) = json else {
       throw .wrongType("manifest\(path)", expected: .object)
     }
-    let allowed = part.keys.map(\.name)
+    let allowed = part.keys.filter { $0.since <= version }.map(\.name)
     for member in members where !allowed.contains(member.key) {
       throw .unknownMember("manifest\(path)/\(member.key)", allowed: allowed)
     }
     self.members = members
     self.path = path
     self.part = part
+    self.version = version
   }
 
   func field(_ name: String) -> String { "manifest\(path)/\(name)" }
@@ -234,7 +246,7 @@ private struct ManifestObject {
     guard case .object(let part) = part.value(of: name), let value = value(name) else {
       return nil
     }
-    return try ManifestObject(value, "\(path)/\(name)", part)
+    return try ManifestObject(value, "\(path)/\(name)", part, version)
   }
 
   func objects(_ name: String) throws(Refusal) -> [ManifestObject] {
@@ -247,7 +259,7 @@ private struct ManifestObject {
     }
     var objects: [ManifestObject] = []
     for (place, item) in items.enumerated() {
-      objects.append(try ManifestObject(item, "\(path)/\(name)/\(place)", part))
+      objects.append(try ManifestObject(item, "\(path)/\(name)/\(place)", part, version))
     }
     return objects
   }

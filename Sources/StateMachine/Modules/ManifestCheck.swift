@@ -19,11 +19,11 @@ public struct ManifestCheck: Sendable {
   }
 
   /// Removes each mistake that it finds and parses again, to find the next one.
-  public init(_ manifest: Bytes) {
+  public init(_ manifest: Bytes, at version: UInt32 = StateMachine.newestVersion) {
     var rest = manifest
     while refusals.count < ManifestCheck.most {
       do throws(Refusal) {
-        let parsed = try Manifest(parsing: rest)
+        let parsed = try Manifest(parsing: rest, at: version)
         if refusals.isEmpty {
           var state = ModuleState()
           state.apply(parsed, bundle: .zero, bytes: manifest)
@@ -55,7 +55,7 @@ public struct ManifestCheck: Sendable {
     switch tree {
     case .array(var items):
       guard let place = Int(key), items.indices.contains(place) else { return nil }
-      let needed = ["name", "handler", "event"]
+      let needed = list == "indexedLabels" ? ["key"] : ["name", "handler", "event"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
       let item = isWhole ? nil : without(path.dropFirst(), in: items[place], number)
       var right = [
@@ -63,6 +63,7 @@ public struct ManifestCheck: Sendable {
       ]
       if list == "listeners" { right.append(JSON.Member("event", .string("x"))) }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
+      if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
       items[place] = item ?? .object(right)
       return .array(items)
     case .object(var members):

@@ -20,8 +20,14 @@ public struct ManifestKey: Sendable {
   /// The value that applies without the key; empty if the key is required.
   public var defaultValue: String
   public var meaning: String
+  /// The machine version from which the key is allowed.
+  public var since: UInt32
 
-  fileprivate init(_ name: String, _ value: Value, _ defaultValue: String, _ meaning: String) {
+  fileprivate init(
+    _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
+    since: UInt32 = StateMachine.firstVersion
+  ) {
+    self.since = since
     self.name = name
     self.value = value
     self.defaultValue = defaultValue
@@ -31,7 +37,7 @@ public struct ManifestKey: Sendable {
 
 /// An object of a manifest.
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
-  case module, capabilities, jobs, events, handler, listener, emitter, resources
+  case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -68,7 +74,12 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey(
         "enabled", .flag, "true",
         "whether it may run; what an operator switched off stays so through later applies"),
-    ] + job,
+    ] + job + [
+      ManifestKey(
+        "payloadSchema", .json(most: JobReading.mostSchemaBytes), "none",
+        "the [JSON Schema](schemas.md) that each payload has to satisfy",
+        since: StateMachine.listsVersion)
+    ],
     .listener: [
       ManifestKey(
         "event", .text(most: 255), "",
@@ -86,6 +97,12 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey("processes", .number(1...1_000_000), "256", "processes and threads at a time"),
       ManifestKey("openFiles", .number(1...1_000_000), "1024", "of each process"),
       ManifestKey("fileBytes", .number(1...(1 << 50)), "1 GiB", "size of a file that it writes"),
+    ],
+    .indexedLabel: [
+      ManifestKey("key", .text(most: Bounds.labelKey), "", "of the label"),
+      ManifestKey(
+        "pointer", .text(most: IndexedLabelReading.longestPointer), "none",
+        "where the payload has the label's value, as a JSON pointer: `/customer/id`"),
     ],
   ]
 
@@ -115,6 +132,10 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
         "config", .json(most: Bounds.config), "none",
         "given to the handler as the file `CARILLON_CONFIG`"),
       ManifestKey("resources", .object(.resources), "none", "limits of an attempt"),
+      ManifestKey(
+        "indexedLabels", .list(.indexedLabel), "none",
+        "up to four labels by which lists find its executions through an index",
+        since: StateMachine.listsVersion),
     ]
   }
 }

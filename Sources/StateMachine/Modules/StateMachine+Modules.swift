@@ -79,7 +79,7 @@ extension StateMachine {
   }
 
   func manifest(of request: ApplyModuleRequest) throws(Refusal) -> Manifest {
-    try Manifest(parsing: request.manifest) { name in
+    try Manifest(parsing: request.manifest, at: version) { name in
       modules.place(ofName: name).map { modules.modules[$0].subscriptions } ?? []
     }
   }

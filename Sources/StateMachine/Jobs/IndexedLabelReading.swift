@@ -1,0 +1,40 @@
+import Messages
+import Units
+
+/// Checks the labels that a job declares for the index, in a request or in a manifest.
+enum IndexedLabelReading {
+  static let most = 4
+  /// In bytes.
+  static let longestPointer = 256
+
+  /// - Parameter member: the path of a member of the label at a place of the list.
+  static func check(
+    _ labels: [IndexedLabel], _ field: String, member: (Int, String) -> String
+  ) throws(Refusal) {
+    guard labels.count <= most else { throw .tooMany(field, count: labels.count, most: most) }
+    for (place, label) in labels.enumerated() {
+      guard (1...Bounds.labelKey).contains(label.key.utf8.count) else {
+        throw .badLabelKey(member(place, "key"), key: label.key)
+      }
+      // By bytes, because which texts Swift takes as equal depends on its version of Unicode.
+      guard !labels[..<place].contains(where: { $0.key.utf8.elementsEqual(label.key.utf8) }) else {
+        throw .givenTwice(member(place, "key"), name: label.key)
+      }
+      try Bounds.check(text: label.pointer, member(place, "pointer"), longestPointer)
+      guard isPointer(label.pointer) else {
+        throw .badPointer(member(place, "pointer"), text: label.pointer)
+      }
+    }
+  }
+
+  /// RFC 6901, section 3: each token begins with a slash, and `~` is followed by 0 or 1.
+  private static func isPointer(_ text: String) -> Bool {
+    guard text.isEmpty || text.utf8.first == UInt8(ascii: "/") else { return false }
+    var isEscape = false
+    for byte in text.utf8 {
+      if isEscape && byte != UInt8(ascii: "0") && byte != UInt8(ascii: "1") { return false }
+      isEscape = byte == UInt8(ascii: "~")
+    }
+    return !isEscape
+  }
+}
