@@ -36,8 +36,8 @@ extension Node {
       switch notice {
       case .changed(let execution):
         for body in watchers.bodies(for: execution) { body(.changed) }
-      case .finished(let execution):
-        for body in watchers.bodies(for: execution) { body(.finished) }
+      case .finished(let id), .operationEnded(let id):
+        for body in watchers.bodies(for: id) { body(.finished) }
       case .logAppended(let execution, let attempt):
         for body in watchers.bodies(for: execution) { body(.logAppended(attempt: attempt)) }
       case .events(let first, let count):

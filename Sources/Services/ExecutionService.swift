@@ -18,6 +18,7 @@ struct ExecutionService {
     context.registerRead(&router, Method.getExecution, .getExecution)
     list(&router, Method.listExecutions)
     context.registerRead(&router, Method.listLogs, .listLogs)
+    context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerWrite(&router, Method.cancelExecution, .cancelExecution)
     delete(&router, Method.deleteExecution)
     let node = context.node
@@ -127,9 +128,15 @@ struct ExecutionService {
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
+        if request.selection?.ids.isEmpty != false, node.machineVersion >= StateMachine.listsVersion
+        {
+          let (spec, isDryRun) = try OperationRequests.requeue(request)
+          return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
+        }
         guard let ids = request.selection?.ids, !ids.isEmpty else {
           throw Failure.field(
-            "selection.ids", .fieldInvalid, "name the executions to requeue; filters come later")
+            "selection.ids", .fieldInvalid,
+            "name the executions to requeue: a filter works once all nodes run the newer release")
         }
         guard ids.count <= ExecutionService.requeueLimit else {
           throw Failure.field(

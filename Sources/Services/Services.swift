@@ -14,6 +14,7 @@ public enum Services {
     ScheduleService(context: context).register(into: &router)
     ExecutionService(context: context).register(into: &router)
     QueueService(context: context).register(into: &router)
+    OperationService(context: context).register(into: &router)
     WorkerService(context: context).register(into: &router)
     EventService(context: context).register(into: &router)
     ModuleService(context: context).register(into: &router)
@@ -51,7 +52,7 @@ public enum Services {
   static let names = [
     Methods.ClusterService.name, Methods.EventService.name, Methods.ExecutionService.name,
     Methods.JobService.name, Methods.MaintenanceService.name, Methods.ModuleService.name,
-    Methods.QueueService.name,
+    Methods.OperationService.name, Methods.QueueService.name,
     Methods.ScheduleService.name, Methods.SettingsService.name, Methods.WorkerService.name,
     Methods.AccessService.name, Methods.Health.name, Methods.ServerReflection.name,
   ].sorted()

@@ -40,6 +40,10 @@ public struct StateMachine: Sendable {
   var idempotency = IdempotencyWindow()
   var deadLetters = DeadLetterTable()
   var roots = RootTable()
+  var searchIndex = ExecutionIndex()
+  public internal(set) var operations = OperationTable()
+  /// Of the whole cluster.
+  var outcomes = OutcomeMinute()
   /// By hash of job and dedup key: the live execution that holds the key.
   var dedup = PartitionedDictionary<Hash128, RecordID>()
   /// Deleted jobs whose executions are still to be cancelled.

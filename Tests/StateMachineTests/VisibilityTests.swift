@@ -48,6 +48,9 @@ import Units
     case .getQueue: [GetQueueRequest(queue: team.name)]
     case .getModule: [GetModuleRequest(module: team.name)]
     case .rollback: [RollbackModuleRequest(module: team.name)]
+    case .listOutcomes: [ListOutcomesRequest(job: team.name)]
+    // `OperationTests` has these.
+    case .getOperation, .listOperations, .operationCount: []
     case .listJobs, .listQueues, .listEvents, .listModules, .listWorkers, .getWorker, .eventRange,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
       .listAudit, .barrier:

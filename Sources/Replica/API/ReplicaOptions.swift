@@ -70,6 +70,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// while there is more to delete.
   public var retentionInterval = Timeout.seconds(5)
   public var retentionPause = Timeout.milliseconds(50)
+  /// The pause between two steps of operations, which leaves time for other work.
+  public var operationPause = Timeout.milliseconds(5)
   /// How long another member has to answer a request for entries that this node lost.
   public var repairTimeout = Timeout.milliseconds(500)
   /// Entries between two digests that voters compare.

@@ -27,6 +27,7 @@ struct LeaderTasks: OptionSet, Sendable {
   static let members = LeaderTasks(rawValue: 16)
   /// The machine version.
   static let version = LeaderTasks(rawValue: 32)
+  static let operation = LeaderTasks(rawValue: 64)
 }
 
 /// Commands that will become one entry.

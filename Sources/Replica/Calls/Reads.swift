@@ -32,6 +32,8 @@ enum ReadPurpose: Sendable {
   /// The first record of several leases to send, which mostly is the only one that they need.
   case leases(term: Term, [UInt64])
   case retention(term: Term, QueryRun)
+  /// The next step of an operation.
+  case operation(term: Term, QueryRun)
 }
 
 /// Reads of overlay and store for one purpose.
@@ -73,7 +75,7 @@ struct StoreRun: Sendable {
     }
     guard count > StoreRun.smallReadLimit else { return nil }
     return switch purpose {
-    case .query(_, let query, _), .retention(_, let query): query
+    case .query(_, let query, _), .retention(_, let query), .operation(_, let query): query
     case .deferred, .lease, .leases: nil
     }
   }

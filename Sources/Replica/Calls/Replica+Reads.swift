@@ -212,6 +212,7 @@ extension Replica {
     switch run.purpose {
     case .query(let call, _, let place): continueQuery(step, of: call, at: place)
     case .retention(let term, _): continueRetention(step, of: term)
+    case .operation(let term, _): continueStep(step, of: term)
     case .deferred, .lease, .leases:
       preconditionFailure("only queries are evaluated elsewhere")
     }
@@ -228,6 +229,7 @@ extension Replica {
       continueQuery(query.resume(run.results), of: call, at: place)
     case .retention(let term, let query):
       continueRetention(query.resume(run.results), of: term)
+    case .operation(let term, let query): continueStep(query.resume(run.results), of: term)
     case .deferred(let call, let outcome, let place):
       finish(outcome, for: call, at: place, run.results)
     case .lease(let term, let number): finishPush(number, of: term, run.results)
@@ -244,7 +246,7 @@ extension Replica {
         Failure(
           .unavailable, .notReady, "this node has just taken over a snapshot: ask again",
           retryAfter: .milliseconds(50)))
-    case .lease, .leases, .retention: break
+    case .lease, .leases, .retention, .operation: break
     }
   }
 }

@@ -36,6 +36,11 @@ struct Leadership: Sendable {
   var isRetentionRunning = false
   /// Where the next retention step continues; `none` for the beginning.
   var retentionStart = RecordID.none
+  /// When to look for the next step of an operation; nil while none runs.
+  var nextStepAt: Monotonic?
+  var isStepBeingRead = false
+  /// The operation that had the last step.
+  var lastOperation = RecordID.none
 
   /// Used only by an injected bug (`ReplicaMutations.skipsMissed`).
   var hasSkipped = false
@@ -146,6 +151,9 @@ struct Leadership: Sendable {
     var next = tasksInProgress.contains(.time) ? Monotonic.distantFuture : wakeAt
     if !isRetentionRunning, !tasksInProgress.contains(.retention) {
       next = min(next, nextRetentionAt)
+    }
+    if !isStepBeingRead, !tasksInProgress.contains(.operation), let nextStepAt {
+      next = min(next, nextStepAt)
     }
     if !sessions.isConfirming, !tasksInProgress.contains(.sessionExpiry) {
       next = min(next, sessions.nextExpiry)

@@ -91,6 +91,7 @@ extension Replica {
       watchIdleWorkers()
       runScheduler()
       retain()
+      continueOperations()
       grant()
     } else {
       answerHeld(all: true)
@@ -190,5 +191,6 @@ extension Replica {
     guard !entry.tasks.isEmpty, entry.position.term == leadership.term else { return }
     leadership.tasksInProgress.subtract(entry.tasks)
     if entry.tasks.contains(.grants) { endGrants() }
+    if entry.tasks.contains(.operation) { leadership.nextStepAt = now + limits.operationPause }
   }
 }

@@ -5,8 +5,14 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// Answers a call with an execution once it has ended, or as it is shortly before the deadline.
-enum Waiter {
+/// Answers a call with an execution or an operation once it has ended, or as it is shortly before the
+/// deadline.
+struct Waiter {
+  let get: Query
+  let call: NodeCall
+  let node: Node
+  var render: (NodeAnswer) -> NodeAnswer = { $0 }
+
   /// How long before the deadline the call is answered with the execution as it is. Stock clients
   /// round the timeout that they send up by as much as a hundredth, and give up by their own,
   /// shorter one.
@@ -15,20 +21,23 @@ enum Waiter {
   }
 
   static func await(_ execution: String, _ call: NodeCall, _ context: ServiceContext) {
-    let node = context.node
     let get = Query(.getExecution, GetExecutionRequest(execution: execution).encoded())
-    node.query(get, for: call) { answer in
-      guard case .success(let bytes) = answer.result,
-        let state = try? Execution(decoding: bytes), !state.hasEnded,
-        let id = RecordID(text: state.id)
-      else { return call.finish(answer) }
-      watch(id, get, call, node)
+    Waiter(get: get, call: call, node: context.node).start { bytes in
+      (try? Execution(decoding: bytes)).flatMap { $0.hasEnded ? nil : RecordID(text: $0.id) }
     }
   }
 
-  private static func watch(
-    _ id: RecordID, _ get: Query, _ call: NodeCall, _ node: Node
-  ) {
+  /// - Parameter unfinished: gives the id of the record in an answer, unless it has ended.
+  func start(_ unfinished: @escaping (Bytes) -> RecordID?) {
+    node.query(get, for: call) { answer in
+      guard case .success(let bytes) = answer.result, let id = unfinished(bytes) else {
+        return call.finish(render(answer))
+      }
+      watch(id, unfinished)
+    }
+  }
+
+  private func watch(_ id: RecordID, _ unfinished: @escaping (Bytes) -> RecordID?) {
     guard !call.isEnded else { return call.release() }
     var registration: WatchID?
     var isOver = false
@@ -36,14 +45,9 @@ enum Waiter {
     func answerIfEnded(isLast: Bool = false) {
       node.query(get, .stale, for: call) { answer in
         guard !isOver else { return }
-        if !isLast, case .success(let bytes) = answer.result,
-          let state = try? Execution(decoding: bytes),
-          !state.hasEnded
-        {
-          return
-        }
+        if !isLast, case .success(let bytes) = answer.result, unfinished(bytes) != nil { return }
         stopWatching()
-        call.finish(answer)
+        call.finish(render(answer))
       }
     }
     func stopWatching() {
@@ -67,7 +71,7 @@ enum Waiter {
     }
     let left = call.deadline - node.turn.now
     if call.deadline < .distantFuture, left > .zero {
-      let wait = left - margin(left)
+      let wait = left - Waiter.margin(left)
       last = node.turn.eventLoop.assumeIsolated().scheduleTask(
         in: .microseconds(wait.microseconds)
       ) { answerIfEnded(isLast: true) }

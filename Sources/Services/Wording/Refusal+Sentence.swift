@@ -128,6 +128,8 @@ extension Refusal {
       "the zone data in force is \(inForce), not \(replaced): read it again"
     case .newestMember(let node): "\(node) is the newest number, which stays known"
     case .dueTimeDecided(let due): "\(due) is decided already: only coming due times can be changed"
+    case .rightsLost(let principal):
+      "\(principal) started it and has lost the right to: start it again for the rest"
     case .operationEnded(let id): "the operation \(id) has ended"
 
     // Limits.
@@ -136,6 +138,8 @@ extension Refusal {
       "queue \(quoted(queue)) holds \(waiting) of at most \(most) waiting executions"
     case .quota(let kind, let count) where kind == .token || kind == .binding:
       "there are \(count) \(kind.plural), as many as may be: revoke some"
+    case .quota(.operation, let count):
+      "\(count) operations run, as many as may: wait for one, or cancel one"
     case .quota(let kind, let count):
       "there are \(count) \(kind.plural), as many as may be: delete some, or raise the setting"
     case .idempotencyKeysFull(let count):

@@ -25,8 +25,13 @@ extension CommandKind {
     case .enqueueBatch, .enqueueItems: ("EnqueueBatch", .operator)
     case .cancelExecution: ("CancelExecution", .operator)
     case .deleteExecution: ("DeleteExecution", .operator)
-    case .requeue: ("RequeueExecutions", .operator)
-    case .discardExecutions: ("DiscardExecutions", .operator)
+    case .requeue, .startRequeue: ("RequeueExecutions", .operator)
+    case .discardExecutions, .startDiscard: ("DiscardExecutions", .operator)
+    case .startCancel: ("CancelExecutions", .operator)
+    case .startPurge: ("PurgeQueue", .operator)
+    case .startReprioritize: ("ReprioritizeQueue", .operator)
+    case .startBackfill: ("BackfillSchedule", .operator)
+    case .cancelOperation: ("CancelOperation", .operator)
     case .openSession, .claimSession: ("OpenSession", .worker)
     case .closeSession: ("CloseSession", .worker)
     case .complete: ("CompleteExecution", .worker)
@@ -56,7 +61,7 @@ extension CommandKind {
     case .enableAccess: ("EnableAccess", .admin)
     case .disableAccess: ("DisableAccess", .admin)
     case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost,
-      .setMember, .recover, .raiseVersion, .recordAudit:
+      .setMember, .recover, .raiseVersion, .recordAudit, .operationStep:
       nil
     }
   }

@@ -60,6 +60,16 @@ extension StateMachine {
         item(execution: text, of: RecordID(text: text).flatMap { deadLetters.job(of: $0) })
       }
 
+    case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,
+      .startBackfill:
+      return scope(of: try command.decode(StartOperationCommand.init).spec)
+    case .cancelOperation:
+      let text = try read(CancelOperationRequest.self).operation
+      let isOwn = RecordID(text: text).flatMap { operations[$0] }?.creator == command.principal
+      let isForeign = !isOwn && !access.rights(of: command.principal).hasEverywhere(.operator)
+      return CommandScope(
+        isForeign ? [Item(kind: .operation, name: text, target: .cluster)] : [], subject: text)
+
     // What a worker may do follows from its session: see `StateMachine+SessionOwners`.
     case .openSession:
       return CommandScope([], subject: try read(OpenSessionRequest.self).hello?.name)
@@ -120,7 +130,7 @@ extension StateMachine {
       return .cluster((age + others).joined(separator: ", "))
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
       .timeoutAttempts, .retain, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
-      .recordAudit:
+      .recordAudit, .operationStep:
       return .cluster()
     }
     return CommandScope(items)
@@ -184,6 +194,16 @@ extension StateMachine {
 
   private func item(execution: String, of job: RecordID?) -> Item {
     Item(kind: .execution, name: execution, target: jobs.directory.target(of: job ?? .none))
+  }
+
+  /// Executions are not listed: each step checks the rights over those that it touches.
+  private func scope(of spec: OperationSpec) -> CommandScope {
+    var items: [Item] = []
+    if spec.kind == .purge || spec.kind == .reprioritize { items = [item(queue: spec.subject)] }
+    if spec.kind == .backfill { items = scope(schedule: spec.backfill.schedule.text).items }
+    let named = spec.ids.prefix(3).map(\.text) + (spec.ids.count > 3 ? ["…"] : [])
+    let parts = [spec.subject, spec.filter.prefix(bytes: 256)].filter { !$0.isEmpty } + named
+    return CommandScope(items, subject: parts.joined(separator: ", "))
   }
 
   private func scope(schedule text: String) -> CommandScope {

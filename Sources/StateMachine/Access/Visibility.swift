@@ -8,6 +8,7 @@ import Units
 public struct Visibility: Sendable {
   private let rights: AccessRights
   private let jobs: JobDirectory
+  private let role: Access.Role
   /// Whether there are records that it may not see.
   public let isLimited: Bool
   /// Whether it sees the ids of sessions and fencing tokens.
@@ -15,15 +16,17 @@ public struct Visibility: Sendable {
 
   static let all = Visibility(.all, JobDirectory())
 
-  init(_ rights: AccessRights, _ jobs: JobDirectory) {
+  /// - Parameter role: a higher one shows only the records that the principal may change.
+  init(_ rights: AccessRights, _ jobs: JobDirectory, role: Access.Role = .viewer) {
     self.rights = rights
-    isLimited = !rights.hasEverywhere(.viewer)
+    self.role = role
+    isLimited = !rights.hasEverywhere(role)
     self.jobs = isLimited ? jobs : JobDirectory()
     showsSessions = rights.hasEverywhere(.operator)
   }
 
   private func shows(_ target: @autoclosure () -> AccessTarget) -> Bool {
-    !isLimited || rights.has(.viewer, over: target())
+    !isLimited || rights.has(role, over: target())
   }
 
   /// Schedules, executions and logs are seen with their job.
@@ -110,8 +113,8 @@ public struct Visibility: Sendable {
 
 extension StateMachine {
   /// - Parameter principal: nil for the node itself.
-  public func visibility(for principal: String?) -> Visibility {
+  public func visibility(for principal: String?, as role: Access.Role = .viewer) -> Visibility {
     guard access.isOn, let principal else { return .all }
-    return Visibility(access.grantedRights(of: principal), jobs.directory)
+    return Visibility(access.grantedRights(of: principal), jobs.directory, role: role)
   }
 }

@@ -12,6 +12,8 @@ struct ReadyQueue: Sendable {
     var due: Instant
     var id: RecordID
     var slot: Int32
+    /// Set by `insert`. An item is stale once its execution has another priority.
+    var priority: UInt8 = 0
 
     @inline(__always)
     static func < (left: Item, right: Item) -> Bool {
@@ -36,6 +38,8 @@ struct ReadyQueue: Sendable {
   mutating func insert(_ item: Item, priority: UInt8) {
     precondition((1...9).contains(priority), "a priority is 1 to 9, this one is \(priority)")
     let level = Int(priority) - 1
+    var item = item
+    item.priority = priority
     count += 1
     guard let last = levels[level].last, !(last < item) else {
       levels[level].append(item)
@@ -82,6 +86,12 @@ struct ReadyQueue: Sendable {
     let level = Int(priority) - 1
     let place = levels[level].lowerBound(where: { $0 < item })
     return place + (0..<level).reduce(0) { $0 + levels[$1].count }
+  }
+
+  /// How many items an insertion has to move.
+  func displaced(by item: Item, priority: UInt8) -> Int {
+    let place = levels[Int(priority) - 1].lowerBound(where: { $0 < item })
+    return min(place, levels[Int(priority) - 1].count - place)
   }
 
   /// The next ready item of a priority at or after `offset`, which moves behind it.

@@ -18,7 +18,7 @@ struct AuditList: Sendable {
       fields: [
         "principal", "method", "subject", "peer", .init("code", .number), .init("time", .time),
       ], path: "audit")
-    let bounds = page.filter.terms.filter {
+    let bounds = page.filter.requiredTerms.filter {
       !$0.isNegated && ($0.op == .greater || $0.op == .greaterOrEqual)
     }
     return AuditList(page: page, oldest: bounds.compactMap(\.time).max() ?? .epoch)

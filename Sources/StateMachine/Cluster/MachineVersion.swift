@@ -33,6 +33,9 @@ extension StateMachine {
       output.unknown = .version(command.version, source: invocation.principal)
       return .success([])
     }
+    if version < StateMachine.listsVersion, command.version >= StateMachine.listsVersion {
+      searchIndex.since = RecordID(index: index.next(), position: 0)
+    }
     version = command.version
     versionSource = version > Version2.last ? invocation.principal : ""
     return .success([])

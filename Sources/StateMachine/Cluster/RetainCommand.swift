@@ -33,6 +33,8 @@ public struct RetainCommand: Hashable, Sendable {
   public var next: RecordID
   /// Audit events to delete.
   var audit: [RecordID] = []
+  /// Keys of minutes with outcomes to delete.
+  var outcomes: [Bytes] = []
 
   public init(
     executions: [Item] = [], firstEvent: UInt64 = 0, eventKeys: [Bytes] = [],
@@ -45,7 +47,9 @@ public struct RetainCommand: Hashable, Sendable {
   }
 
   /// Whether there is nothing to delete.
-  public var isEmpty: Bool { executions.isEmpty && firstEvent == 0 && audit.isEmpty }
+  public var isEmpty: Bool {
+    executions.isEmpty && firstEvent == 0 && audit.isEmpty && outcomes.isEmpty
+  }
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 32 + 24 * executions.count)
@@ -62,9 +66,13 @@ public struct RetainCommand: Hashable, Sendable {
     record.number(eventKeys.count)
     for key in eventKeys { record.blob(key) }
     record.id(next)
-    if !audit.isEmpty {
+    if !audit.isEmpty || !outcomes.isEmpty {
       record.number(audit.count)
       for id in audit { record.id(id) }
+    }
+    if !outcomes.isEmpty {
+      record.number(outcomes.count)
+      for key in outcomes { record.blob(key) }
     }
     return record.bytes
   }
@@ -86,7 +94,11 @@ public struct RetainCommand: Hashable, Sendable {
     next = record.id()
     if !record.isAtEnd {
       audit = (0..<record.items()).map { _ in record.id() }
-      if audit.isEmpty { return nil }
+      if !record.isAtEnd {
+        outcomes = (0..<record.items()).map { _ in record.blob() }
+        if outcomes.isEmpty { return nil }
+      }
+      if audit.isEmpty && outcomes.isEmpty { return nil }
     }
     if record.isDamaged || !record.isAtEnd { return nil }
   }

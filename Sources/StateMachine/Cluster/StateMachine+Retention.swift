@@ -19,18 +19,22 @@ extension StateMachine {
     // An ended execution's own record shows that it was a dead letter, not whether it still is one.
     let letters = Keys.Range(
       lower: Keys.key(.deadLetter, start), upper: Keys.all(.deadLetter).upper)
+    let minutes = Keys.Range(
+      lower: Keys.key(.outcomes), upper: Keys.key(.outcomes, OutcomeMinute.oldest(at: time) / 60))
     return .read(
       [
         .scan(ended, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
         .scan(events, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
         .scan(letters, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
         .scan(Keys.all(.audit), reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
+        .scan(minutes, reversed: false, limit: StateMachine.mostScanned, bytes: 4 << 20),
       ],
       QueryRun { found in
         var command = RetentionReads.events(found.count > 1 ? found[1] : [], before: oldest)
         command.audit = (found.count > 3 ? found[3] : [])
           .prefix { AuditRecord($0.value).map { $0.time < oldestAudit } ?? false }
           .compactMap { Keys.id($0.key) }
+        command.outcomes = (found.count > 4 ? found[4] : []).map(\.key)
         var old: [(id: RecordID, ended: FinishedExecution)] = []
         var last = RecordID.none
         var isOver = false
@@ -124,6 +128,7 @@ struct RetentionReads: Sendable {
     if ended.root != .none && item.isWhole {
       item.keys.append(Keys.key(.correlation, ended.root.rawValue, id.rawValue))
     }
+    if item.isWhole { item.keys += ExecutionIndex.keys(of: id, ended) }
     return item
   }
 
@@ -159,6 +164,10 @@ extension StateMachine {
       deleteRecords(of: item, &output)
     }
     for id in command.audit.prefix(StateMachine.mostScanned) { output.delete(Keys.key(.audit, id)) }
+    for key in command.outcomes.prefix(StateMachine.mostScanned)
+    where key.first == Keys.Kind.outcomes.rawValue {
+      output.delete(key)
+    }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
       let passed = events.trim(
         below: command.firstEvent, most: StateMachine.eventsPerRetention)
@@ -187,9 +196,10 @@ extension StateMachine {
     else { return }
     let attempts = Keys.key(.attempt, item.execution)
     let logs = Keys.key(.log, item.execution)
+    let byID = [Keys.Kind.correlation, .byState, .byLabel].map(\.rawValue)
     for key in item.keys.prefix(StateMachine.keysPerExecution)
     where key.starts(with: attempts) || key.starts(with: logs)
-      || key.first == Keys.Kind.correlation.rawValue && Keys.secondID(key) == item.execution
+      || Keys.secondID(key) == item.execution && byID.contains(key[0])
     {
       output.delete(key)
     }

@@ -52,6 +52,8 @@ public enum Notice: Hashable, Sendable {
   case changed(execution: RecordID)
   /// An execution reached a terminal state: answer the calls that wait for it.
   case finished(execution: RecordID)
+  /// Answer the calls that wait for the operation.
+  case operationEnded(RecordID)
   /// Events with these offsets were published.
   case events(first: UInt64, count: UInt64)
   case logAppended(execution: RecordID, attempt: UInt16)

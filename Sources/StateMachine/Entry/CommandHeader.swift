@@ -83,6 +83,8 @@ public struct Command: Hashable, Sendable {
     switch header.kind {
     case .enqueueItems: max(1, EnqueueItemsCommand.count(in: body))
     case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue: max(1, body.count / 24)
+    case .startCancel, .startDiscard: max(1, body.count / 8)
+    case .operationStep: StateMachine.mostPerStep
     default: 1
     }
   }

@@ -14,7 +14,9 @@ extension CommandKind {
     case .enqueue: EnqueueResponse.rules
     case .enqueueBatch, .enqueueItems: EnqueueBatchResponse.rules
     case .requeue: RequeueExecutionsResponse.rules
-    case .discardExecutions: Operation.rules
+    case .discardExecutions, .startCancel, .startDiscard, .startRequeue, .startPurge,
+      .startReprioritize, .startBackfill, .cancelOperation:
+      Operation.rules
     case .openSession: OpenSessionResponse.rules
     case .complete: CompleteExecutionResponse.rules
     case .fail: FailExecutionResponse.rules
@@ -35,7 +37,7 @@ extension CommandKind {
     case .deleteJob, .deleteSchedule, .deleteExecution, .closeSession, .deleteModule, .fire,
       .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost, .setZones,
       .setMember, .recover, .check, .raiseVersion, .claimSession, .revokeToken, .deleteBinding,
-      .recordAudit:
+      .recordAudit, .operationStep:
       nil
     }
   }

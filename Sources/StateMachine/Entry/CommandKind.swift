@@ -103,6 +103,17 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case disableAccess = 186
   /// `AuditCommand`, by any node.
   case recordAudit = 187
+
+  // Operations. Each start is a `StartOperationCommand`, by Services.
+  case startCancel = 200
+  case startDiscard = 201
+  case startRequeue = 202
+  case startPurge = 203
+  case startReprioritize = 204
+  case startBackfill = 205
+  case cancelOperation = 206
+  /// `OperationStepCommand`, by the leader.
+  case operationStep = 207
 }
 
 extension CommandKind {
@@ -112,7 +123,8 @@ extension CommandKind {
     switch self {
     case .createJob, .updateJob, .executeJob, .applyJobs, .createSchedule, .updateSchedule,
       .triggerSchedule, .enqueue, .enqueueBatch, .enqueueItems, .requeue, .openSession, .appendLogs,
-      .publishEvents, .putBundleChunk, .applyModule, .enableModule, .updateQueue, .setZones:
+      .publishEvents, .putBundleChunk, .applyModule, .enableModule, .updateQueue, .setZones,
+      .startRequeue, .startBackfill:
       true
     case .deleteJob, .enableJob, .disableJob, .deleteSchedule, .pauseSchedule, .resumeSchedule,
       .skipDueTimes, .fire, .setNextDue, .cancelExecution, .deleteExecution, .discardExecutions,
@@ -121,7 +133,8 @@ extension CommandKind {
       .fail, .reportProgress, .extendLease, .drainWorker, .disableModule, .deleteModule,
       .pauseQueue, .resumeQueue, .updateSettings, .setMember, .recover, .release, .check,
       .raiseVersion, .claimSession, .createToken, .rotateToken, .revokeToken, .createBinding,
-      .deleteBinding, .enableAccess, .disableAccess, .recordAudit:
+      .deleteBinding, .enableAccess, .disableAccess, .recordAudit, .startCancel, .startDiscard,
+      .startPurge, .startReprioritize, .cancelOperation, .operationStep:
       false
     }
   }

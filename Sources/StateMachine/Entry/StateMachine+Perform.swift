@@ -100,6 +100,12 @@ extension StateMachine {
     case .enableAccess: try enableAccess(command.request(), command, &output)
     case .disableAccess: try disableAccess(command.request(), &output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
+
+    case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,
+      .startBackfill:
+      try startOperation(command.decode(StartOperationCommand.init), command, &output)
+    case .cancelOperation: try cancelOperation(command.request(), command, &output)
+    case .operationStep: try stepOperation(command.decode(OperationStepCommand.init), &output)
     }
   }
 

@@ -20,6 +20,9 @@ public enum ExecutionState: UInt8, Hashable, Sendable, CaseIterable {
     }
   }
 
+  /// Whether it ended without success, although nobody cancelled it.
+  public var isFailure: Bool { self == .failed || self == .timeout || self == .expired }
+
   /// As in `carillon.v1`, without its prefix.
   public var name: String {
     switch self {

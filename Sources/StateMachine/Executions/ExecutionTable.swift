@@ -8,6 +8,7 @@ struct ExecutionTable: Sendable {
     /// Free places within the chunk.
     var free: [Int32] = []
     var used = 0
+    var summary = LiveSummary()
   }
 
   /// Slots of a chunk, as a power of two.
@@ -31,10 +32,23 @@ struct ExecutionTable: Sendable {
     @inline(__always) _read {
       yield chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
     }
+    // Every change of an execution passes here, so its brief is never out of date.
     @inline(__always) _modify {
-      yield &chunks[Int(slot) >> ExecutionTable.bits].slots[Int(slot) & (ExecutionTable.size - 1)]
+      let (chunk, place) = (Int(slot) >> ExecutionTable.bits, Int(slot) & (ExecutionTable.size - 1))
+      let before = chunks[chunk].slots[place].briefState
+      defer {
+        let after = chunks[chunk].slots[place].briefState
+        if after != before { chunks[chunk].summary.setState(after, at: place) }
+      }
+      yield &chunks[chunk].slots[place]
     }
   }
+
+  var chunkCount: Int { chunks.count }
+
+  func summary(of chunk: Int) -> LiveSummary { chunks[chunk].summary }
+
+  static func slot(chunk: Int, place: Int) -> Int32 { Int32(chunk << bits | place) }
 
   mutating func insert(_ execution: LiveExecution) -> Int32 {
     while open < chunks.count, chunks[open].used == ExecutionTable.size { open += 1 }
@@ -49,7 +63,9 @@ struct ExecutionTable: Sendable {
       chunks[open].slots.append(execution)
     }
     chunks[open].used += 1
-    let slot = Int32(open << ExecutionTable.bits | place)
+    let isOnly = chunks[open].used == 1
+    chunks[open].summary.insert(execution, at: place, isOnly: isOnly)
+    let slot = ExecutionTable.slot(chunk: open, place: place)
     places.set(execution.id, to: slot)
     link(slot)
     return slot
@@ -138,6 +154,7 @@ extension ExecutionTable {
   @inline(__always)
   func isReady(_ item: ReadyQueue.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && self[item.slot].isReady
+      && self[item.slot].priority == item.priority
   }
 
   /// Whether a timer of `StateMachine.delays` still refers to an execution that waits for its time.

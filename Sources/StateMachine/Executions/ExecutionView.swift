@@ -73,7 +73,7 @@ extension Rendering {
     execution.job = creation.jobName
     execution.jobVersion = execution.jobVersion == 0 ? creation.version : execution.jobVersion
     execution.queue = creation.queue
-    execution.priority = UInt32(creation.priority)
+    if execution.priority == 0 { execution.priority = UInt32(creation.priority) }
     execution.contentType = creation.contentType
     execution.payload = creation.payload ?? []
     execution.payloadBytes = UInt64(creation.payload?.count ?? 0)
@@ -91,6 +91,7 @@ extension Rendering {
       var due = DueTime(schedule: creation.scheduleName, dueTime: creation.due)
       due.fireTime = creation.created
       due.standsFor = creation.standsFor
+      due.backfill = text(creation.backfill)
       due.jitteredTime = creation.notBefore == creation.due ? nil : creation.notBefore
       execution.due = due
     }
@@ -100,6 +101,7 @@ extension Rendering {
     execution.state = state(ended.state)
     execution.createTime = ended.created
     execution.endTime = ended.ended
+    if ended.isIndexed { execution.priority = UInt32(ended.priority) }
     execution.endReason = ended.reason
     execution.deadLetter = ended.isDeadLetter
     execution.resultBytes = ended.resultSize
@@ -182,6 +184,7 @@ extension Rendering {
     case .listener: .event
     case .followUp: .handler
     case .requeue: .requeue
+    case .backfill: .backfill
     }
   }
 

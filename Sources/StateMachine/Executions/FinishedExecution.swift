@@ -21,6 +21,12 @@ public struct FinishedExecution: Hashable, Sendable {
   public var resultType = ""
   /// Nil if it has a record of its own (`Keys.Kind.result`), or if there is none (`resultSize` 0).
   public var result: Bytes?
+  /// Its last priority; 0 if it ended before machine version 6.
+  var priority: UInt8 = 0
+  var labelHashes: [UInt64] = []
+
+  /// Whether it has keys in `ExecutionIndex`.
+  var isIndexed: Bool { priority != 0 }
 
   public init() {}
 
@@ -43,6 +49,10 @@ public struct FinishedExecution: Hashable, Sendable {
     record.text(resultType)
     record.flag(result != nil)
     if let result { record.blob(result) }
+    if isIndexed {
+      record.byte(priority)
+      record.numbers(labelHashes)
+    }
     return record.bytes
   }
 
@@ -64,6 +74,10 @@ public struct FinishedExecution: Hashable, Sendable {
     resultSize = record.number()
     resultType = record.text()
     if record.flag() { result = record.blob() }
+    if !record.isAtEnd {
+      priority = record.byte()
+      labelHashes = record.numbers()
+    }
     if record.isDamaged { return nil }
   }
 }

@@ -65,6 +65,8 @@ struct LiveExecution: Sendable, Hashable {
   /// The listeners in its chain of causes, oldest first.
   var chain: [RecordID] = []
   var requeuedFrom = RecordID.none
+  /// Of its labels that `ExecutionIndex` has keys for.
+  var labelHashes: [UInt64] = []
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
@@ -127,7 +129,7 @@ struct LiveExecution: Sendable, Hashable {
       (startBy == .epoch ? 0 : 1) | (phase == .running ? 2 : 0) | (dedup == .zero ? 0 : 4)
       | (schedule == .none ? 0 : 8) | (cause == .none ? 0 : 16) | (chain.isEmpty ? 0 : 32)
       | (requeuedFrom == .none ? 0 : 64)
-    record.byte(mask)
+    record.byte(labelHashes.isEmpty ? mask : mask | 128)
     if mask & 1 != 0 { record.time(startBy) }
     if mask & 2 != 0 {
       record.id(token)
@@ -148,6 +150,7 @@ struct LiveExecution: Sendable, Hashable {
       for listener in chain { record.id(listener) }
     }
     if mask & 64 != 0 { record.id(requeuedFrom) }
+    if !labelHashes.isEmpty { record.numbers(labelHashes) }
   }
 
   /// A decoded record; the caller finds the slots.
@@ -196,6 +199,7 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 16 != 0 { live.cause = record.id() }
     if mask & 32 != 0 { for _ in 0..<record.items() { live.chain.append(record.id()) } }
     if mask & 64 != 0 { live.requeuedFrom = record.id() }
+    if mask & 128 != 0 { live.labelHashes = record.numbers() }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

@@ -10,6 +10,7 @@ public enum ExecutionOrigin: UInt8, Hashable, Sendable, CaseIterable {
   case listener = 5
   case followUp = 6
   case requeue = 7
+  case backfill = 8
 }
 
 /// The part of an execution that is written once, at its creation.
@@ -31,6 +32,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var scheduleName = ""
   /// How many due times it covers; 0 if no schedule created it.
   public var standsFor: UInt64 = 0
+  /// The operation that made up the due time.
+  public var backfill = RecordID.none
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
@@ -92,6 +95,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
       record.labels(labels)
     }
     if let payload { record.blob(payload) }
+    if backfill != .none { record.id(backfill) }
   }
 
   public init?(job: RecordID, id: RecordID, _ bytes: Bytes) {
@@ -129,6 +133,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
       }
     }
     if mask & 128 != 0 { payload = record.blob() }
+    if origin == .backfill { backfill = record.id() }
     if record.isDamaged { return nil }
   }
 }

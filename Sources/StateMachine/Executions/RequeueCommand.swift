@@ -25,6 +25,14 @@ public struct RequeueSource: Hashable, Sendable {
     self.labels = labels
   }
 
+  /// - Parameter separate: the payload, if it has a record of its own.
+  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?) {
+    self.init(
+      execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
+      contentType: creation.contentType, priority: creation.priority, root: creation.root,
+      labels: creation.labels)
+  }
+
   func write(to record: inout RecordWriter) {
     record.id(execution)
     record.id(job)

@@ -26,6 +26,7 @@ struct NewExecution {
   var schedule = RecordID.none
   var scheduleName = ""
   var standsFor: UInt64 = 0
+  var backfill = RecordID.none
   var cause = RecordID.none
   var root = RecordID.none
   var chain: [RecordID] = []
@@ -84,6 +85,9 @@ extension StateMachine {
       live.dedup = dedupHash(new.job, new.dedupKey)
       dedup[live.dedup] = id
     }
+    if version >= StateMachine.listsVersion {
+      live.labelHashes = indexLabels(of: &new, id, version: current, &output)
+    }
     write(live, new, job, &output)
 
     counts.created += 1
@@ -109,6 +113,7 @@ extension StateMachine {
     creation.schedule = new.schedule
     creation.scheduleName = new.scheduleName
     creation.standsFor = new.standsFor
+    creation.backfill = new.backfill
     creation.cause = new.cause
     creation.root = live.root
     creation.requeuedFrom = new.requeuedFrom

@@ -51,6 +51,13 @@ extension StateMachine {
       deadLetters.insert(letter)
       output.put(Keys.key(.deadLetter, before.id), letter.encoded())
     }
+    if version >= StateMachine.listsVersion {
+      ended.priority = before.priority
+      ended.labelHashes = before.labelHashes
+      ExecutionIndex.insert(before.id, ended, &output)
+      outcomes.add(state, at: time, job: .none, &output)
+      jobs.addFigures(before.id, ended, to: before.job, &output)
+    }
     output.delete(Keys.key(.live, before.id))
     output.insert(Keys.key(.finished, before.id), ended.encoded())
 

@@ -62,10 +62,7 @@ extension StateMachine {
               let creation = NewExecutionRecord(job: ended.job, id: id, record.value)
             else { throw ExecutionReads.lost(id) }
             let separate = found.count > 1 ? found[1].first?.value : nil
-            let source = RequeueSource(
-              execution: id, job: ended.job, payload: creation.payload ?? separate ?? [],
-              contentType: creation.contentType, priority: creation.priority, root: creation.root,
-              labels: creation.labels)
+            let source = RequeueSource(id, creation, separate: separate)
             return .answer(
               RequeueCandidate(
                 source: source, state: ended.state, jobVersion: creation.version,

@@ -95,7 +95,7 @@ extension StateMachine {
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }
 
-  private func notLive(_ id: RecordID, _ text: String) -> Refusal {
+  func notLive(_ id: RecordID, _ text: String) -> Refusal {
     if id.index > index || batches.contains(where: { $0.isUncreated(id) }) {
       return .notFound(.execution, name: text)
     }

@@ -144,9 +144,10 @@ struct JobCounts: Sendable, Hashable {
   var lastEnded = Instant.epoch
   var lastExecution = RecordID.none
   var lastState: UInt8 = 0
+  var figures = JobFigures()
 
   func encoded() -> Bytes {
-    var record = RecordWriter(capacity: 48)
+    var record = RecordWriter(capacity: 128)
     record.byte(1)
     record.number(created)
     for state in 1..<10 { record.number(ended[state]) }
@@ -154,6 +155,7 @@ struct JobCounts: Sendable, Hashable {
     record.time(lastEnded)
     record.id(lastExecution)
     record.byte(lastState)
+    if !figures.isEmpty { figures.write(to: &record) }
     return record.bytes
   }
 
@@ -168,6 +170,7 @@ struct JobCounts: Sendable, Hashable {
     lastEnded = record.time()
     lastExecution = record.id()
     lastState = record.byte()
+    if !record.isAtEnd { figures = JobFigures(from: &record) }
     if record.isDamaged { return nil }
   }
 }

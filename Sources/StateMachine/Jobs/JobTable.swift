@@ -4,7 +4,9 @@ import Units
 struct JobVersion: Sendable {
   var job: Int32 = -1
   var number: UInt64 = 0
-  var definition = JobDefinition()
+  var definition = JobDefinition() { didSet { labels = nil } }
+  /// Decoded from the definition when the first execution needs them.
+  fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
   /// Its ready executions in all queues; see `JobTable.countsByVersion`.
   fileprivate(set) var ready: ReadyQueue?
@@ -139,6 +141,20 @@ struct JobTable: Sendable {
     freeVersions.append(slot)
   }
 
+  mutating func declaredLabels(of version: Int32) -> [DeclaredLabel] {
+    if let known = versions[Int(version)].labels { return known }
+    let labels = DeclaredLabel.all(of: versions[Int(version)].definition)
+    versions[Int(version)].labels = labels
+    return labels
+  }
+
+  /// Figures have no effect on what is ready, so this avoids the checks of the subscript.
+  mutating func addFigures(
+    _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, _ output: inout ApplyOutput
+  ) {
+    jobs[Int(job)].counts.figures.add(id, ended, &output)
+  }
+
   // MARK: What is ready
 
   /// The version with which waiting executions of `version` start. Those of a module use its newest
@@ -187,6 +203,13 @@ struct JobTable: Sendable {
     -> Int
   {
     group(version, queue).map { ready[group: $0].items.itemsBefore(item, priority: priority) } ?? 0
+  }
+
+  /// How many items an execution would displace if it became ready with another priority.
+  func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
+    let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: 0)
+    guard let group = group(execution.version, execution.queue) else { return 0 }
+    return ready[group: group].items.displaced(by: item, priority: priority)
   }
 
   private func group(_ version: Int32, _ queue: Int32) -> Int32? {

@@ -49,6 +49,9 @@ extension Rendering {
       }
     }.min()
     job.counts = counts(of: state)
+    job.usualDuration = state.counts.figures.usualDuration
+    job.lastSuccess = state.counts.figures.lastSuccess.message
+    job.lastFailure = state.counts.figures.lastFailure.message
     job.disabled = state.disableRecord?.message
     if state.deletion == .moduleDisabled {
       job.warnings.append(

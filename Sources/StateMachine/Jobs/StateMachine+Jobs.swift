@@ -182,6 +182,9 @@ extension StateMachine {
     let id = jobs[job: slot].id
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
+    if version >= StateMachine.listsVersion, jobs[job: slot].counts.created > 0 {
+      output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
+    }
     for version in jobs[job: slot].versions where version != jobs[job: slot].current {
       output.delete(Keys.key(.jobVersion, id.rawValue, jobs[version: version].number))
     }

@@ -7,6 +7,8 @@ extension Filter {
     /// What the field holds. No record matches any other value, so such a filter is refused.
     enum Kind: Sendable, Hashable {
       case text, number, time, flag
+      /// Long text, in which `:` ignores the case of ASCII letters.
+      case prose
       /// A value of an enumeration, by its name.
       case oneOf([String])
     }
@@ -29,11 +31,12 @@ extension Filter {
     func refusal(of text: String, _ op: Operator) -> String? {
       let given = text.count > 80 ? "'\(text.prefix(80))…'" : "'\(text)'"
       switch kind {
-      case .text: return nil
+      case .text, .prose: return nil
       case .number: return UInt64(text) == nil ? "\(name) is a whole number, not \(given)" : nil
       case .time:
         return Instant(rfc3339: text) == nil
-          ? "\(given) is no time such as \"2027-01-01T00:00:00Z\"" : nil
+          ? "\(given) is no time such as \"2027-01-01T00:00:00Z\" or \"2027-01-01T01:00:00+01:00\""
+          : nil
       case .flag:
         return text == "true" || text == "false" ? nil : "\(name) is true or false, not \(given)"
       case .oneOf(let names):

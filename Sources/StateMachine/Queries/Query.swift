@@ -21,7 +21,10 @@ public struct Query: Hashable, Sendable {
 public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getJob, listJobs
   case getSchedule, listSchedules
-  case getExecution, listExecutions, listLogs
+  case getExecution, listExecutions, listLogs, listOutcomes
+  case getOperation, listOperations
+  /// A `StartOperationCommand`; answers it with more of its count.
+  case operationCount
   /// A `GetExecutionRequest`; answers a `RequeueCandidate`.
   case requeueSource
   /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.

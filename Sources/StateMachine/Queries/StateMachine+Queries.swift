@@ -41,6 +41,13 @@ extension StateMachine {
       return visibility.showsSessions ? step : step.map { visibility.view(of: $0 as Execution) }
     case .listExecutions:
       return try listExecutions(ListExecutionsRequest(decoding: query.body), visibility)
+    case .listOutcomes:
+      return try listOutcomes(ListOutcomesRequest(decoding: query.body), visibility)
+    case .getOperation:
+      return try getOperation(GetOperationRequest(decoding: query.body), query.principal)
+    case .listOperations:
+      return try listOperations(ListOperationsRequest(decoding: query.body), query.principal)
+    case .operationCount: return try countOperation(query.body, principal: query.principal)
     case .listLogs:
       let request = try ListLogsRequest(decoding: query.body)
       return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in

@@ -14,6 +14,7 @@ public import Units
 /// 13                          whether access control is on
 /// 14 binding                  BindingRecord
 /// 15 token                    TokenRecord
+/// 17 hash of a label's key    from which execution on the label is indexed
 /// 20 job                      JobState
 /// 21 job version              JobVersion that a live execution still names
 /// 22 job                      JobCounts
@@ -28,6 +29,7 @@ public import Units
 /// 42 root                     number of executions in a chain of causes
 /// 44 execution                PendingBatch, by its first execution
 /// 45 execution                how much of that batch is created
+/// 48 operation                OperationRecord
 /// 50 record                   IdempotencyWindow.StoredKey
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
@@ -36,6 +38,9 @@ public import Units
 /// 84 execution attempt        AttemptRecord of all attempts but the last
 /// 85 execution attempt offset log chunk
 /// 86 execution                the execution that it was requeued as
+/// 87 state execution          index of ended executions
+/// 88 label's hash execution   the same
+/// 89 hash of a job's name     a job of that name was removed
 /// 90 offset                   EventRecord
 /// 91 index                    first offset and count of the events of an entry
 /// 92 root id                  a record that the root of a chain caused
@@ -43,6 +48,7 @@ public import Units
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
 /// C0 index place              AuditRecord
+/// C1 hour job minute          OutcomeMinute
 /// ```
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
@@ -53,6 +59,7 @@ public enum Keys {
     case access = 0x13
     case binding = 0x14
     case token = 0x15
+    case indexedLabel = 0x17
     case job = 0x20
     case jobVersion = 0x21
     case jobCounts = 0x22
@@ -67,6 +74,7 @@ public enum Keys {
     case root = 0x42
     case batch = 0x44
     case batchProgress = 0x45
+    case operation = 0x48
     case idempotency = 0x50
     case finished = 0x80
     case creation = 0x81
@@ -75,6 +83,9 @@ public enum Keys {
     case attempt = 0x84
     case log = 0x85
     case requeued = 0x86
+    case byState = 0x87
+    case byLabel = 0x88
+    case removedJob = 0x89
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92
@@ -82,6 +93,7 @@ public enum Keys {
     case bundleChunk = 0xB0
     case moduleVersion = 0xB1
     case audit = 0xC0
+    case outcomes = 0xC1
   }
 
   /// Keys from `lower` up to but without `upper`.

@@ -79,6 +79,9 @@ extension StateMachine {
           return false
         }
         machine.access.put(token)
+      case .indexedLabel:
+        guard let hash = key.number() else { return false }
+        return machine.searchIndex.load(labelKey: hash, value)
       case .job: return loadJob(key, value)
       case .jobVersion: return loadVersion(key, value)
       case .jobCounts:
@@ -138,11 +141,17 @@ extension StateMachine {
         machine.batches[place].forEachNext(record.count(), bytes: .max) { _, _ in }
         machine.batches[place].advanced = record.time()
         return !record.isDamaged
+      case .operation:
+        guard let id = key.number(), let operation = OperationRecord(RecordID(id), value) else {
+          return false
+        }
+        machine.operations.put(operation)
       case .idempotency:
         guard let id = key.number() else { return false }
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
-        .correlation, .answer, .bundleChunk, .moduleVersion, .audit:
+        .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
+        .removedJob, .outcomes:
         return false
       }
       return true

@@ -72,6 +72,11 @@ extension StateMachine {
       if live.dedup != .zero { lines.append("dedup \(dedup[live.dedup] ?? .none)") }
     }
     lines.append("dedups \(dedup.count) dead \(deadLetters.sorted().map(\.id))")
+    for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
+      lines.append("label \(key) \(since)")
+    }
+    for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
+    if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
     lines.append("keys \(idempotency.records)")
     let chains = roots.all().sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
     lines.append("roots \(chains)")

@@ -20,6 +20,10 @@ extension StateMachine {
     // Left out at the first version: builds that know only that one cannot read the field.
     if version > StateMachine.firstVersion { record.number(UInt64(version)) }
     if version > Version2.last { record.text(versionSource) }
+    if version >= StateMachine.listsVersion {
+      searchIndex.write(to: &record)
+      outcomes.write(to: &record)
+    }
     return record.bytes
   }
 
@@ -44,6 +48,11 @@ extension StateMachine {
         guard let version = UInt32(exactly: record.number()) else { return false }
         self.version = version
         if version > Version2.last { versionSource = record.text() }
+        // A build that does not know the version has to get as far as saying so.
+        if version >= StateMachine.listsVersion, !record.isAtEnd {
+          searchIndex.read(from: &record)
+          outcomes = OutcomeMinute(from: &record)
+        }
       }
     }
     return !record.isDamaged

@@ -84,7 +84,18 @@ struct RecordReader {
     return text
   }
 
+  mutating func numbers() -> [UInt64] { (0..<items()).map { _ in number() } }
   mutating func texts() -> [String] { (0..<items()).map { _ in text() } }
+
+  /// A case of an enumeration, by its byte.
+  mutating func value<Value: RawRepresentable & CaseIterable>() -> Value
+  where Value.RawValue == UInt8 {
+    guard let value = Value(rawValue: byte()) else {
+      fail()
+      return Value.allCases[Value.allCases.startIndex]
+    }
+    return value
+  }
 
   /// The number of items that follow. It is 0, and the record damaged, if fewer bytes than that are
   /// left.

@@ -51,6 +51,11 @@ struct RecordWriter {
     if !value.isEmpty { bytes.append(contentsOf: value.utf8) }
   }
 
+  mutating func numbers(_ values: [UInt64]) {
+    number(values.count)
+    for value in values { number(value) }
+  }
+
   mutating func labels(_ labels: [Label]) {
     number(labels.count)
     for label in labels {

@@ -41,7 +41,7 @@ extension Refusal {
       (.notFound, .notFound)
     case .exists, .scheduleExists, .keptWhileLive, .foreignJob, .belongsToAnother:
       (.alreadyExists, .alreadyExists)
-    case .denied, .foreignSession: (.permissionDenied, .permissionDenied)
+    case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)

@@ -248,6 +248,9 @@ extension Refusal {
     case .operationEnded(let id):
       record.number(112)
       record.id(id)
+    case .rightsLost(let principal):
+      record.number(113)
+      record.shortText(principal)
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -360,6 +363,7 @@ extension Refusal {
     case 110: self = .badPointer(record.text(), text: record.text())
     case 111: self = .dueTimeDecided(record.time())
     case 112: self = .operationEnded(record.id())
+    case 113: self = .rightsLost(principal: record.text())
     default: return nil
     }
   }
@@ -381,13 +385,4 @@ extension RecordReader {
   fileprivate mutating func integer() -> Int { Int(truncatingIfNeeded: signed()) }
   fileprivate mutating func int32() -> Int32 { Int32(truncatingIfNeeded: signed()) }
   fileprivate mutating func uint32() -> UInt32 { UInt32(truncatingIfNeeded: signed()) }
-
-  fileprivate mutating func value<Value: RawRepresentable & CaseIterable>() -> Value
-  where Value.RawValue == UInt8 {
-    guard let value = Value(rawValue: byte()) else {
-      fail()
-      return Value.allCases[Value.allCases.startIndex]
-    }
-    return value
-  }
 }

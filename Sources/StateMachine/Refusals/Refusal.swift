@@ -115,6 +115,8 @@ public enum Refusal: Error, Hashable, Sendable {
 
   // MARK: Access control
   indirect case denied(Denial)
+  /// The creator of an operation has lost the right to what it does.
+  case rightsLost(principal: String)
   /// Another principal has opened the session.
   case foreignSession
   /// The change would leave no admin who can get in.

@@ -82,7 +82,8 @@ extension Version2 {
     case .requeue:
       return try requeueExecutions(unwrap(RequeueCommand(body), command.kind), command, &output)
     case .discardExecutions:
-      return try discardExecutions(read(DiscardExecutionsRequest.self, body), &output)
+      // 0.1.0 knows every field of it, although it serves no such call.
+      return try discardExecutions(DiscardExecutionsRequest(decoding: body), &output)
     case .putBundleChunk:
       return try putBundleChunk(unwrap(BundleChunkCommand(body), command.kind), &output)
     case .applyModule: return try applyModule(read(ApplyModuleRequest.self, body), command, &output)

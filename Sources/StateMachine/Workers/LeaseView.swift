@@ -62,6 +62,7 @@ extension Rendering {
       if creation.origin == .listener { lease.event = text(creation.cause) }
       due.schedule = creation.scheduleName
       due.standsFor = creation.standsFor
+      due.backfill = text(creation.backfill)
       due.jitteredTime = creation.notBefore == creation.due ? nil : creation.notBefore
     }
     lease.due = due

@@ -1,0 +1,45 @@
+import Scheduler
+import StateMachine
+import Units
+
+/// The leader continues the operations in turn, one step at a time. All that it needs is in the
+/// state, so that the next leader continues where this one has ended.
+extension Replica {
+  /// How soon operations that all have to wait are looked at again.
+  private static let operationPoll = Timeout.milliseconds(20)
+
+  mutating func continueOperations() {
+    guard isLeader, !leadership.isStepBeingRead, !leadership.tasksInProgress.contains(.operation)
+    else { return }
+    let running = machine.operations.running
+    guard !running.isEmpty else {
+      leadership.nextStepAt = nil
+      return
+    }
+    guard now >= leadership.nextStepAt ?? now else { return }
+    leadership.nextStepAt = now + Replica.operationPoll
+    guard leadership.reading != nil else { return }
+    let (time, last) = (stampTime(), leadership.lastOperation)
+    for id in running.filter({ $0 > last }) + running.filter({ $0 <= last }) {
+      guard let operation = machine.operations[id], !operation.spec.grows || space.bound == .normal,
+        let work = machine.nextWork(of: operation, now: time)
+      else { continue }
+      leadership.lastOperation = id
+      leadership.isStepBeingRead = true
+      switch work {
+      case .query(let step): return continueStep(step, of: leadership.term)
+      case .dueTimes(let schedule, let most):
+        let step = scheduler.step(of: operation, schedule, most: most, zones: machine.zones)
+        return continueStep(.answer(step.encoded()), of: leadership.term)
+      }
+    }
+  }
+
+  mutating func continueStep(_ step: QueryStep, of term: Term) {
+    guard isLeader, leadership.term == term else { return }
+    if case .read(let list, let run) = step { return read(list, .operation(term: term, run)) }
+    leadership.isStepBeingRead = false
+    guard case .answer(let body) = step, mayProposeOwnWork else { return }
+    propose(Command(CommandHeader(.operationStep), body: body), .operation)
+  }
+}

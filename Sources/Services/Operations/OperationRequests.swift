@@ -1,0 +1,128 @@
+internal import Messages
+internal import StateMachine
+internal import Units
+
+/// Reads the requests that start an operation, and refuses what is wrong whatever the state is.
+enum OperationRequests {
+  typealias Reading = (spec: OperationSpec, isDryRun: Bool)
+
+  static func cancel(_ request: CancelExecutionsRequest) throws(Failure) -> Reading {
+    var spec = try spec(.cancel, request.selection)
+    spec.reason = request.reason
+    return (spec, request.validateOnly)
+  }
+
+  static func discard(_ request: DiscardExecutionsRequest) throws(Failure) -> Reading {
+    (try spec(.discard, request.selection), request.validateOnly)
+  }
+
+  static func requeue(_ request: RequeueExecutionsRequest) throws(Failure) -> Reading {
+    var spec = try spec(.requeue, request.selection)
+    guard request.payload.isEmpty, request.contentType.isEmpty else {
+      throw .field(
+        "payload", .fieldInvalid,
+        "executions found by a filter keep their payloads: name them by id")
+    }
+    spec.failedOnly = request.failedOnly
+    spec.keepsDefinition = request.keepDefinition
+    return (spec, request.validateOnly)
+  }
+
+  static func purge(_ request: PurgeQueueRequest) throws(Failure) -> Reading {
+    (try spec(.purge, queue: request.queue, request.filter), request.validateOnly)
+  }
+
+  static func reprioritize(_ request: ReprioritizeQueueRequest) throws(Failure) -> Reading {
+    var spec = try spec(.reprioritize, queue: request.queue, request.filter)
+    guard (1...9).contains(request.priority) else {
+      throw Refusal.outOfRange("priority", value: Int64(request.priority), least: 1, most: 9)
+        .clientFailure
+    }
+    spec.priority = UInt8(request.priority)
+    return (spec, request.validateOnly)
+  }
+
+  private static func spec(_ kind: OperationSpec.Kind, queue: String, _ filter: String)
+    throws(Failure)
+    -> OperationSpec
+  {
+    var spec = OperationSpec(kind)
+    spec.subject = queue
+    spec.filter = filter
+    try spec.checkFilter()
+    return spec
+  }
+
+  private static func spec(_ kind: OperationSpec.Kind, _ selection: Selection?) throws(Failure)
+    -> OperationSpec
+  {
+    let (filter, ids) = (selection?.filter ?? "", selection?.ids ?? [])
+    // An unset variable in a script must not select everything.
+    guard !ids.isEmpty || !filter.allSatisfy(\.isWhitespace) else {
+      throw .field(
+        "selection", .fieldInvalid, "give ids or a filter; 'state:*' selects all executions")
+    }
+    guard ids.isEmpty || filter.isEmpty else {
+      throw Refusal.exclusive("selection.filter", other: "selection.ids").clientFailure
+    }
+    guard ids.count <= OperationSpec.mostIDs else {
+      throw Refusal.tooMany("selection.ids", count: ids.count, most: OperationSpec.mostIDs)
+        .clientFailure
+    }
+    var spec = OperationSpec(kind)
+    spec.filter = filter
+    var seen: Set<RecordID> = []
+    for (place, text) in ids.enumerated() {
+      guard let id = RecordID(text: text), id != .none else {
+        throw Refusal.badID("selection.ids[\(place)]", text: text).clientFailure
+      }
+      if seen.insert(id).inserted { spec.ids.append(id) }
+    }
+    do throws(Failure) {
+      try spec.checkFilter()
+    } catch {
+      throw .field("selection.filter", error.reason, error.violations.first?.description ?? "")
+    }
+    return spec
+  }
+
+  // MARK: Backfill
+
+  static let mostDueTimes: UInt64 = 1_000_000
+  private static let mostDays: Int64 = 3_660
+
+  /// - Parameter now: the range ends here at the latest.
+  static func backfill(_ request: BackfillScheduleRequest, now: Instant) throws(Failure)
+    -> OperationSpec.Backfill
+  {
+    var backfill = OperationSpec.Backfill()
+    guard let start = request.range?.startTime else {
+      throw Refusal.required("range.start_time").clientFailure
+    }
+    backfill.start = start
+    backfill.end = min(request.range?.endTime ?? now, now)
+    guard start < now else {
+      throw .field(
+        "range.start_time", .fieldInvalid, "\(start) has not come: a backfill makes up the past")
+    }
+    guard start < backfill.end else {
+      throw Refusal.endsBeforeStart("range.end_time").clientFailure
+    }
+    guard start > .epoch, backfill.end - start <= .hours(24 * mostDays) else {
+      throw .field("range", .fieldInvalid, "a backfill covers at most \(mostDays) days since 1970")
+    }
+    switch request.overlap {
+    case .unspecified, .bufferAll: backfill.overlap = .bufferAll
+    case .allow: backfill.overlap = .allow
+    case .skip: backfill.overlap = .skip
+    default: throw .field("overlap", .fieldInvalid, "a backfill takes BUFFER_ALL, ALLOW or SKIP")
+    }
+    guard let rate = request.rate else { return backfill }
+    let period = rate.period ?? .seconds(1)
+    guard rate.permits > 0, period > .zero, period <= .hours(24) else {
+      throw .field("rate", .fieldInvalid, "a rate has at least 1 permit, in a period of up to 24h")
+    }
+    backfill.spacing = .microseconds(period.microseconds / Int64(rate.permits))
+    return backfill
+  }
+}

@@ -1,0 +1,114 @@
+internal import GRPC
+internal import Messages
+internal import Node
+internal import Scheduler
+internal import StateMachine
+internal import Units
+
+/// A call that starts an operation: it counts, and then answers the dry run or proposes the start.
+struct OperationStart {
+  private let call: NodeCall
+  private let context: ServiceContext
+  private let header: CommandHeader
+  private let began: Monotonic
+
+  /// How long a call counts. A dry run then answers a lower bound; else the leader counts on.
+  private static let countTime = (dryRun: Timeout.seconds(10), start: Timeout.seconds(1))
+
+  init(
+    _ kind: OperationSpec.Kind, _ call: NodeCall, _ method: Messages.Method,
+    _ context: ServiceContext
+  ) throws(Failure) {
+    self.call = call
+    self.context = context
+    header = try context.header(kind.command, call, method)
+    began = context.node.turn.now
+  }
+
+  func run(_ spec: OperationSpec, isDryRun: Bool) {
+    count(StartOperationCommand(spec), .linearizable, isDryRun: isDryRun)
+  }
+
+  private func count(_ start: StartOperationCommand, _ freshness: Freshness, isDryRun: Bool) {
+    let node = context.node
+    node.query(Query(.operationCount, start.encoded()), freshness, for: call) { answer in
+      guard case .success(let bytes) = answer.result, let start = StartOperationCommand(bytes[...])
+      else { return fail(answer) }
+      guard !call.isEnded else { return call.release() }
+      let now = node.turn.now
+      let limit = isDryRun ? OperationStart.countTime.dryRun : OperationStart.countTime.start
+      // Half of the caller's time is left for the rest.
+      guard start.tally.isComplete || now - began >= min(limit, call.deadline - now) else {
+        return count(start, .stale, isDryRun: isDryRun)
+      }
+      finish(start, isDryRun: isDryRun)
+    }
+  }
+
+  func backfill(_ request: BackfillScheduleRequest) throws(Failure) {
+    let node = context.node
+    var spec = OperationSpec(.backfill)
+    spec.backfill = try OperationRequests.backfill(request, now: node.wallClock)
+    let get = GetScheduleRequest(schedule: request.schedule)
+    node.query(Query(.getSchedule, get.encoded()), for: call) { answer in
+      guard case .success(let bytes) = answer.result, let found = try? Schedule(decoding: bytes)
+      else {
+        return fail(answer)
+      }
+      guard let id = RecordID(text: found.id), let inputs = node.calendarInputs(ofSchedule: id)
+      else {
+        return fail(Refusal.notFound(.schedule, name: request.schedule).clientFailure)
+      }
+      spec.subject = "\(found.job)/\(found.name)"
+      spec.backfill.schedule = id
+      let range = spec.backfill
+      // It takes about as long as the check of a request of this size.
+      let isAccepted = node.runOffLoop(bytes: 1 << 20) {
+        Scheduler.countDueTimes(
+          of: inputs.schedule, from: range.start, before: range.end, zones: inputs.zones)
+      } then: { count in
+        guard count <= OperationRequests.mostDueTimes else {
+          let most = OperationRequests.mostDueTimes
+          return fail(
+            .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
+        }
+        finish(StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly)
+      }
+      if !isAccepted {
+        fail(
+          Failure(
+            .resourceExhausted, .quotaExceeded, "this node is busy with large requests: ask again",
+            retryAfter: .milliseconds(200)))
+      }
+    }
+  }
+
+  private func finish(_ start: StartOperationCommand, isDryRun: Bool) {
+    let node = context.node
+    guard isDryRun else {
+      return node.submit(Command(header, body: start.encoded()), for: call) {
+        call.finish(render($0))
+      }
+    }
+    let operation = Rendering.dryRun(start.spec, start.tally)
+    call.finish(render(NodeAnswer(.success(operation.encoded()), at: node.appliedPosition)))
+  }
+
+  private func fail(_ failure: Failure) {
+    fail(NodeAnswer(.failure(failure), at: context.node.appliedPosition))
+  }
+
+  /// A repeat gets the first answer, even if what it names is gone.
+  private func fail(_ answer: NodeAnswer) { context.finish(call, answer, header, render: render) }
+
+  /// `RequeueExecutions` has the operation in a field of its answer.
+  private func render(_ answer: NodeAnswer) -> NodeAnswer {
+    guard header.kind == .startRequeue, case .success(let bytes) = answer.result,
+      let operation = try? Operation(decoding: bytes)
+    else { return context.worded(answer) }
+    var response = RequeueExecutionsResponse()
+    response.operation = context.worded(operation)
+    if operation.state == .dryRun { response.wouldTouch = operation.total }
+    return NodeAnswer(.success(response.encoded()), at: answer.position)
+  }
+}

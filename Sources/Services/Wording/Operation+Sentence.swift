@@ -1,0 +1,51 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+extension ServiceContext {
+  /// Adds the sentences to an answer that is an `Operation`.
+  func worded(_ answer: NodeAnswer) -> NodeAnswer {
+    guard case .success(let bytes) = answer.result, let operation = try? Operation(decoding: bytes)
+    else { return answer }
+    return NodeAnswer(.success(worded(operation).encoded()), at: answer.position)
+  }
+
+  func worded(_ operation: Operation) -> Operation {
+    var operation = operation
+    operation.description = operation.sentence
+    // The record may be newer than the answer, but its errors of items only get more.
+    guard let record = RecordID(text: operation.id).flatMap(node.operation) else {
+      return operation
+    }
+    if let error = record.error, error.reason.rawValue == operation.error?.reason {
+      operation.error?.message = error.sentence
+    }
+    for (place, item) in zip(operation.itemErrors.indices, record.itemErrors) {
+      operation.itemErrors[place].message = item.refusal.sentence
+    }
+    return operation
+  }
+}
+
+extension Operation {
+  fileprivate var sentence: String {
+    let filter = selection.map { $0.filter.isEmpty ? "" : " where \($0.filter)" } ?? ""
+    let named = selection?.ids.count ?? 0
+    func which(_ noun: String) -> String {
+      named == 0 ? "\(noun)s\(filter)" : named == 1 ? "1 \(noun) by id" : "\(named) \(noun)s by id"
+    }
+    switch kind {
+    case .cancel: return "cancel \(which("execution"))"
+    case .discard: return "discard \(which("dead letter"))"
+    case .requeue: return "requeue \(which("execution"))"
+    case .purge: return "cancel what waits in queue \(subject)\(filter)"
+    case .reprioritize:
+      return "give priority \(priority) to what waits in queue \(subject)\(filter)"
+    case .backfill:
+      return
+        "make up \(subject) from \(range?.startTime ?? .epoch) until \(range?.endTime ?? .epoch)"
+    default: return ""
+    }
+  }
+}

@@ -1,0 +1,118 @@
+public import Units
+
+/// An operation: what it is asked to do and how far it is. Any leader can continue from it.
+public struct OperationRecord: Hashable, Sendable {
+  public enum State: UInt8, Hashable, Sendable, CaseIterable {
+    case running = 1
+    case succeeded = 2
+    case failed = 3
+    case cancelled = 4
+  }
+
+  /// An execution that it could not handle.
+  public struct ItemError: Hashable, Sendable {
+    public let execution: RecordID
+    public let refusal: Refusal
+  }
+
+  public let id: RecordID
+  public let spec: OperationSpec
+  /// It acts with the rights that this principal has at each step.
+  let creator: String
+  let created: Instant
+  var updated: Instant
+  public internal(set) var state = State.running
+  /// Grows with every change. A step names it, so that none is applied twice.
+  public internal(set) var version: UInt64 = 1
+  var tally: Tally
+  var done: UInt64 = 0
+  var failed: UInt64 = 0
+  var skipped: UInt64 = 0
+  /// Executions up to this one are handled.
+  var lastExecution = RecordID.none
+  /// Due times up to this one are handled.
+  public internal(set) var lastDue: Instant
+  /// No step before this time: a rate, or a pause for a full queue.
+  var notBefore = Instant.epoch
+  /// Why it has failed; while it runs, why it waits.
+  public internal(set) var error: Refusal?
+  public private(set) var itemErrors: [ItemError] = []
+  var cancelledBy = ""
+
+  private static let mostItemErrors = 10
+
+  init(_ id: RecordID, _ command: StartOperationCommand, creator: String, at time: Instant) {
+    self.id = id
+    spec = command.spec
+    tally = command.tally
+    self.creator = creator
+    created = time
+    updated = time
+    lastDue = command.spec.backfill.start - .microseconds(1)
+  }
+
+  var handled: UInt64 { done + failed + skipped }
+
+  mutating func fail(_ execution: RecordID, _ refusal: Refusal) {
+    failed += 1
+    guard itemErrors.count < OperationRecord.mostItemErrors else { return }
+    itemErrors.append(ItemError(execution: execution, refusal: refusal))
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 256)
+    record.byte(1)
+    spec.write(to: &record)
+    record.text(creator)
+    record.time(created)
+    record.time(updated)
+    record.byte(state.rawValue)
+    record.number(version)
+    tally.write(to: &record)
+    record.number(done)
+    record.number(failed)
+    record.number(skipped)
+    record.id(lastExecution)
+    record.time(lastDue)
+    record.time(notBefore)
+    record.text(cancelledBy)
+    record.flag(error != nil)
+    error?.write(to: &record)
+    record.number(itemErrors.count)
+    for item in itemErrors {
+      record.id(item.execution)
+      item.refusal.write(to: &record)
+    }
+    return record.bytes
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.id = id
+    spec = OperationSpec(from: &record)
+    creator = record.text()
+    created = record.time()
+    updated = record.time()
+    state = record.value()
+    version = record.number()
+    tally = Tally(from: &record)
+    done = record.number()
+    failed = record.number()
+    skipped = record.number()
+    lastExecution = record.id()
+    lastDue = record.time()
+    notBefore = record.time()
+    cancelledBy = record.text()
+    if record.flag() {
+      guard let refusal = Refusal(from: &record) else { return nil }
+      error = refusal
+    }
+    for _ in 0..<record.items() {
+      let execution = record.id()
+      guard let refusal = Refusal(from: &record) else { return nil }
+      itemErrors.append(ItemError(execution: execution, refusal: refusal))
+    }
+    if record.isDamaged { return nil }
+  }
+}

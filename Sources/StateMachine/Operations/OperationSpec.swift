@@ -1,0 +1,173 @@
+public import Messages
+public import Units
+
+/// What an operation is asked to do. `Services` makes it from the request of each such method.
+public struct OperationSpec: Hashable, Sendable {
+  public enum Kind: UInt8, Hashable, Sendable, CaseIterable {
+    case cancel = 1
+    case discard = 2
+    case requeue = 3
+    case purge = 4
+    case reprioritize = 5
+    case backfill = 6
+
+    /// The command that starts it. Each has its own, because rights and audit go by the kind.
+    public var command: CommandKind {
+      switch self {
+      case .cancel: .startCancel
+      case .discard: .startDiscard
+      case .requeue: .startRequeue
+      case .purge: .startPurge
+      case .reprioritize: .startReprioritize
+      case .backfill: .startBackfill
+      }
+    }
+  }
+
+  public var kind: Kind
+  public var filter = ""
+  /// Instead of a filter, for cancel and discard. They are handled at once.
+  public var ids: [RecordID] = []
+  /// The queue, or the schedule as `job/name`.
+  public var subject = ""
+  /// Why, in the caller's words.
+  public var reason = ""
+  public var priority: UInt8 = 0
+  public var failedOnly = false
+  public var keepsDefinition = false
+  public var backfill = Backfill()
+
+  public struct Backfill: Hashable, Sendable {
+    public var schedule = RecordID.none
+    /// Due times from `start` up to but without `end`.
+    public var start = Instant.epoch
+    public var end = Instant.epoch
+    public var overlap = OverlapPolicy.bufferAll
+    /// The time from one due time's execution to the next.
+    public var spacing = Timeout.zero
+
+    public init() {}
+  }
+
+  public static let mostIDs = 1_000
+
+  public init(_ kind: Kind) { self.kind = kind }
+
+  /// Whether it makes the state larger, which a nearly full disk does not allow.
+  public var grows: Bool { kind == .requeue || kind == .backfill }
+
+  /// Refuses a filter that cannot be read.
+  public func checkFilter() throws(Failure) { _ = try selection(.all) }
+
+  /// The executions that it is about.
+  func selection(_ visibility: Visibility) throws(Failure) -> ExecutionFilter {
+    var selection = ExecutionFilter(
+      try Filter(parsing: filter, fields: ExecutionField.all), visibility)
+    switch kind {
+    case .cancel: selection.keepStates { !$0.isTerminal }
+    case .purge, .reprioritize:
+      selection.queue = subject
+      selection.keepStates { $0 == .pending || $0 == .delayed }
+    case .discard: selection.onlyDeadLetters = true
+    case .requeue:
+      selection.keepStates { failedOnly ? $0.isFailure : $0.isTerminal }
+      // The same filter, given again, must not run the same work again.
+      selection.excludesRequeued = true
+    case .backfill: selection.keepStates { _ in false }
+    }
+    return selection
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(kind.rawValue)
+    record.text(filter)
+    record.numbers(ids.map(\.rawValue))
+    record.text(subject)
+    record.text(reason)
+    record.byte(priority)
+    record.flag(failedOnly)
+    record.flag(keepsDefinition)
+    record.id(backfill.schedule)
+    record.time(backfill.start)
+    record.time(backfill.end)
+    record.byte(backfill.overlap.rawValue)
+    record.span(backfill.spacing)
+  }
+
+  init(from record: inout RecordReader) {
+    kind = record.value()
+    filter = record.text()
+    ids = record.numbers().map { RecordID($0) }
+    subject = record.text()
+    reason = record.text()
+    priority = record.byte()
+    failedOnly = record.flag()
+    keepsDefinition = record.flag()
+    backfill.schedule = record.id()
+    backfill.start = record.time()
+    backfill.end = record.time()
+    backfill.overlap = record.value()
+    backfill.spacing = record.span()
+  }
+}
+
+/// How many executions or due times an operation has found. A large count takes several queries.
+public struct Tally: Hashable, Sendable {
+  public var count: UInt64 = 0
+  public var isComplete = false
+  /// Only executions below this id belong to the operation: those that existed when the count began.
+  /// Else a requeue would find its own executions again. `none` before the first query.
+  var end = RecordID.none
+  /// Executions up to this one are counted.
+  var counted = RecordID.none
+
+  public init() {}
+
+  public init(complete count: UInt64) {
+    self.count = count
+    isComplete = true
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.number(count)
+    record.flag(isComplete)
+    record.id(end)
+    record.id(counted)
+  }
+
+  init(from record: inout RecordReader) {
+    count = record.number()
+    isComplete = record.flag()
+    end = record.id()
+    counted = record.id()
+  }
+}
+
+/// Starts an operation, with as much of its count as the call had time for. It is also the body and
+/// the answer of `QueryKind.operationCount`, which continues the count.
+public struct StartOperationCommand: Hashable, Sendable {
+  public var spec: OperationSpec
+  public var tally: Tally
+
+  public init(_ spec: OperationSpec, _ tally: Tally = Tally()) {
+    self.spec = spec
+    self.tally = tally
+  }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    spec.write(to: &record)
+    tally.write(to: &record)
+    return record.bytes
+  }
+
+  /// Nil if the bytes are not such a command.
+  public init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    spec = OperationSpec(from: &record)
+    tally = Tally(from: &record)
+    if record.isDamaged || !record.isAtEnd { return nil }
+  }
+}

@@ -1,0 +1,74 @@
+public import Units
+
+/// The next share of an operation. The leader finds it outside of apply, which reads no store and knows
+/// no calendar. It is void if the operation has changed since.
+public struct OperationStepCommand: Hashable, Sendable {
+  let operation: RecordID
+  let version: UInt64
+  /// Set while the operation is counted.
+  var tally: Tally?
+  var executions: [RecordID] = []
+  /// Instead of `executions`, for a requeue.
+  var requeues: [Requeue] = []
+  /// The step covers the executions up to this one, whether they match or not.
+  var last = RecordID.none
+  public var dueTimes: [Instant] = []
+  /// The version of the schedule that `dueTimes` were computed from.
+  public var scheduleVersion: UInt64 = 0
+  /// Whether nothing comes after this share.
+  public var isFinal = false
+
+  struct Requeue: Hashable, Sendable {
+    var source: RequeueSource
+    var jobVersion: UInt64
+    /// If it is none any more, somebody has requeued or discarded it since.
+    var wasDeadLetter: Bool
+  }
+
+  public init(for operation: OperationRecord) {
+    self.operation = operation.id
+    version = operation.version
+  }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 64 + 10 * executions.count)
+    record.byte(1)
+    record.id(operation)
+    record.number(version)
+    record.flag(tally != nil)
+    tally?.write(to: &record)
+    record.numbers(executions.map(\.rawValue))
+    record.number(requeues.count)
+    for item in requeues {
+      item.source.write(to: &record)
+      record.number(item.jobVersion)
+      record.flag(item.wasDeadLetter)
+    }
+    record.id(last)
+    record.number(dueTimes.count)
+    for due in dueTimes { record.time(due) }
+    record.number(scheduleVersion)
+    record.flag(isFinal)
+    return record.bytes
+  }
+
+  /// Nil if the bytes are not such a command.
+  init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    operation = record.id()
+    version = record.number()
+    if record.flag() { tally = Tally(from: &record) }
+    executions = record.numbers().map { RecordID($0) }
+    requeues = (0..<record.items()).map { _ in
+      Requeue(
+        source: RequeueSource(from: &record), jobVersion: record.number(),
+        wasDeadLetter: record.flag())
+    }
+    last = record.id()
+    dueTimes = (0..<record.items()).map { _ in record.time() }
+    scheduleVersion = record.number()
+    isFinal = record.flag()
+    if record.isDamaged || !record.isAtEnd { return nil }
+  }
+}

@@ -1,0 +1,41 @@
+public import Units
+
+/// The operations that run, and the last ones that have ended.
+public struct OperationTable: Sendable {
+  /// Sorted by id.
+  private(set) var all: [OperationRecord] = []
+  /// Sorted.
+  public private(set) var running: [RecordID] = []
+
+  static let mostRunning = 100
+  static let mostEnded = 1_000
+
+  init() {}
+
+  private func place(of id: RecordID) -> Int { all.lowerBound(where: { $0.id < id }) }
+
+  public subscript(id: RecordID) -> OperationRecord? {
+    let place = place(of: id)
+    return place < all.count && all[place].id == id ? all[place] : nil
+  }
+
+  /// - Precondition: a new operation has the highest id.
+  mutating func put(_ operation: OperationRecord) {
+    let place = place(of: operation.id)
+    if place == all.count {
+      all.append(operation)
+      if operation.state == .running { running.append(operation.id) }
+    } else {
+      all[place] = operation
+      if operation.state != .running { running.removeAll { $0 == operation.id } }
+    }
+  }
+
+  /// Removes the operation that ended first if there are too many, and returns it.
+  mutating func trim() -> RecordID? {
+    guard all.count - running.count > OperationTable.mostEnded else { return nil }
+    let ended = all.indices.lazy.filter { [all] in all[$0].state != .running }
+    let first = ended.min { (all[$0].updated, $0) < (all[$1].updated, $1) }
+    return first.map { all.remove(at: $0).id }
+  }
+}

@@ -1,0 +1,138 @@
+public import Messages
+import Units
+
+extension OperationSpec.Kind {
+  /// As in `carillon.v1`.
+  var name: String {
+    switch self {
+    case .cancel: "CANCEL"
+    case .discard: "DISCARD"
+    case .requeue: "REQUEUE"
+    case .purge: "PURGE"
+    case .reprioritize: "REPRIORITIZE"
+    case .backfill: "BACKFILL"
+    }
+  }
+}
+
+extension OperationRecord.State {
+  /// As in `carillon.v1`.
+  var name: String {
+    switch self {
+    case .running: "RUNNING"
+    case .succeeded: "SUCCEEDED"
+    case .failed: "FAILED"
+    case .cancelled: "CANCELLED"
+    }
+  }
+}
+
+extension Rendering {
+  /// What an operation would do, without sentences: `Services` adds them.
+  public static func dryRun(_ spec: OperationSpec, _ tally: Tally) -> Operation {
+    let kind: Operation.Kind =
+      switch spec.kind {
+      case .cancel: .cancel
+      case .discard: .discard
+      case .requeue: .requeue
+      case .purge: .purge
+      case .reprioritize: .reprioritize
+      case .backfill: .backfill
+      }
+    var message = Operation(kind: kind, state: .dryRun, total: tally.count)
+    message.counting = !tally.isComplete
+    message.subject = spec.subject
+    message.priority = UInt32(spec.priority)
+    if spec.kind == .backfill {
+      message.range = TimeRange(startTime: spec.backfill.start, endTime: spec.backfill.end)
+    } else {
+      message.selection = Selection(filter: spec.filter, ids: spec.ids.map(\.text))
+    }
+    return message
+  }
+
+  static func operation(_ record: OperationRecord) -> Operation {
+    var message = dryRun(record.spec, record.tally)
+    message.id = record.id.text
+    message.state =
+      switch record.state {
+      case .running: .running
+      case .succeeded: .succeeded
+      case .failed: .failed
+      case .cancelled: .cancelled
+      }
+    // Executions may have come to match since they were counted.
+    message.total = max(record.tally.count, record.handled)
+    message.done = record.done
+    message.failed = record.failed
+    message.skipped = record.skipped
+    message.version = record.version
+    message.createTime = record.created
+    message.updateTime = record.updated
+    message.creator = record.creator
+    message.cancelledBy = record.cancelledBy
+    message.error = record.error.map { itemError($0, field: "") }
+    message.itemErrors = record.itemErrors.map { itemError($0.refusal, field: $0.execution.text) }
+    if record.state != .running {
+      message.endTime = record.updated
+    } else if record.handled > 0 {
+      let each = (record.updated - record.created).microseconds / Int64(clamping: record.handled)
+      message.estimate = .microseconds(each) * Int64(clamping: message.total - record.handled)
+    }
+    return message
+  }
+
+  private static func itemError(_ refusal: Refusal, field: String) -> ItemError {
+    ItemError(
+      code: UInt32(refusal.failure().code.rawValue), reason: refusal.reason.rawValue, field: field)
+  }
+}
+
+extension StateMachine {
+  /// A filter may name any job, so who does not see all jobs sees only operations of their own.
+  private func shows(_ operation: OperationRecord, to principal: String?, _ visibility: Visibility)
+    -> Bool
+  {
+    !visibility.isLimited || operation.creator == principal
+  }
+
+  func getOperation(_ request: GetOperationRequest, _ principal: String?) throws(Failure)
+    -> QueryStep
+  {
+    guard let operation = operations[try queriedID(request.operation, "operation", "operation")],
+      shows(operation, to: principal, visibility(for: principal))
+    else { throw .notFound("operation", request.operation) }
+    return .answer(Rendering.operation(operation).encoded())
+  }
+
+  func listOperations(_ request: ListOperationsRequest, _ principal: String?) throws(Failure)
+    -> QueryStep
+  {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: [
+        .init("kind", .oneOf(OperationSpec.Kind.allCases.map(\.name))),
+        .init("state", .oneOf(OperationRecord.State.allCases.map(\.name))), "creator", "subject",
+        .init("create_time", .time),
+      ], path: "operations")
+    let visibility = visibility(for: principal)
+    let selected = page.select(
+      operations.all, key: { $0.id.rawValue }, isShown: { shows($0, to: principal, visibility) },
+      { Rendering.operation($0) },
+      { operation, field in
+        switch field {
+        case "kind": .text(operation.spec.kind.name)
+        case "state": .text(operation.state.name)
+        case "creator": .text(operation.creator)
+        case "subject": .text(operation.spec.subject)
+        default: .time(operation.created)
+        }
+      })
+    let running = Count(name: "RUNNING", count: UInt64(operations.running.count))
+    return .answer(
+      ListOperationsResponse(
+        operations: selected.messages, nextPageToken: selected.token,
+        counts: visibility.isLimited ? [] : [running], note: selected.note
+      ).encoded())
+  }
+}

@@ -1,0 +1,178 @@
+import Messages
+public import Units
+
+/// What the leader does next for an operation.
+public enum OperationWork: Sendable {
+  /// Answers an `OperationStepCommand`.
+  case query(QueryStep)
+  /// The scheduler computes at most so many due times. The schedule is nil if it is gone.
+  case dueTimes(ScheduleState?, most: Int)
+}
+
+/// Counts what an operation is about, and finds its next step. Nothing here is part of apply.
+extension StateMachine {
+  /// The most executions or due times in one step, which takes an event loop about a millisecond.
+  static let mostPerStep = 100
+  /// A step ends when its payloads and labels reach this size.
+  private static let bytesPerStep = 256 << 10
+  /// About how many items of ready queues one step may move to make room for others.
+  private static let mostDisplaced = 2_000_000
+
+  /// Nil while the operation has to wait.
+  public func nextWork(of operation: OperationRecord, now: Instant) -> OperationWork? {
+    // A restored cluster must not repeat what was done after its backup, until somebody has looked.
+    guard heldSince == nil, operation.notBefore <= now else { return nil }
+    if operation.spec.kind == .backfill { return backfillWork(operation.spec.backfill) }
+    // A large batch has its ids before its executions exist.
+    if let batch = batches.first, batch.first < operation.tally.end { return nil }
+    do throws(Failure) {
+      let visibility = visibility(for: operation.creator, as: .operator)
+      let selection = try operation.spec.selection(visibility)
+      if operation.tally.isComplete { return .query(nextStep(of: operation, selection)) }
+      return .query(
+        count(selection, after: operation.tally) { tally in
+          var step = OperationStepCommand(for: operation)
+          step.tally = tally
+          return .answer(step.encoded())
+        })
+    } catch {
+      return .query(.failure(error))
+    }
+  }
+
+  private func backfillWork(_ backfill: OperationSpec.Backfill) -> OperationWork? {
+    guard let place = schedules.place(of: backfill.schedule), !schedules[place].isSuspended else {
+      return .dueTimes(nil, most: 0)
+    }
+    var most = min(
+      StateMachine.mostPerStep,
+      1 + StateMachine.bytesPerStep / max(1, schedules[place].payload.count))
+    if backfill.spacing > .zero {
+      // Steps cannot follow each other much faster than this.
+      most = min(most, max(1, Int(20_000 / backfill.spacing.microseconds)))
+    }
+    if backfill.overlap != .skip { most = min(most, room(for: backfill, place)) }
+    return most == 0 ? nil : .dueTimes(schedules[place], most: most)
+  }
+
+  // MARK: Counting
+
+  /// `QueryKind.operationCount`.
+  func countOperation(_ body: Bytes, principal: String?) throws(Failure) -> QueryStep {
+    guard let start = StartOperationCommand(body[...]) else { return .refused(.unreadable("")) }
+    let spec = start.spec
+    let visibility = visibility(for: principal, as: .operator)
+    if spec.kind == .purge || spec.kind == .reprioritize,
+      !self.visibility(for: principal).shows(queue: spec.subject)
+    {
+      return .refused(.notFound(.queue, name: spec.subject))
+    }
+    do throws(Refusal) { try check(spec) } catch { return .refused(error) }
+    guard spec.ids.isEmpty else {
+      let owners = spec.ids.compactMap {
+        spec.kind == .discard ? deadLetters.job(of: $0) : job(ofLive: $0)
+      }
+      let tally = Tally(complete: UInt64(owners.count { visibility.shows(job: $0) }))
+      return .answer(StartOperationCommand(spec, tally).encoded())
+    }
+    return count(try spec.selection(visibility), after: start.tally) {
+      .answer(StartOperationCommand(spec, $0).encoded())
+    }
+  }
+
+  private func count(
+    _ selection: ExecutionFilter, after before: Tally,
+    then: @escaping @Sendable (Tally) -> QueryStep
+  ) -> QueryStep {
+    var tally = before
+    if tally.end == .none { tally.end = RecordID(index: index.next(), position: 0) }
+    let most = ExecutionSearch.mostExamined
+    let goal = ExecutionSearch.Goal(most: most) { [tally] result in
+      var tally = tally
+      tally.count += UInt64(result.matches.count)
+      tally.counted = result.next
+      tally.isComplete = result.next == .none
+      return then(tally)
+    }
+    return plan(selection, among: tally.ids(after: tally.counted), isDescending: false, most: most)
+      .begin(goal)
+  }
+
+  // MARK: Steps
+
+  private func nextStep(of operation: OperationRecord, _ selection: ExecutionFilter) -> QueryStep {
+    let ids = operation.tally.ids(after: operation.lastExecution)
+    let plan = plan(selection, among: ids, isDescending: false, most: StateMachine.mostPerStep)
+    let empty = OperationStepCommand(for: operation)
+    guard operation.spec.kind != .requeue else {
+      return plan.begin(
+        ExecutionSearch.Goal(
+          most: StateMachine.mostPerStep, parts: [.state, .creation, .deadLetter]
+        ) {
+          StateMachine.requeueStep(empty, $0)
+        })
+    }
+    let most =
+      operation.spec.kind == .reprioritize
+      ? movable(plan.live, to: operation.spec.priority) : StateMachine.mostPerStep
+    return plan.begin(
+      ExecutionSearch.Goal(most: most) { result in
+        var step = empty
+        step.executions = result.matches.map(\.id)
+        (step.last, step.isFinal) = (result.next, result.next == .none)
+        return .answer(step.encoded())
+      })
+  }
+
+  /// An execution that goes into the middle of a long ready queue moves half of it.
+  private func movable(_ candidates: [Candidate], to priority: UInt8) -> Int {
+    let most = candidates.prefix(StateMachine.mostPerStep).compactMap { executions.slot(of: $0.id) }
+      .map { jobs.displaced(by: executions[$0], priority: priority) }.max()
+    return max(1, min(StateMachine.mostPerStep, StateMachine.mostDisplaced / max(1, most ?? 0)))
+  }
+
+  private static func requeueStep(
+    _ empty: OperationStepCommand, _ result: ExecutionSearch.Result
+  ) -> QueryStep {
+    var step = empty
+    (step.last, step.isFinal) = (result.next, result.next == .none)
+    var bytes = 0
+    var large: [Int] = []
+    for match in result.matches {
+      guard let creation = match.creation else { continue }
+      guard bytes < bytesPerStep else {
+        (step.last, step.isFinal) = (step.requeues[step.requeues.count - 1].source.execution, false)
+        break
+      }
+      if creation.payload == nil { large.append(step.requeues.count) }
+      // A payload in a record of its own may have megabytes, so a step has two of them at most.
+      bytes += creation.payload?.count ?? bytesPerStep / 2
+      bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
+      step.requeues.append(
+        OperationStepCommand.Requeue(
+          source: RequeueSource(match.id, creation, separate: nil), jobVersion: creation.version,
+          wasDeadLetter: match.isDeadLetter))
+    }
+    if large.isEmpty { return .answer(step.encoded()) }
+    return .read(
+      large.map { .get(Keys.key(.payload, step.requeues[$0].source.execution)) },
+      QueryRun { [step, large] found in
+        var step = step
+        for (place, records) in zip(large, found).reversed() {
+          // Without its payload the execution has been deleted meanwhile.
+          guard let payload = records.first?.value else {
+            step.requeues.remove(at: place)
+            continue
+          }
+          step.requeues[place].source.payload = payload
+        }
+        return .answer(step.encoded())
+      })
+  }
+}
+
+extension Tally {
+  fileprivate func ids(after last: RecordID) -> Range<UInt64> {
+    min(last.rawValue + 1, end.rawValue)..<end.rawValue
+  }
+}

@@ -1,0 +1,101 @@
+import Messages
+import Units
+
+/// Starts, stops and ends operations.
+extension StateMachine {
+  mutating func startOperation(
+    _ start: StartOperationCommand, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    // Rights were checked for the kind of the command.
+    guard start.spec.kind.command == command.kind else { throw .unreadable("") }
+    try check(start.spec)
+    guard !start.spec.ids.isEmpty || operations.running.count < OperationTable.mostRunning else {
+      throw .quota(.operation, count: operations.running.count)
+    }
+    var operation = OperationRecord(entry.nextID(), start, creator: command.principal, at: time)
+    announceOperation("operation.started", operation, by: command.principal, &output)
+    if !operation.spec.ids.isEmpty {
+      operation.tally = Tally(complete: UInt64(operation.spec.ids.count))
+      for id in operation.spec.ids {
+        let hasRoom = entry.room >= 2 * StateMachine.margin
+        if let refusal = hasRoom ? touch(id, for: &operation, &output) : .entryFull {
+          operation.fail(id, refusal)
+        }
+      }
+    }
+    if operation.tally.isComplete, operation.handled == operation.tally.count {
+      end(&operation, .succeeded, &output)
+    }
+    put(operation, &output)
+    return answer(output) { Rendering.operation(operation).encoded() }
+  }
+
+  /// Refuses what an operation names wrongly. A dry run asks this too.
+  func check(_ spec: OperationSpec) throws(Refusal) {
+    try Bounds.check(text: spec.reason, "reason")
+    guard spec.ids.count <= OperationSpec.mostIDs else {
+      throw .tooMany("selection.ids", count: spec.ids.count, most: OperationSpec.mostIDs)
+    }
+    if spec.kind == .purge || spec.kind == .reprioritize, queues.slot(named: spec.subject) == nil {
+      throw spec.subject.isEmpty ? .required("queue") : .notFound(.queue, name: spec.subject)
+    }
+    if spec.kind == .reprioritize, !(1...9).contains(spec.priority) {
+      throw .outOfRange("priority", value: Int64(spec.priority), least: 1, most: 9)
+    }
+    guard spec.kind == .backfill else { return }
+    guard let place = schedules.place(of: spec.backfill.schedule), !schedules[place].isSuspended
+    else {
+      throw .notFound(.schedule, name: spec.subject)
+    }
+  }
+
+  mutating func cancelOperation(
+    _ request: CancelOperationRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard var operation = operations[try id(request.operation, "operation")] else {
+      throw .notFound(.operation, name: request.operation)
+    }
+    if operation.state == .running {
+      operation.cancelledBy = command.principal
+      operation.error = nil
+      end(&operation, .cancelled, &output)
+      operation.version += 1
+      put(operation, &output)
+    }
+    guard operation.state == .cancelled else { throw .operationEnded(operation.id) }
+    return answer(output) { Rendering.operation(operation).encoded() }
+  }
+
+  mutating func end(
+    _ operation: inout OperationRecord, _ state: OperationRecord.State, _ output: inout ApplyOutput
+  ) {
+    operation.state = state
+    operation.updated = time
+    // What was counted and not found again has changed meanwhile.
+    if state == .succeeded, operation.handled < operation.tally.count {
+      operation.skipped += operation.tally.count - operation.handled
+    }
+    output.notices.append(.operationEnded(operation.id))
+    announceOperation("operation.ended", operation, by: operation.cancelledBy, &output)
+  }
+
+  mutating func put(_ operation: OperationRecord, _ output: inout ApplyOutput) {
+    operations.put(operation)
+    output.put(Keys.key(.operation, operation.id), operation.encoded())
+    if let old = operations.trim() { output.delete(Keys.key(.operation, old)) }
+  }
+
+  private mutating func announceOperation(
+    _ event: String, _ operation: OperationRecord, by principal: String, _ output: inout ApplyOutput
+  ) {
+    var text = JSONText()
+    text.member("operation", operation.id)
+    text.member("kind", operation.spec.kind.name)
+    text.member("state", operation.state.name)
+    text.member("done", operation.done)
+    text.member("failed", operation.failed)
+    if !operation.spec.reason.isEmpty { text.member("reason", operation.spec.reason) }
+    if !principal.isEmpty { text.member("principal", principal) }
+    announce(event, key: operation.id.text, text, principal: principal, &output)
+  }
+}

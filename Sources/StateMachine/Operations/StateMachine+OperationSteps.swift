@@ -1,0 +1,195 @@
+import Messages
+import Units
+
+/// Applies the steps of operations. Each execution is checked again, because it may have changed
+/// since the leader found it.
+extension StateMachine {
+  /// How long an operation waits for room in a full queue before it tries again.
+  private static let pauseForRoom = Timeout.seconds(1)
+
+  mutating func stepOperation(
+    _ step: OperationStepCommand, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard var operation = operations[step.operation], operation.state == .running,
+      operation.version == step.version
+    else { return .success([]) }
+    let items = step.executions.count + step.requeues.count + step.dueTimes.count
+    guard entry.room >= (items + 1) * StateMachine.margin else { throw .entryFull }
+    operation.version += 1
+    operation.updated = time
+    operation.error = obstacle(of: operation)
+    if operation.error != nil {
+      end(&operation, .failed, &output)
+    } else if let tally = step.tally {
+      operation.tally = tally
+    } else {
+      let isWhole =
+        switch operation.spec.kind {
+        case .backfill: backfill(step, for: &operation, &output)
+        case .requeue: requeue(step, for: &operation, &output)
+        case .cancel, .discard, .purge, .reprioritize: touch(step, for: &operation, &output)
+        }
+      if isWhole { operation.lastExecution = step.last }
+      if isWhole, step.isFinal { end(&operation, .succeeded, &output) }
+    }
+    put(operation, &output)
+    return .success([])
+  }
+
+  /// Why the operation can never continue.
+  private func obstacle(of operation: OperationRecord) -> Refusal? {
+    do throws(Refusal) { try check(operation.spec) } catch { return error }
+    let job = schedules.place(of: operation.spec.backfill.schedule).map { schedules[$0].job }
+    let rights = access.rights(of: operation.creator)
+    let isPermitted = job.map { mayChange(job: $0, operation) } ?? rights.has(.operator)
+    return isPermitted ? nil : .rightsLost(principal: operation.creator)
+  }
+
+  private func mayChange(job: RecordID, _ operation: OperationRecord) -> Bool {
+    !access.isOn
+      || access.rights(of: operation.creator).has(.operator, over: jobs.directory.target(of: job))
+  }
+
+  // MARK: Executions
+
+  private mutating func touch(
+    _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
+  ) -> Bool {
+    for id in step.executions where touch(id, for: &operation, &output) != nil {
+      operation.skipped += 1
+    }
+    return true
+  }
+
+  /// Cancels, discards or reprioritizes one execution; else returns why it cannot.
+  mutating func touch(
+    _ id: RecordID, for operation: inout OperationRecord, _ output: inout ApplyOutput
+  ) -> Refusal? {
+    if operation.spec.kind == .discard {
+      guard let job = deadLetters.job(of: id), mayChange(job: job, operation) else {
+        return .notFound(.deadLetter, name: id.text)
+      }
+      discard(id, &output)
+      operation.done += 1
+      return nil
+    }
+    guard let slot = executions.slot(of: id),
+      mayChange(job: jobs[job: executions[slot].job].id, operation)
+    else { return notLive(id, id.text) }
+    guard operation.spec.kind == .cancel || executions[slot].phase == .waiting else {
+      return .executionLive(id, state: .running)
+    }
+    if operation.spec.kind == .reprioritize {
+      setPriority(slot, operation.spec.priority, &output)
+    } else {
+      cancel(slot, .requested, &output)
+    }
+    operation.done += 1
+    return nil
+  }
+
+  private mutating func setPriority(_ slot: Int32, _ priority: UInt8, _ output: inout ApplyOutput) {
+    let before = executions[slot]
+    guard before.priority != priority else { return }
+    executions[slot].priority = priority
+    if before.isReady {
+      jobs.removeReady(before.version, in: before.queue, priority: before.priority, executions)
+      jobs.makeReady(
+        before.version, in: before.queue,
+        ReadyQueue.Item(due: before.due, id: before.id, slot: slot), priority: priority)
+    }
+    putLive(slot, &output)
+    output.notices.append(.changed(execution: before.id))
+  }
+
+  /// - Returns: false if a full queue has stopped it before the end of the step.
+  private mutating func requeue(
+    _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
+  ) -> Bool {
+    for item in step.requeues {
+      let id = item.source.execution
+      var options = RequeueCommand.Options(
+        isDryRun: false, keepsDefinition: operation.spec.keepsDefinition)
+      options.origins = [RequeueCommand.Options.Origin(jobVersion: item.jobVersion, before: .none)]
+      if item.wasDeadLetter && deadLetters.job(of: id) == nil
+        || !mayChange(job: item.source.job, operation)
+      {
+        operation.skipped += 1
+      } else {
+        do throws(Refusal) {
+          let command = RequeueCommand(sources: [item.source], options: options)
+          _ = try requeue(command, principal: operation.creator, &output)
+          operation.done += 1
+        } catch {
+          if case .queueFull = error { return wait(&operation, because: error) }
+          operation.fail(id, error)
+        }
+      }
+      operation.lastExecution = id
+    }
+    return true
+  }
+
+  private func wait(_ operation: inout OperationRecord, because refusal: Refusal) -> Bool {
+    operation.error = refusal
+    operation.notBefore = time + StateMachine.pauseForRoom
+    return false
+  }
+
+  // MARK: Due times
+
+  /// - Returns: false if due times of the step are left for a later one.
+  private mutating func backfill(
+    _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
+  ) -> Bool {
+    let backfill = operation.spec.backfill
+    guard let place = schedules.place(of: backfill.schedule),
+      schedules[place].number == step.scheduleVersion, let job = jobs.slot(of: schedules[place].job)
+    else { return false }
+    operation.notBefore = time
+    for due in step.dueTimes where operation.lastDue < due && due < backfill.end {
+      if room(for: backfill, place) > 0 {
+        if let refusal = checkCapacity(job) { return wait(&operation, because: refusal) }
+        makeUp(due, of: place, job, for: operation, &output)
+        operation.done += 1
+      } else if backfill.overlap == .skip {
+        operation.skipped += 1
+      } else {
+        return false
+      }
+      operation.lastDue = due
+      operation.notBefore = operation.notBefore + backfill.spacing
+    }
+    return true
+  }
+
+  /// The most live executions of a schedule to which a backfill adds: each end searches them.
+  private static let mostBackfilled = 1_000
+
+  /// How many executions the overlap policy lets a backfill start at present.
+  func room(for backfill: OperationSpec.Backfill, _ place: Int) -> Int {
+    let busy = schedules[place].live.count + schedules[place].buffered.count
+    return max(0, (backfill.overlap == .allow ? StateMachine.mostBackfilled : 1) - busy)
+  }
+
+  /// The schedule's own counts stay, since this is none of its runs.
+  private mutating func makeUp(
+    _ due: Instant, of place: Int, _ job: Int32, for operation: OperationRecord,
+    _ output: inout ApplyOutput
+  ) {
+    var new = NewExecution(job: job)
+    new.origin = .backfill
+    new.backfill = operation.id
+    new.principal = operation.creator
+    new.payload = schedules[place].payload
+    new.contentType = schedules[place].contentType
+    new.due = due
+    new.schedule = schedules[place].id
+    new.scheduleName = schedules[place].name
+    new.standsFor = 1
+    // Counted from its due time, it would expire at once.
+    let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
+    if startWithin > .zero { new.startBy = time + startWithin }
+    createExecution(new, &output)
+  }
+}

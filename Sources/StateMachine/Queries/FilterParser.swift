@@ -1,0 +1,166 @@
+import Messages
+import Units
+
+/// Reads the text of a `Filter`.
+struct FilterParser {
+  private let bytes: Bytes
+  private let fields: [Filter.Field]
+  private var position = 0
+  private(set) var terms: [Filter.Term] = []
+
+  init(_ text: String, fields: [Filter.Field]) {
+    bytes = Bytes(text.utf8)
+    self.fields = fields
+  }
+
+  mutating func parse() throws(Failure) -> Filter.Expression {
+    skipSpace()
+    if position == bytes.count { return .all([]) }
+    let expression = try conjunction(depth: 0)
+    guard position == bytes.count else {
+      throw refuse(
+        bytes[position] == UInt8(ascii: ")")
+          ? "this parenthesis closes none" : "AND is expected between two terms, or OR")
+    }
+    return expression
+  }
+
+  // MARK: Expressions
+
+  private mutating func conjunction(depth: Int) throws(Failure) -> Filter.Expression {
+    var parts = [try disjunction(depth: depth)]
+    while consume("AND") { parts.append(try disjunction(depth: depth)) }
+    return parts.count == 1 ? parts[0] : .all(parts)
+  }
+
+  private mutating func disjunction(depth: Int) throws(Failure) -> Filter.Expression {
+    var parts = [try operand(depth: depth)]
+    while consume("OR") { parts.append(try operand(depth: depth)) }
+    return parts.count == 1 ? parts[0] : .any(parts)
+  }
+
+  private mutating func operand(depth: Int) throws(Failure) -> Filter.Expression {
+    let isNegated = consume("NOT") || consume(mark: "-")
+    guard consume(mark: "(") else { return .term(try term(isNegated: isNegated)) }
+    guard depth < Filter.mostDepth else {
+      throw refuse("more than \(Filter.mostDepth) parentheses are open")
+    }
+    let inner = try conjunction(depth: depth + 1)
+    guard consume(mark: ")") else { throw refuse("AND, OR or a closing parenthesis is expected") }
+    return isNegated ? .not(inner) : inner
+  }
+
+  private mutating func term(isNegated: Bool) throws(Failure) -> Filter.Term {
+    let start = position
+    let name = plain()
+    guard let place = fields.firstIndex(where: { $0.covers(name) }) else {
+      position = start
+      let all = fields.map { $0.name.hasSuffix(".") ? $0.name + "KEY" : $0.name }
+      throw refuse("'\(name)' cannot be filtered by; \(all.joined(separator: ", ")) can")
+    }
+    let field = fields[place]
+    skipSpace()
+    let op = try self.op()
+    skipSpace()
+    let valueStart = position
+    let text = try value()
+    if let refusal = field.refusal(of: text, op) {
+      position = valueStart
+      throw refuse(refusal)
+    }
+    let term = Filter.Term(
+      field: name, place: place, op: op, text: text, isNegated: isNegated,
+      time: field.kind == .time ? Instant(rfc3339: text) : nil,
+      search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil)
+    terms.append(term)
+    guard terms.count <= Filter.mostTerms else {
+      throw .field("filter", .filterSyntax, "more than \(Filter.mostTerms) terms")
+    }
+    guard terms.count(where: { $0.search != nil }) <= Filter.mostSearches else {
+      position = start
+      throw refuse(
+        "each search in '\(name)' reads all of it, so at most \(Filter.mostSearches) are made")
+    }
+    return term
+  }
+
+  // MARK: Tokens
+
+  private mutating func skipSpace() {
+    while position < bytes.count, FilterParser.isSpace(bytes[position]) { position += 1 }
+  }
+
+  private func refuse(_ what: String) -> Failure {
+    // Bytes that continue a UTF-8 sequence are no characters.
+    let character = bytes[..<position].count { $0 & 0xC0 != 0x80 } + 1
+    return .field("filter", .filterSyntax, "at character \(character): \(what)")
+  }
+
+  /// Skips the next token if it is `keyword`, and returns whether it was.
+  private mutating func consume(_ keyword: String) -> Bool {
+    skipSpace()
+    let end = position + keyword.utf8.count
+    guard end <= bytes.count, bytes[position..<end].elementsEqual(keyword.utf8),
+      end == bytes.count || FilterParser.isSpace(bytes[end]) || bytes[end] == UInt8(ascii: "(")
+    else { return false }
+    position = end
+    return true
+  }
+
+  private mutating func consume(mark: Unicode.Scalar) -> Bool {
+    skipSpace()
+    guard position < bytes.count, bytes[position] == UInt8(ascii: mark) else { return false }
+    position += 1
+    return true
+  }
+
+  private mutating func plain() -> String {
+    let start = position
+    while position < bytes.count, FilterParser.isPlain(bytes[position]) { position += 1 }
+    return String(decoding: bytes[start..<position], as: UTF8.self)
+  }
+
+  private static func isPlain(_ byte: UInt8) -> Bool {
+    !isSpace(byte) && !"=!<>:\"()".utf8.contains(byte)
+  }
+
+  private static func isSpace(_ byte: UInt8) -> Bool {
+    byte == 0x20 || byte == 0x09 || byte == 0x0A || byte == 0x0D
+  }
+
+  private mutating func op() throws(Failure) -> Filter.Operator {
+    for text in ["!=", "<=", ">=", "=", "<", ">", ":"] {
+      let end = position + text.utf8.count
+      if end <= bytes.count, bytes[position..<end].elementsEqual(text.utf8),
+        let op = Filter.Operator(rawValue: text)
+      {
+        position = end
+        return op
+      }
+    }
+    throw refuse("one of = != < <= > >= : is expected")
+  }
+
+  private mutating func value() throws(Failure) -> String {
+    guard position < bytes.count else { throw refuse("a value is expected") }
+    guard bytes[position] == UInt8(ascii: "\"") else {
+      let text = plain()
+      if text.isEmpty { throw refuse("a value is expected") }
+      return text
+    }
+    position += 1
+    var text = Bytes()
+    while position < bytes.count {
+      let byte = bytes[position]
+      position += 1
+      if byte == UInt8(ascii: "\"") { return String(decoding: text, as: UTF8.self) }
+      if byte == UInt8(ascii: "\\"), position < bytes.count {
+        text.append(bytes[position])
+        position += 1
+      } else {
+        text.append(byte)
+      }
+    }
+    throw refuse("the quote is not closed")
+  }
+}

@@ -1,0 +1,119 @@
+import Units
+
+/// An execution that a search examines, with as much of it as is known so far.
+struct Candidate: Sendable {
+  /// The records of an execution that a search reads.
+  struct Parts: OptionSet, Sendable {
+    let rawValue: UInt8
+
+    /// `LiveExecution` or `FinishedExecution`.
+    static let state = Parts(rawValue: 1)
+    static let creation = Parts(rawValue: 2)
+    static let deadLetter = Parts(rawValue: 4)
+    static let requeueLink = Parts(rawValue: 8)
+  }
+
+  /// Keeps a candidate small until its records are read. Most are ruled out before.
+  private final class Box<Value: Sendable>: Sendable {
+    let value: Value
+
+    init(_ value: Value) { self.value = value }
+  }
+
+  let id: RecordID
+  let job: RecordID
+  private(set) var state: ExecutionState?
+  private(set) var created: Instant?
+  private(set) var priority: UInt8?
+  private(set) var queue: String?
+  private(set) var isDeadLetter = false
+  private(set) var isRequeued = false
+  /// A record that it must have is missing: it was deleted meanwhile.
+  private(set) var isGone = false
+  private(set) var parts: Parts = []
+  private var liveBox: Box<LiveExecution.Decoded>?
+  private var endedBox: Box<FinishedExecution>?
+  private var creationBox: Box<NewExecutionRecord>?
+
+  var live: LiveExecution.Decoded? { liveBox?.value }
+  var ended: FinishedExecution? { endedBox?.value }
+  var creation: NewExecutionRecord? { creationBox?.value }
+
+  /// From an index.
+  init(_ id: RecordID, job: RecordID, state: ExecutionState? = nil) {
+    self.id = id
+    self.job = job
+    self.state = state
+  }
+
+  /// From memory.
+  init(_ execution: borrowing LiveExecution, job: RecordID, queue: String, at time: Instant) {
+    self.init(execution.id, job: job, state: execution.state(at: time))
+    created = execution.created
+    priority = execution.priority
+    self.queue = queue
+  }
+
+  // MARK: Reading
+
+  /// The reads for those of `wanted` that it lacks.
+  func reads(for wanted: Parts) -> [StoreRead] {
+    keys(for: wanted).map { .get($0) }
+  }
+
+  private func keys(for wanted: Parts) -> [Bytes] {
+    let missing = wanted.subtracting(parts)
+    var keys: [Bytes] = []
+    if missing.contains(.state) {
+      // In this order, an execution that ends between the two reads is found by the second.
+      if state?.isTerminal != true { keys.append(Keys.key(.live, id)) }
+      keys.append(Keys.key(.finished, id))
+    }
+    if missing.contains(.creation) { keys.append(Keys.key(.creation, job.rawValue, id.rawValue)) }
+    if missing.contains(.deadLetter) { keys.append(Keys.key(.deadLetter, id)) }
+    if missing.contains(.requeueLink) { keys.append(Keys.key(.requeued, id)) }
+    return keys
+  }
+
+  /// Takes the results of `reads(for:)`, or a record that a scan has found.
+  mutating func add(_ records: some Sequence<StoreRecord>, for wanted: Parts, at time: Instant) {
+    for record in records {
+      switch record.key.first.flatMap(Keys.Kind.init(rawValue:)) {
+      case .live?: if let live = LiveExecution.decode(id, record.value) { set(live, at: time) }
+      case .finished?: if let ended = FinishedExecution(record.value) { set(ended) }
+      case .creation?: if let new = NewExecutionRecord(job: job, id: id, record.value) { set(new) }
+      case .deadLetter?: isDeadLetter = true
+      case .requeued?: isRequeued = true
+      default: break
+      }
+    }
+    parts.formUnion(wanted)
+    isGone =
+      parts.contains(.state) && liveBox == nil && endedBox == nil
+      || parts.contains(.creation) && creationBox == nil
+  }
+
+  private mutating func set(_ live: LiveExecution.Decoded, at time: Instant) {
+    liveBox = Box(live)
+    state = live.execution.state(at: time)
+    created = live.execution.created
+    priority = live.execution.priority
+    queue = live.queue
+  }
+
+  mutating func set(_ ended: FinishedExecution) {
+    (liveBox, endedBox) = (nil, Box(ended))
+    parts.insert(.state)
+    state = ended.state
+    created = ended.created
+    priority = ended.isIndexed ? ended.priority : creation?.priority
+  }
+
+  private mutating func set(_ creation: NewExecutionRecord) {
+    creationBox = Box(creation)
+    created = creation.created
+    queue = creation.queue
+    // An operation may have changed the priority, which only the other records show.
+    if ended?.isIndexed == false { priority = creation.priority }
+  }
+}

@@ -1,0 +1,182 @@
+import Messages
+import Units
+
+/// The fields that a filter of executions may name.
+enum ExecutionField: Int, CaseIterable {
+  case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, label
+
+  /// In the order of the cases, so that `Filter.Term.place` is the raw value.
+  static let all: [Filter.Field] = [
+    .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
+    .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
+    .init("end_time", .time), .init("error", .prose), "labels.",
+  ]
+
+  /// The records that hold its value.
+  fileprivate var parts: Candidate.Parts {
+    switch self {
+    case .state, .createTime, .endTime, .error: .state
+    case .job, .queue, .schedule, .label: .creation
+    case .priority: [.state, .creation]
+    case .deadLetter: .deadLetter
+    }
+  }
+}
+
+extension Filter.Term {
+  var executionField: ExecutionField { ExecutionField(rawValue: place) ?? .label }
+  var labelKey: Substring { field.dropFirst("labels.".count) }
+  var isEquality: Bool { op == .equal && !isNegated }
+}
+
+/// Which executions a list or an operation is about: a filter, and what the request says besides.
+struct ExecutionFilter: Sendable {
+  let filter: Filter
+  var visibility: Visibility
+  var job: RecordID?
+  /// Empty for any.
+  var queue = ""
+  /// Name or id; empty for any.
+  var schedule = ""
+  var onlyDeadLetters = false
+  var excludesRequeued = false
+  /// The states in which an execution may match.
+  private(set) var states: [ExecutionState]
+  /// The jobs that have the names in the filter today.
+  var jobNames: [RecordID: String] = [:]
+  /// From this id on, only executions of `jobNames` match.
+  var onlyNamedJobsSince: RecordID?
+
+  init(_ filter: Filter, _ visibility: Visibility) {
+    self.filter = filter
+    self.visibility = visibility
+    states = ExecutionState.allCases.filter { state in
+      filter.verdict { ExecutionFilter.value($0.executionField, in: state) } != false
+    }
+    onlyDeadLetters = filter.requiredTerms.contains {
+      $0.executionField == .deadLetter && $0.text == ($0.isNegated ? "false" : "true")
+        && ($0.op == .equal || $0.op == .has)
+    }
+  }
+
+  mutating func keepStates(where isKept: (ExecutionState) -> Bool) {
+    states = states.filter(isKept)
+  }
+
+  /// What the state alone says about a field.
+  private static func value(_ field: ExecutionField, in state: ExecutionState) -> Filter.Value {
+    switch field {
+    case .state: .text(state.name)
+    case .endTime where !state.isTerminal: .none
+    case .error where !state.isTerminal || state == .completed: .text("")
+    case .deadLetter where state != .failed && state != .timeout: .flag(false)
+    default: .unknown
+    }
+  }
+
+  /// The records after which `verdict` is never nil.
+  var parts: Candidate.Parts {
+    var parts = filter.terms.reduce(Candidate.Parts()) { $0.union($1.executionField.parts) }
+    if !queue.isEmpty || !schedule.isEmpty { parts.insert(.creation) }
+    if onlyDeadLetters { parts.insert(.deadLetter) }
+    if excludesRequeued { parts.insert(.requeueLink) }
+    return parts
+  }
+
+  /// Whether an execution matches; nil if that depends on records that are not read yet.
+  func verdict(_ execution: Candidate) -> Bool? {
+    guard !execution.isGone, job ?? execution.job == execution.job,
+      visibility.shows(job: execution.job)
+    else { return false }
+    if let since = onlyNamedJobsSince, execution.id >= since, jobNames[execution.job] == nil {
+      return false
+    }
+    var isOpen = false
+    func fails(_ verdict: Bool?) -> Bool {
+      if verdict == nil { isOpen = true }
+      return verdict == false
+    }
+    let parts = execution.parts
+    if states.count < ExecutionState.allCases.count, fails(execution.state.map(states.contains)) {
+      return false
+    }
+    if !queue.isEmpty, fails(execution.queue.map { $0 == queue }) { return false }
+    if !schedule.isEmpty,
+      fails(execution.creation.map { $0.scheduleName == schedule || $0.schedule.text == schedule })
+    {
+      return false
+    }
+    if onlyDeadLetters, fails(parts.contains(.deadLetter) ? execution.isDeadLetter : nil) {
+      return false
+    }
+    if excludesRequeued, fails(parts.contains(.requeueLink) ? !execution.isRequeued : nil) {
+      return false
+    }
+    if fails(filter.verdict { value($0, of: execution) }) { return false }
+    return isOpen ? nil : true
+  }
+
+  private func value(_ term: Filter.Term, of execution: Candidate) -> Filter.Value {
+    let field = term.executionField
+    let byState = execution.state.map { ExecutionFilter.value(field, in: $0) } ?? .unknown
+    guard case .unknown = byState else { return byState }
+    let value: Filter.Value? =
+      switch field {
+      case .state: nil
+      case .job: (jobNames[execution.job] ?? execution.creation?.jobName).map { .text($0) }
+      case .queue: execution.queue.map { .text($0) }
+      case .schedule: execution.creation.map { .text($0.scheduleName) }
+      case .priority: execution.priority.map { .number(UInt64($0)) }
+      // The execution's own record does not show that it was requeued or discarded.
+      case .deadLetter: execution.parts.contains(.deadLetter) ? .flag(execution.isDeadLetter) : nil
+      case .createTime: execution.created.map { .time($0) }
+      case .endTime: execution.ended.map { .time($0.ended) }
+      case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }
+      case .label: execution.creation.map { label(term, in: $0.labels) }
+      }
+    return value ?? .unknown
+  }
+
+  private func label(_ term: Filter.Term, in labels: [Label]) -> Filter.Value {
+    let key = term.labelKey
+    return labels.first { $0.key == key }.map { .text($0.value) } ?? .none
+  }
+
+  // MARK: What narrows a search
+
+  /// The times of creation that a match may have; nil if there are none.
+  var created: ClosedRange<Instant>? {
+    var (least, most) = (Instant.epoch, Instant.distantFuture)
+    for term in filter.requiredTerms where !term.isNegated && term.op != .notEqual {
+      guard let time = term.time else { continue }
+      if term.op != .greater, term.op != .greaterOrEqual {
+        // What has ended before a time was also created before it.
+        most = min(most, term.op == .less ? time - .microseconds(1) : time)
+      }
+      if term.executionField == .createTime, term.op != .less, term.op != .lessOrEqual {
+        least = max(least, term.op == .greater ? time + .microseconds(1) : time)
+      }
+    }
+    return least <= most ? least...most : nil
+  }
+
+  /// Groups of equalities on a field, of which a match satisfies one in each.
+  func alternatives(_ field: ExecutionField) -> [[Filter.Term]] {
+    filter.requiredGroups.filter { $0.allSatisfy { $0.executionField == field && $0.isEquality } }
+  }
+
+  /// Whether all that `LiveSearch` selects can be expected to match. A wrong yes only shortens a page.
+  var isDecidedInMemory: Bool {
+    let groups = filter.requiredGroups
+    guard !visibility.isLimited, schedule.isEmpty, groups.joined().count == filter.terms.count
+    else {
+      return false
+    }
+    return groups.allSatisfy { group in
+      group.allSatisfy { $0.executionField == .state }
+        || group.count == 1 && group[0].executionField == .createTime && !group[0].isNegated
+        || group == alternatives(.job).first && job == nil
+        || group == alternatives(.queue).first && queue.isEmpty
+    }
+  }
+}

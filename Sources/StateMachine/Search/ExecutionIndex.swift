@@ -1,0 +1,105 @@
+import Units
+
+/// The indexes of ended executions: their keys, and from which id on each is complete. Below that
+/// id a search has to read the executions themselves.
+///
+/// An execution gets its keys once, when it ends: one by state, and one for each indexed label. The
+/// keys of `NewExecutionRecord` are the index by job.
+struct ExecutionIndex: Sendable {
+  /// When machine version 6 came into force.
+  var since = RecordID.none
+  /// The newest execution that was created with a label whose key was not indexed.
+  private(set) var newestUnindexed = RecordID.none
+  /// By the hash of a label's key. A key that one job declares is indexed for all jobs, or a search
+  /// through the index would miss executions.
+  private(set) var labelKeys: [UInt64: RecordID] = [:]
+
+  static let mostLabelKeys = 1_024
+
+  // MARK: Labels
+
+  static func hash(key: ArraySlice<UInt8>) -> UInt64 { Hash128(of: key).low }
+
+  static func hash(value: ArraySlice<UInt8>, ofKey key: UInt64) -> UInt64 {
+    Hash128(of: value, seed: key).low
+  }
+
+  /// Starts to index a key. In a full table it replaces the oldest, which comes back when it is used.
+  mutating func declare(_ key: UInt64, _ output: inout ApplyOutput) {
+    guard labelKeys[key] == nil else { return }
+    if labelKeys.count >= ExecutionIndex.mostLabelKeys,
+      let oldest = labelKeys.min(by: { ($0.value, $0.key) < ($1.value, $1.key) })
+    {
+      labelKeys[oldest.key] = nil
+      output.delete(Keys.key(.indexedLabel, oldest.key))
+    }
+    let first = max(since, RecordID(newestUnindexed.rawValue + 1))
+    labelKeys[key] = first
+    var record = RecordWriter(capacity: 12)
+    record.id(first)
+    output.put(Keys.key(.indexedLabel, key), record.bytes)
+  }
+
+  /// Adds the hash of a new execution's label to `hashes`, if its key is indexed.
+  mutating func note(
+    key: ArraySlice<UInt8>, value: ArraySlice<UInt8>, of id: RecordID, into hashes: inout [UInt64]
+  ) {
+    let key = ExecutionIndex.hash(key: key)
+    guard labelKeys[key] != nil else { return noteUnindexed(id) }
+    hashes.append(ExecutionIndex.hash(value: value, ofKey: key))
+  }
+
+  mutating func noteUnindexed(_ id: RecordID) { newestUnindexed = max(newestUnindexed, id) }
+
+  // MARK: Keys
+
+  static func key(_ state: ExecutionState, _ id: RecordID) -> Bytes {
+    Keys.key(.byState, UInt64(state.rawValue), id.rawValue)
+  }
+
+  static func key(label: UInt64, _ id: RecordID) -> Bytes { Keys.key(.byLabel, label, id.rawValue) }
+
+  static func keys(of id: RecordID, _ ended: FinishedExecution) -> [Bytes] {
+    ended.isIndexed ? [key(ended.state, id)] + ended.labelHashes.map { key(label: $0, id) } : []
+  }
+
+  /// Marks that executions with this name of a job may belong to a job that is gone.
+  static func key(removedJob name: String) -> Bytes {
+    Keys.key(.removedJob, Hash128(of: Bytes(name.utf8)).low)
+  }
+
+  /// Each entry has job and state, so that a search checks both without another read.
+  static func insert(
+    _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    var record = RecordWriter(capacity: 12)
+    record.id(ended.job)
+    record.byte(ended.state.rawValue)
+    output.insert(key(ended.state, id), record.bytes)
+    for label in ended.labelHashes { output.put(key(label: label, id), record.bytes) }
+  }
+
+  static func entry(_ value: Bytes) -> (job: RecordID, state: ExecutionState)? {
+    var record = RecordReader(value)
+    let job = record.id()
+    return ExecutionState(rawValue: record.byte()).map { (job, $0) }
+  }
+
+  // MARK: As stored
+
+  func write(to record: inout RecordWriter) {
+    record.id(since)
+    record.id(newestUnindexed)
+  }
+
+  mutating func read(from record: inout RecordReader) {
+    since = record.id()
+    newestUnindexed = record.id()
+  }
+
+  mutating func load(labelKey key: UInt64, _ value: Bytes) -> Bool {
+    var record = RecordReader(value)
+    labelKeys[key] = record.id()
+    return !record.isDamaged
+  }
+}

@@ -1,0 +1,128 @@
+import Messages
+import Units
+
+/// Makes a page of executions from what a search has found, within the size of one message.
+struct ExecutionList: Sendable {
+  var counts: [Count] = []
+  private let page: Page
+  private let withPayloads: Bool
+  private let time: Instant
+  private var found: [Found] = []
+  private var bytes = 0
+  private var note: ListNote?
+
+  private struct Found: Sendable {
+    var id: RecordID
+    var message: Execution
+    /// Whether payload and result have records of their own that are not read yet.
+    var hasLargePayload: Bool
+    var hasLargeResult: Bool
+  }
+
+  init(_ page: Page, withPayloads: Bool, time: Instant) {
+    self.page = page
+    self.withPayloads = withPayloads
+    self.time = time
+  }
+
+  consuming func finish(_ result: ExecutionSearch.Result) -> QueryStep {
+    for execution in result.matches {
+      let one = render(execution)
+      let size = one.message.encoded().count
+      if bytes + size > Page.mostBytes, let last = found.last {
+        return finish(next: last.id.rawValue)
+      }
+      bytes += size
+      found.append(one)
+    }
+    if result.next != .none, found.count < page.size {
+      note = ListNote(stoppedEarly: true, scanned: UInt64(result.examined))
+    }
+    return finish(next: result.next.rawValue)
+  }
+
+  private func render(_ execution: Candidate) -> Found {
+    var message = Execution(id: execution.id.text)
+    if let creation = execution.creation { Rendering.fill(&message, creation) }
+    if let live = execution.live {
+      Rendering.fill(
+        &message, live.execution, queue: live.queue, version: live.version, at: time)
+    }
+    if let ended = execution.ended { Rendering.fill(&message, ended) }
+    if !withPayloads {
+      message.payload = []
+      message.result = []
+    }
+    return Found(
+      id: execution.id, message: message,
+      hasLargePayload: withPayloads && execution.creation.map { $0.payload == nil } ?? false,
+      hasLargeResult: withPayloads
+        && execution.ended.map { $0.result == nil && $0.resultSize > 0 } ?? false)
+  }
+
+  private func finish(next: UInt64) -> QueryStep {
+    let large = found.filter { $0.hasLargePayload || $0.hasLargeResult }
+    guard let first = large.first, let last = large.last else {
+      return answer(found.map(\.message), next: next)
+    }
+    let others =
+      page.isDescending
+      ? last.id.rawValue..<first.id.rawValue : first.id.rawValue + 1..<last.id.rawValue + 1
+    // The first large payload is always read, the others only up to the size of a message.
+    func scanOthers(_ kind: Keys.Kind) -> StoreRead {
+      .scan(
+        Keys.Range(
+          lower: Keys.key(kind, others.lowerBound), upper: Keys.key(kind, others.upperBound)),
+        reversed: page.isDescending, limit: page.size, bytes: Page.mostBytes)
+    }
+    return .read(
+      [
+        .get(Keys.key(.payload, first.id)), .get(Keys.key(.result, first.id)), scanOthers(.payload),
+        scanOthers(.result),
+      ], QueryRun { fill($0, next: next) })
+  }
+
+  /// Adds large payloads and results. The page ends before an execution whose payload does not fit.
+  private func fill(_ read: QueryRun.Found, next: UInt64) -> QueryStep {
+    func values(_ own: Int, _ others: Int) -> [RecordID: Bytes] {
+      var values: [RecordID: Bytes] = [:]
+      for record in (read.count > own ? read[own] : []) + (read.count > others ? read[others] : [])
+      {
+        if let id = Keys.id(record.key) { values[id] = record.value }
+      }
+      return values
+    }
+    let payloads = values(0, 2)
+    let results = values(1, 3)
+    var messages: [Execution] = []
+    var bytes = bytes
+    for (place, one) in found.enumerated() {
+      var message = one.message
+      var isWhole = true
+      if one.hasLargePayload {
+        isWhole = payloads[one.id] != nil
+        message.payload = payloads[one.id] ?? []
+        message.payloadBytes = UInt64(message.payload.count)
+      }
+      if one.hasLargeResult {
+        isWhole = isWhole && results[one.id] != nil
+        message.result = results[one.id] ?? []
+      }
+      let more = message.payload.count + message.result.count
+      if place > 0, !isWhole || bytes + more > Page.mostBytes {
+        return answer(messages, next: found[place - 1].id.rawValue)
+      }
+      if one.hasLargePayload || one.hasLargeResult { bytes += more }
+      messages.append(message)
+    }
+    return answer(messages, next: next)
+  }
+
+  private func answer(_ executions: [Execution], next: UInt64) -> QueryStep {
+    .answer(
+      ListExecutionsResponse(
+        executions: executions, nextPageToken: next == 0 ? "" : page.token(next), counts: counts,
+        note: note
+      ).encoded())
+  }
+}

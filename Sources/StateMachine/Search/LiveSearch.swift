@@ -1,0 +1,91 @@
+import Units
+
+/// Selects live executions in memory by the terms of a filter that need no read of the store. It runs
+/// on the event loop: a chunk that cannot match costs nothing, each other execution a few comparisons.
+struct LiveSearch {
+  /// As in `LiveBrief.state`.
+  var states: UInt8 = 0
+  var ids: Range<UInt64>
+  var created: ClosedRange<Instant>
+  /// Slots; nil for any.
+  var jobs: [Int32]?
+  var queues: [Int32]?
+  /// Hashes of indexed labels, of which executions from `labelsSince` on need one; nil for any.
+  var labels: [UInt64]?
+  var labelsSince = RecordID.none
+  var isDescending: Bool
+
+  private typealias Hit = (id: RecordID, slot: Int32)
+
+  /// The slots of the first `most` in the order of the search, and whether these are all.
+  consuming func run(_ table: ExecutionTable, most: Int) -> (slots: [Int32], isComplete: Bool) {
+    var hits: [Hit] = []
+    var isComplete = true
+    var chunks = (0..<table.chunkCount).filter { mayMatch(table.summary(of: $0)) }.map {
+      (number: $0, ids: table.summary(of: $0).ids)
+    }
+    let isDescending = isDescending
+    chunks.sort { isDescending ? $0.ids.most > $1.ids.most : $0.ids.least < $1.ids.least }
+    let labelBits = labels?.map(LiveBrief.bits(ofLabel:))
+    let jobBits = LiveSearch.bits(of: jobs)
+    let queueBits = LiveSearch.bits(of: queues)
+    for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
+      let briefs = table.summary(of: chunk.number).briefs
+      for step in briefs.indices {
+        // Ids mostly grow with the place, so the first hits are the best.
+        let place = isDescending ? briefs.count - 1 - step : step
+        let brief = briefs[place]
+        guard brief.state & states != 0, ids.contains(brief.id.rawValue),
+          jobBits >> UInt64(brief.job & 63) & 1 != 0,
+          queueBits >> UInt64(brief.queue & 63) & 1 != 0,
+          jobs?.contains(where: { UInt16(truncatingIfNeeded: $0) == brief.job }) ?? true,
+          brief.id < labelsSince || labelBits?.contains(where: { brief.labels & $0 == $0 }) ?? true
+        else { continue }
+        let slot = ExecutionTable.slot(chunk: chunk.number, place: place)
+        guard matches(table[slot]) else { continue }
+        hits.append((brief.id, slot))
+        if hits.count == 2 * most + 1 { isComplete = keepBest(most, of: &hits) && isComplete }
+      }
+      if hits.count > most { isComplete = keepBest(most, of: &hits) && isComplete }
+    }
+    _ = keepBest(most, of: &hits)
+    return (hits.map(\.slot), isComplete)
+  }
+
+  private static func bits(of slots: [Int32]?) -> UInt64 {
+    slots?.reduce(0) { $0 | LiveSummary.bit(ofSlot: $1) } ?? .max
+  }
+
+  private func mayMatch(_ chunk: LiveSummary) -> Bool {
+    chunk.states & states != 0 && chunk.ids.most.rawValue >= ids.lowerBound
+      && chunk.ids.least.rawValue < ids.upperBound && chunk.created.most >= created.lowerBound
+      && chunk.created.least <= created.upperBound && chunk.jobs & LiveSearch.bits(of: jobs) != 0
+      && chunk.queues & LiveSearch.bits(of: queues) != 0
+  }
+
+  private mutating func matches(_ execution: borrowing LiveExecution) -> Bool {
+    // Ids grow with the time of creation, so one execution outside of the range rules out many.
+    if execution.created < created.lowerBound {
+      ids = execution.id.rawValue + 1..<ids.upperBound
+    } else if execution.created > created.upperBound {
+      ids = ids.lowerBound..<execution.id.rawValue
+    }
+    let hashes = execution.labelHashes
+    guard created.contains(execution.created), jobs?.contains(execution.job) ?? true,
+      queues?.contains(execution.queue) ?? true
+    else { return false }
+    return execution.id < labelsSince || labels?.contains(where: hashes.contains) ?? true
+  }
+
+  /// Sorts, drops all but `most`, and narrows the search to what could replace one of them.
+  /// - Returns: whether none was dropped.
+  private mutating func keepBest(_ most: Int, of hits: inout [Hit]) -> Bool {
+    let isDescending = isDescending
+    hits.sort { isDescending ? $0.id > $1.id : $0.id < $1.id }
+    guard hits.count > most else { return true }
+    let edge = hits[most].id.rawValue
+    ids = ids.clamped(to: isDescending ? edge + 1..<UInt64.max : 0..<edge)
+    hits.removeLast(hits.count - most)
+    return false
+  }
+}

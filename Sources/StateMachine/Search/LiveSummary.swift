@@ -1,0 +1,86 @@
+import Units
+
+/// What a search needs of a live execution, in 16 bytes, so that a million are examined in about a
+/// millisecond. Job, queue and labels are shortened: they only rule executions out.
+struct LiveBrief: Sendable {
+  var id = RecordID.none
+  var labels: UInt32 = 0
+  var job: UInt16 = 0
+  var queue: UInt8 = 0
+  /// One of the three bits below; 0 for a free slot.
+  var state: UInt8 = 0
+
+  init() {}
+
+  init(_ execution: borrowing LiveExecution) {
+    id = execution.id
+    labels = execution.labelHashes.reduce(0) { $0 | LiveBrief.bits(ofLabel: $1) }
+    job = UInt16(truncatingIfNeeded: execution.job)
+    queue = UInt8(truncatingIfNeeded: execution.queue)
+  }
+
+  /// Three of 32, as in a Bloom filter.
+  static func bits(ofLabel hash: UInt64) -> UInt32 {
+    1 << (hash & 31) | 1 << (hash >> 5 & 31) | 1 << (hash >> 10 & 31)
+  }
+
+  static let pending: UInt8 = 1
+  static let running: UInt8 = 2
+  static let delayed: UInt8 = 4
+}
+
+/// The briefs of one chunk of `ExecutionTable`, and bounds by which a search skips all of them. The
+/// bounds only widen until the chunk is empty.
+struct LiveSummary: Sendable {
+  private(set) var briefs: ContiguousArray<LiveBrief> = []
+  private(set) var ids = (least: RecordID(.max), most: RecordID.none)
+  private(set) var created = (least: Instant.distantFuture, most: Instant.epoch)
+  /// One bit for each slot of a job or queue, modulo 64.
+  private(set) var jobs: UInt64 = 0
+  private(set) var queues: UInt64 = 0
+  /// By `LiveBrief.state`.
+  private var counts = SIMD8<Int32>.zero
+
+  /// The states that occur, as in `LiveBrief.state`.
+  var states: UInt8 {
+    [LiveBrief.pending, LiveBrief.running, LiveBrief.delayed].reduce(0) {
+      counts[Int($1)] > 0 ? $0 | $1 : $0
+    }
+  }
+
+  static func bit(ofSlot slot: Int32) -> UInt64 { 1 << UInt64(slot & 63) }
+
+  mutating func insert(_ execution: borrowing LiveExecution, at place: Int, isOnly: Bool) {
+    if isOnly {
+      ids = (execution.id, execution.id)
+      created = (execution.created, execution.created)
+      (jobs, queues) = (0, 0)
+    }
+    ids = (min(ids.least, execution.id), max(ids.most, execution.id))
+    created = (min(created.least, execution.created), max(created.most, execution.created))
+    jobs |= LiveSummary.bit(ofSlot: execution.job)
+    queues |= LiveSummary.bit(ofSlot: execution.queue)
+    if place == briefs.count { briefs.append(LiveBrief()) }
+    briefs[place] = LiveBrief(execution)
+    setState(execution.briefState, at: place)
+  }
+
+  @inline(__always)
+  mutating func setState(_ state: UInt8, at place: Int) {
+    let before = briefs[place].state
+    if before != 0 { counts[Int(before)] -= 1 }
+    if state != 0 { counts[Int(state)] += 1 }
+    briefs[place].state = state
+  }
+}
+
+extension LiveExecution {
+  @inline(__always)
+  var briefState: UInt8 {
+    switch phase {
+    case .free: 0
+    case .running: LiveBrief.running
+    case .waiting: isReady ? LiveBrief.pending : LiveBrief.delayed
+    }
+  }
+}

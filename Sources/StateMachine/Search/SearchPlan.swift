@@ -1,0 +1,188 @@
+import Units
+
+/// Where a search looks: the live executions that memory could not rule out, and the indexes that
+/// find the ended ones.
+struct SearchPlan: Sendable {
+  /// Ranges of keys that together name every ended match from an id on.
+  struct Choice: Sendable {
+    var indexes: [SearchSource.Index]
+    var since = RecordID.none
+    /// About how many entries they have.
+    var size: UInt64
+    /// Whether it rests on the names of jobs, which jobs that are gone may have had too.
+    var isByName = false
+  }
+
+  var filter: ExecutionFilter
+  let ids: Range<UInt64>
+  let isDescending: Bool
+  let time: Instant
+  var live: [Candidate] = []
+  var isLiveComplete = true
+  /// Smallest first; empty if no ended execution can match.
+  var choices: [Choice] = []
+  /// The names of jobs of which the filter requires one, and the ids of the jobs that have them.
+  var names: [(name: String, job: RecordID?)] = []
+  /// When machine version 6 came into force.
+  var indexedSince = RecordID.none
+
+  /// Reads what the choice of indexes depends on, and then searches.
+  func begin(_ goal: ExecutionSearch.Goal) -> QueryStep {
+    guard !choices.isEmpty, let created = filter.created else { return search(in: 0..<0, goal) }
+    let end =
+      created.upperBound == .distantFuture ? .distantFuture : created.upperBound + .microseconds(1)
+    let seeks = [TimeSeek(created.lowerBound, among: ids), TimeSeek(end, among: ids)]
+    guard !names.isEmpty else { return seek(seeks, goal) }
+    return .read(
+      names.map { .get(ExecutionIndex.key(removedJob: $0.name)) },
+      QueryRun { found in
+        var plan = self
+        plan.noteRemovedJobs(found.map { !$0.isEmpty })
+        return plan.seek(seeks, goal)
+      })
+  }
+
+  /// Executions that are older than a job may have its name without being its own.
+  private mutating func noteRemovedJobs(_ isRemoved: [Bool]) {
+    let since = zip(names, isRemoved).map { name, isRemoved in
+      let first = name.job ?? RecordID(.max)
+      return isRemoved ? first : min(first, indexedSince)
+    }.max()
+    filter.onlyNamedJobsSince = since
+    for place in choices.indices where choices[place].isByName {
+      choices[place].since = since ?? .none
+    }
+  }
+
+  private func seek(_ seeks: [TimeSeek], _ goal: ExecutionSearch.Goal) -> QueryStep {
+    let reads = seeks.map(\.reads)
+    if reads.allSatisfy(\.isEmpty) {
+      return search(in: ids.clamped(to: seeks[0].id..<max(seeks[0].id, seeks[1].id)), goal)
+    }
+    return .read(
+      reads.flatMap(\.self),
+      QueryRun { found in
+        var seeks = seeks
+        seeks[0].add(found.prefix(reads[0].count))
+        seeks[1].add(found.dropFirst(reads[0].count))
+        return seek(seeks, goal)
+      })
+  }
+
+  /// Each choice takes the ids that the smaller ones before it do not cover.
+  private func search(in ended: Range<UInt64>, _ goal: ExecutionSearch.Goal) -> QueryStep {
+    var sources: [SearchSource] = []
+    var left = ended
+    for choice in choices {
+      let own = left.clamped(to: choice.since.rawValue..<UInt64.max)
+      if own.isEmpty { continue }
+      sources += choice.indexes.map { SearchSource($0, ids: own) }
+      left = left.lowerBound..<own.lowerBound
+    }
+    var search = ExecutionSearch(self, sources, goal)
+    return search.advance()
+  }
+}
+
+extension StateMachine {
+  /// The most live executions that one search takes from memory.
+  private static let mostLive = 4_096
+  /// The guess for the executions with one value of an indexed label.
+  private static let usualLabelSize: UInt64 = 2_000
+
+  /// - Parameter most: how many matches are wanted.
+  func plan(
+    _ filter: ExecutionFilter, among ids: Range<UInt64>, isDescending: Bool, most: Int
+  ) -> SearchPlan {
+    // What is created while the search runs is not part of it.
+    let ids = ids.clamped(to: 0..<RecordID(index: index.next(), position: 0).rawValue)
+    var plan = SearchPlan(filter: filter, ids: ids, isDescending: isDescending, time: time)
+    plan.indexedSince = version >= StateMachine.listsVersion ? searchIndex.since : RecordID(.max)
+    guard let created = filter.created, !ids.isEmpty else { return plan }
+    var live = LiveSearch(ids: ids, created: created, isDescending: isDescending)
+    var choices = [SearchPlan.Choice(indexes: [.ended], size: .max)]
+    chooseByJob(&plan, &live, &choices)
+    chooseByLabel(filter, &live, &choices)
+    let queueNames =
+      filter.queue.isEmpty ? filter.alternatives(.queue).first?.map(\.text) : [filter.queue]
+    live.queues = queueNames?.compactMap { queues.slot(named: $0) }
+
+    let ended = filter.states.filter(\.isTerminal)
+    if filter.onlyDeadLetters {
+      choices.append(SearchPlan.Choice(indexes: [.deadLetters], size: UInt64(deadLetters.count)))
+    } else {
+      live.states = filter.states.reduce(0) { $0 | StateMachine.briefState($1) }
+    }
+    if ended.count < ExecutionState.allCases.count(where: \.isTerminal) {
+      let size = ended.reduce(0) { $0 + counts.ended($1) }
+      choices.append(
+        SearchPlan.Choice(indexes: ended.map { .state($0) }, since: plan.indexedSince, size: size))
+    }
+    if !ended.isEmpty { plan.choices = choices.sorted { $0.size < $1.size } }
+    addLive(live, to: &plan, most: most)
+    return plan
+  }
+
+  private static func briefState(_ state: ExecutionState) -> UInt8 {
+    switch state {
+    case .pending: LiveBrief.pending
+    case .running: LiveBrief.running
+    case .delayed: LiveBrief.delayed
+    default: 0
+    }
+  }
+
+  private func chooseByJob(
+    _ plan: inout SearchPlan, _ live: inout LiveSearch, _ choices: inout [SearchPlan.Choice]
+  ) {
+    func size(_ slots: [Int32]) -> UInt64 { slots.reduce(0) { $0 + jobs[job: $1].counts.created } }
+    if let job = plan.filter.job {
+      let slots = jobs.slot(of: job).map { [$0] } ?? []
+      live.jobs = slots
+      choices.append(SearchPlan.Choice(indexes: [.job(job)], size: size(slots)))
+    } else if let terms = plan.filter.alternatives(.job).first {
+      let names = Set(terms.map(\.text)).sorted()
+      let slots = names.compactMap { jobs.slot(named: $0) }
+      live.jobs = slots
+      plan.names = names.map { ($0, jobs.slot(named: $0).map { jobs[job: $0].id }) }
+      for slot in slots { plan.filter.jobNames[jobs[job: slot].id] = jobs[job: slot].name }
+      choices.append(
+        SearchPlan.Choice(
+          indexes: slots.map { .job(jobs[job: $0].id) }, size: size(slots), isByName: true))
+    }
+  }
+
+  private func chooseByLabel(
+    _ filter: ExecutionFilter, _ live: inout LiveSearch, _ choices: inout [SearchPlan.Choice]
+  ) {
+    for terms in filter.alternatives(.label) {
+      let keys = terms.map { ExecutionIndex.hash(key: Bytes($0.labelKey.utf8)[...]) }
+      let since = keys.compactMap { searchIndex.labelKeys[$0] }
+      guard since.count == keys.count, let since = since.max() else { continue }
+      let hashes = zip(terms, keys).map {
+        ExecutionIndex.hash(value: Bytes($0.text.utf8)[...], ofKey: $1)
+      }
+      (live.labels, live.labelsSince) = (hashes, since)
+      choices.append(
+        SearchPlan.Choice(
+          indexes: Set(hashes).sorted().map { .label($0) }, since: since,
+          size: StateMachine.usualLabelSize))
+      return
+    }
+  }
+
+  /// Takes one more than is wanted, or a whole batch if the rest of the filter may rule some out.
+  private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, most: Int) {
+    guard search.states != 0 else { return }
+    // The event loop may evaluate the filter for all of them.
+    let limit = StateMachine.mostLive * 4 / max(4, plan.filter.filter.terms.count)
+    let found = search.run(
+      executions, most: plan.filter.isDecidedInMemory ? min(most + 1, limit) : limit)
+    plan.isLiveComplete = found.isComplete
+    plan.live = found.slots.map { slot in
+      Candidate(
+        executions[slot], job: jobs[job: executions[slot].job].id,
+        queue: queues[executions[slot].queue].name, at: time)
+    }
+  }
+}

@@ -1,0 +1,50 @@
+import Messages
+import Units
+
+extension StateMachine {
+  func listExecutions(_ request: ListExecutionsRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: ExecutionField.all,
+      path: [
+        request.job, "\(request.state.rawValue)", "\(request.deadLettersOnly)", request.queue,
+        request.schedule,
+      ].joined(separator: "\u{0}"))
+    var filter = ExecutionFilter(page.filter, visibility)
+    if !request.job.isEmpty {
+      // By name or id; a deleted job is found only by its id.
+      filter.job =
+        jobs.slot(nameOrID: request.job).map { jobs[job: $0].id } ?? RecordID(text: request.job)
+      guard let job = filter.job, job.index <= index, visibility.shows(job: job) else {
+        throw .notFound("job", request.job)
+      }
+    }
+    filter.queue = request.queue
+    filter.schedule = request.schedule
+    if request.deadLettersOnly { filter.onlyDeadLetters = true }
+    if request.state != .unspecified { filter.keepStates { Rendering.state($0) == request.state } }
+
+    var list = ExecutionList(page, withPayloads: request.includePayloads, time: time)
+    // The counts are those of the whole cluster.
+    if !visibility.isLimited { list.counts = executionCounts }
+    let ids =
+      page.after == 0
+      ? 0..<UInt64.max
+      : page.isDescending ? 0..<page.after : min(page.after, .max - 1) + 1..<UInt64.max
+    let goal = ExecutionSearch.Goal(most: page.size, parts: [.state, .creation]) { [list] in
+      list.finish($0)
+    }
+    return plan(filter, among: ids, isDescending: page.isDescending, most: page.size).begin(goal)
+  }
+
+  private var executionCounts: [Count] {
+    ExecutionState.allCases.filter { $0.isTerminal && counts.ended($0) > 0 }
+      .map { Count(name: $0.name, count: counts.ended($0)) }
+      + [
+        Count(name: "RUNNING", count: counts.running),
+        Count(name: "WAITING", count: counts.waiting),
+      ]
+  }
+}

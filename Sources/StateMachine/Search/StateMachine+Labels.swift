@@ -1,0 +1,68 @@
+import Messages
+import Units
+
+/// A label that a job has indexed.
+struct DeclaredLabel: Sendable {
+  let key: String
+  let hash: UInt64
+  let pointer: PayloadPointer?
+
+  static func all(of definition: JobDefinition) -> [DeclaredLabel] {
+    ((try? Job(decoding: definition.resource))?.indexedLabels ?? []).map {
+      DeclaredLabel(
+        key: $0.key, hash: ExecutionIndex.hash(key: Bytes($0.key.utf8)[...]),
+        pointer: $0.pointer.isEmpty ? nil : PayloadPointer($0.pointer))
+    }
+  }
+}
+
+extension StateMachine {
+  /// Gives a new execution the labels that its job takes from the payload.
+  /// - Returns: the hashes of its labels that are indexed.
+  mutating func indexLabels(
+    of new: inout NewExecution, _ id: RecordID, version: Int32, _ output: inout ApplyOutput
+  ) -> [UInt64] {
+    for declared in jobs.declaredLabels(of: version) {
+      searchIndex.declare(declared.hash, &output)
+      if let pointer = declared.pointer { new.addLabel(declared.key, at: pointer) }
+    }
+    if new.labels.isEmpty && new.encodedLabels.isEmpty { return [] }
+    var hashes: [UInt64] = []
+    if searchIndex.labelKeys.isEmpty {
+      searchIndex.noteUnindexed(id)
+    } else if new.encodedLabels.isEmpty {
+      for label in new.labels {
+        searchIndex.note(
+          key: Bytes(label.key.utf8)[...], value: Bytes(label.value.utf8)[...], of: id,
+          into: &hashes)
+      }
+    } else {
+      var record = RecordReader(new.encodedLabels)
+      for _ in 0..<record.items() {
+        let key = record.slice(record.count())
+        searchIndex.note(key: key, value: record.slice(record.count()), of: id, into: &hashes)
+      }
+    }
+    return hashes
+  }
+}
+
+extension NewExecution {
+  fileprivate mutating func addLabel(_ key: String, at pointer: PayloadPointer) {
+    guard contentType.isEmpty || contentType == "application/json",
+      let value = pointer.label(in: payload)
+    else { return }
+    if !encodedLabels.isEmpty {
+      var record = RecordReader(encodedLabels)
+      labels = (0..<record.items()).map { _ in Label(record.text(), record.text()) }
+      encodedLabels = []
+    }
+    if let place = labels.firstIndex(where: { $0.key.utf8.elementsEqual(key.utf8) }) {
+      // A requeue brings the labels of the old payload, which it may have replaced.
+      if origin == .requeue { labels[place] = Label(key, value) }
+    } else {
+      let place = labels.firstIndex { key.utf8.lexicographicallyPrecedes($0.key.utf8) }
+      labels.insert(Label(key, value), at: place ?? labels.count)
+    }
+  }
+}
