@@ -34,5 +34,6 @@ enum Habits {
   static let all: [any Habit] = [
     WaitingWork(), LabelledBatches(), TooManyLabels(), ManySchedules(), CancelledBatches(),
     EmptySubscriptions(), SmallPages(), EagerWorker(), LargePayloads(), ManyConnections(),
+    FrequentLists(), Purges(),
   ]
 }

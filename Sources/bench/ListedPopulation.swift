@@ -1,0 +1,63 @@
+import Client
+import Messages
+import Units
+
+/// Executions for lists to find: of a hundred jobs, and of a rare one that has only the oldest. Each
+/// has a label from its payload that about a hundred others share.
+struct ListedPopulation: Sendable {
+  /// Of the queue, and the beginning of the jobs' names.
+  let name: String
+  let count: Int
+
+  private static let jobs = 100
+  private static let batch = 500
+
+  func create(_ client: HabitClient) async throws {
+    try await client.each(0..<ListedPopulation.jobs + 1) { number in
+      var job = Job(name: "\(name)-\(number)", handler: "none", queue: name)
+      job.indexedLabels = [IndexedLabel(key: "vm", pointer: "/vm")]
+      try await client.write(Methods.JobService.createJob, CreateJobRequest(job: job).encoded())
+    }
+    try await enqueue(0..<100, job: ListedPopulation.jobs, client)
+    try await client.each(0..<count / ListedPopulation.batch) { number in
+      let first = number * ListedPopulation.batch
+      try await enqueue(
+        first..<first + ListedPopulation.batch, job: number % ListedPopulation.jobs, client)
+    }
+  }
+
+  private func enqueue(_ numbers: Range<Int>, job: Int, _ client: HabitClient) async throws {
+    let requests = numbers.map {
+      EnqueueRequest(
+        job: "\(name)-\(job)", payload: Bytes("{\"vm\":\"vm-\($0 % (count / 100))\"}".utf8))
+    }
+    try await client.write(
+      Methods.ExecutionService.enqueueBatch, EnqueueBatchRequest(requests: requests).encoded())
+  }
+
+  func cancel(_ client: HabitClient) async throws { try await client.purge(name) }
+
+  func delete(_ client: HabitClient) async throws {
+    try await client.each(0..<ListedPopulation.jobs + 1) {
+      try await client.deleteJob("\(name)-\($0)")
+    }
+  }
+
+  /// - Parameter state: that all executions are in.
+  func filters(state: String, _ client: HabitClient) async throws -> [(name: String, text: String)]
+  {
+    let oldest = ListExecutionsRequest(pageSize: 1, orderBy: "create_time asc", job: "\(name)-50")
+    let page = try ListExecutionsResponse(
+      decoding: try await client.read(Methods.ExecutionService.listExecutions, oldest.encoded()))
+    guard let early = page.executions.first?.createTime else {
+      throw BenchFailure("the job \(name)-50 has no execution")
+    }
+    return [
+      ("no filter", ""), ("state of all", "state = \(state)"),
+      ("state of none", "state = FAILED OR state = DELAYED"),
+      ("job with the oldest", "job = \(name)-\(ListedPopulation.jobs)"),
+      ("job and state", "job = \(name)-7 AND state = \(state)"), ("label", "labels.vm = vm-7"),
+      ("time range", "create_time > \"\(early - .hours(1))\" AND create_time <= \"\(early)\""),
+    ]
+  }
+}

@@ -1,0 +1,69 @@
+import ArgumentParser
+import Client
+import GRPC
+import Messages
+import Units
+
+/// `bench lists`: measures how long a page takes among very many executions.
+struct ListsCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "lists",
+    abstract: "The time for a page of 50 among many executions, by state, job, label and time.",
+    discussion: """
+      Enqueues the executions and lists them, then purges their queue and lists them again. The jobs \
+      are deleted at the end; the ended executions stay. Use a new cluster.
+      """)
+
+  @Option(help: "Addresses, separated by commas.") var endpoint: String
+  @Option(help: "How many executions.") var executions = 1_000_000
+  @OptionGroup var clientFlags: ClientFlags
+
+  private static let calls = 21
+
+  func run() async throws {
+    guard (50_000...5_000_000).contains(executions) else {
+      throw ValidationError("--executions is 50000 to 5000000")
+    }
+    let run = NeighboursRun(
+      addresses: try Target.list(endpoint, "--endpoint") { Address($0) },
+      options: try clientFlags.options(), seconds: 1, rate: 1, extent: .full)
+    let client = try await run.connect()
+    let population = ListedPopulation(name: "listed", count: executions)
+    try await population.create(client)
+    try await measure(population, state: "PENDING", client)
+    let took = try await ContinuousClock().measure { try await population.cancel(client) }
+    print("purged \(executions) in \(ListsCommand.milliseconds(took)) ms")
+    try await measure(population, state: "CANCELLED", client)
+    try await population.delete(client)
+    await client.calls.close()
+  }
+
+  private func measure(_ population: ListedPopulation, state: String, _ client: HabitClient)
+    async throws
+  {
+    // Lets the disks finish what was written.
+    try await Task.sleep(for: .seconds(10))
+    for (name, filter) in try await population.filters(state: state, client) {
+      let request = ListExecutionsRequest(filter: filter).encoded()
+      var (times, answer) = ([Duration](), Bytes())
+      for _ in 0..<ListsCommand.calls {
+        let took = try await ContinuousClock().measure {
+          answer = try await client.read(Methods.ExecutionService.listExecutions, request)
+        }
+        times.append(took)
+      }
+      let page = try ListExecutionsResponse(decoding: answer)
+      guard page.note?.stoppedEarly != true else { throw BenchFailure("'\(filter)' stopped early") }
+      let (first, sorted) = (times[0], times.sorted())
+      let figures = [first, sorted[sorted.count / 2], sorted[sorted.count - 1]].map(
+        ListsCommand.milliseconds)
+      print(
+        "\(state), \(name): \(page.executions.count) rows; first \(figures[0]) ms, "
+          + "median \(figures[1]), slowest \(figures[2])")
+    }
+  }
+
+  private static func milliseconds(_ span: Duration) -> Double {
+    (span / .microseconds(100)).rounded() / 10
+  }
+}
