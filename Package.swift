@@ -70,6 +70,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
     .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0"),
+    .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
     .package(url: "https://github.com/HdrHistogram/hdrhistogram-swift", from: "0.2.0"),
@@ -136,10 +137,10 @@ let package = Package(
     module(
       "Gateway",
       [
-        "Client", "GRPC", "Messages", "Units", logging,
-        .product(name: "Hummingbird", package: "hummingbird"),
-        .product(name: "HummingbirdTLS", package: "hummingbird"),
-      ] + nio),
+        "Client", "GRPC", "Certificates", "Messages", "Units", logging,
+        .product(name: "HummingbirdCore", package: "hummingbird"),
+        .product(name: "HTTPTypes", package: "swift-http-types"),
+      ] + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Worker", ["Client", "GRPC", "Sandbox", "Archives", "Messages", "Units", logging] + nio),
 
@@ -168,8 +169,8 @@ let package = Package(
     program(
       "clusterd",
       [
-        "CLinux", "Node", "Services", "Worker", "Client", "Sandbox", "GRPC", "Certificates",
-        "Messages", "Units", arguments, logging,
+        "CLinux", "Node", "Services", "Worker", "Gateway", "Client", "Sandbox", "GRPC",
+        "Certificates", "Messages", "Units", arguments, logging,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -269,6 +270,9 @@ let package = Package(
         "Storage", "Client", "GRPC", "Messages", "Units", logging,
       ] + nio),
     tests("ClientTests", ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio),
+    tests(
+      "GatewayTests",
+      ["TestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + nio),
     tests(
       "WorkerTests",
       [

@@ -13,6 +13,8 @@ public struct CallOptions: Sendable {
   /// Whether later calls go to the leader that the answer names. Turn it off to ask one particular
   /// node.
   public var followsLeader = true
+  /// Whether a unary call of `Client` ends with CANCELLED when its task is cancelled.
+  public var endsWithTask = false
   /// Further metadata, such as `authorization` or `carillon-read`.
   public var metadata = Metadata()
 

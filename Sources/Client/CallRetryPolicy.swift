@@ -23,6 +23,8 @@ public struct CallRetryPolicy: Hashable, Sendable {
   /// can be repeated safely is also sent to another address. Further attempts follow, each after twice
   /// the time, while there are addresses. Nil turns it off.
   public var hedge: Timeout? = .milliseconds(150)
+  /// Whether to wait and try again after RESOURCE_EXHAUSTED. A proxy leaves that to its caller.
+  public var waitsForQuota = true
 
   public init() {}
 
@@ -89,7 +91,8 @@ public struct CallRetryPolicy: Hashable, Sendable {
       return mayRepeat ? .nextAddress(after: wait) : .giveUp
     case .resourceExhausted:
       // The server refused, so nothing was done. Retry only if it says when.
-      return outcome.isFromServer && outcome.retryAfter != nil ? .sameAddress(after: wait) : .giveUp
+      let mayRetry = waitsForQuota && outcome.isFromServer && outcome.retryAfter != nil
+      return mayRetry ? .sameAddress(after: wait) : .giveUp
     case .internal, .unknown, .cancelled:
       // From this side it looks as if the connection broke during the call.
       return !outcome.isFromServer && isRepeatable ? .nextAddress(after: wait) : .giveUp

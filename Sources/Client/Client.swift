@@ -5,8 +5,8 @@ public import Units
 /// A client of a cluster for code outside the event loop: calls are `async` functions over a
 /// `ClusterChannel`.
 ///
-/// Meant for commands and tests. Code that makes many calls should run on the loop and use
-/// `ClusterChannel` directly.
+/// Each call hops to the loop and back. Code that makes many calls should run its tasks on the loop,
+/// or use `ClusterChannel` directly.
 public struct Client: Sendable {
   /// The response of a call, with its trailers and status.
   public struct Answer: Sendable {
@@ -43,17 +43,39 @@ public struct Client: Sendable {
     _ path: String, _ request: Bytes, _ options: CallOptions = CallOptions()
   ) async throws(CallError) -> Answer {
     let channel = channel
-    let result: Result<Answer, CallError> = await withCheckedContinuation { continuation in
-      eventLoop.execute {
-        channel.value.unary(path, request, options) { result in
-          continuation.resume(
-            returning: result.map {
-              Answer(message: $0.message, trailers: $0.trailers, status: $0.status)
-            })
+    let eventLoop = eventLoop
+    let open = NIOLoopBoundBox<UnaryCall?>.makeEmptyBox(eventLoop: eventLoop)
+    let result: Result<Answer, CallError> = await withTaskCancellationHandler {
+      await withCheckedContinuation { continuation in
+        eventLoop.execute {
+          open.value = channel.value.unary(path, request, options) { result in
+            // The call has to be released on its loop.
+            open.value = nil
+            continuation.resume(
+              returning: result.map {
+                Answer(message: $0.message, trailers: $0.trailers, status: $0.status)
+              })
+          }
         }
+        // The handler below may have run before the call was queued.
+        if options.endsWithTask, Task.isCancelled { eventLoop.execute { open.value?.cancel() } }
       }
+    } onCancel: {
+      if options.endsWithTask { eventLoop.execute { open.value?.cancel() } }
     }
     return try result.get()
+  }
+
+  /// Starts a stream of responses that is opened again from the position of `cursor` whenever a
+  /// node or the leader is lost. It has no deadline.
+  ///
+  /// - Parameter patience: how long attempts may fail in a row before the stream ends with the last
+  ///   error.
+  public func follow(
+    _ cursor: some StreamCursor, _ options: CallOptions = CallOptions(),
+    patience: Timeout = .seconds(30)
+  ) -> ResumingStream {
+    ResumingStream(cursor, options, patience: patience, channel: channel, eventLoop: eventLoop)
   }
 
   /// Starts a call with a stream of responses. `request` is sent at once; with `keepsOpen` more
@@ -81,7 +103,7 @@ public struct Client: Sendable {
 
   public func close() async {
     let channel = channel
-    try? await eventLoop.submit { channel.value.close() }.get()
+    try? await eventLoop.submit { channel.close() }.get()
   }
 
   /// A new idempotency key: 26 characters with 128 random bits.

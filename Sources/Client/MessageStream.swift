@@ -45,6 +45,19 @@ public final class MessageStream: AsyncSequence, Sendable {
     eventLoop.execute { open.value.call?.send(message) }
   }
 
+  /// Waits until there is room for more requests. Returns false if the call has ended. One task at a
+  /// time may wait.
+  public func waitUntilWritable() async -> Bool {
+    let open = open
+    return await withTaskCancellationHandler {
+      await withCheckedContinuation { continuation in
+        eventLoop.execute { open.value.box.wait(continuation) }
+      }
+    } onCancel: {
+      cancel()
+    }
+  }
+
   /// Ends the requests of this side.
   public func halfClose() {
     let open = open
@@ -83,9 +96,10 @@ public final class MessageStream: AsyncSequence, Sendable {
 
 /// A streaming call while it is open; on the loop only.
 struct OpenStream {
-  var call: ClientCall?
+  fileprivate let box = CallBox()
+  var call: ClientCall? { box.call }
 
-  mutating func start(
+  func start(
     on channel: ClusterChannel, path: String, first: Bytes?, options: CallOptions, keepsOpen: Bool,
     source: MessageStream.Producer.Source
   ) {
@@ -93,12 +107,14 @@ struct OpenStream {
     let address = channel.addresses[place]
     // The handlers need the call before it exists, so they reach it through a box. No message
     // arrives before the box is filled.
-    let box = CallBox()
+    let box = box
     let handlers = ClientStreamHandlers(
       onMessage: { message in
         if case .stopProducing = source.yield(message) { box.call?.pause() }
       },
+      onWritable: { box.wake(isOpen: true) },
       onEnd: { reply in
+        box.wake(isOpen: false)
         if reply.isFromServer, options.followsLeader { channel.learn(from: reply.trailers) }
         if reply.status.code == .unavailable { channel.avoid(place) }
         if reply.status.isOK {
@@ -115,7 +131,6 @@ struct OpenStream {
       deadline: options.timeout == .zero ? .distantFuture : channel.turn.now + options.timeout,
       handlers: handlers)
     box.call = started
-    call = started
     if let first { started.send(first) }
     if !keepsOpen { started.halfClose() }
   }
@@ -123,4 +138,12 @@ struct OpenStream {
 
 private final class CallBox {
   var call: ClientCall?
+  private var sender: CheckedContinuation<Bool, Never>?
+
+  func wait(_ continuation: CheckedContinuation<Bool, Never>) {
+    guard let call, !call.isEnded else { return continuation.resume(returning: false) }
+    if call.isWritable { continuation.resume(returning: true) } else { sender = continuation }
+  }
+
+  func wake(isOpen: Bool) { sender.take()?.resume(returning: isOpen) }
 }

@@ -1,5 +1,4 @@
 internal import CLinux
-import GRPC
 import Glibc
 import Logging
 import Node
@@ -31,12 +30,12 @@ enum Daemon {
     } catch { fail(error) }
   }
 
-  /// Raises the limit of open files as far as possible and returns how many connections a node may
+  /// Raises the limit of open files as far as possible and returns how many connections a process may
   /// accept with it. 384 files are reserved for the log and the state (which keeps 256 open),
   /// backups, the other nodes and the worker, because the disk comes first.
   static func connections(logger: Logger) -> Int {
     let files = Int(clamping: carillon_raise_open_files())
-    let most = max(16, min(ServerOptions().maxConnections, files - 384))
+    let most = max(16, files - 384)
     if most < 1_000 {
       logger.warning(
         "few files may be open: raise the hard limit (LimitNOFILE, ulimit -Hn)",

@@ -78,6 +78,26 @@ struct NodeFlags: ParsableArguments {
   var allowPlaintext = false
 
   @Option(
+    defaultAsFlag: "true",
+    help: ArgumentHelp(
+      "Serve the REST API: at this address, or without one on loopback at the node's port + 80.",
+      valueName: "host:port"))
+  var console: String?
+
+  @Option(
+    help: ArgumentHelp("The certificate for HTTPS, instead of the node's.", valueName: "file"))
+  var consoleCertificate: String?
+
+  @Option(help: ArgumentHelp("The key of that certificate.", valueName: "file"))
+  var consoleKey: String?
+
+  @Option(
+    help: ArgumentHelp(
+      "Further names by which HTTP clients reach this node, separated by commas.",
+      valueName: "name,..."))
+  var consoleHosts: String?
+
+  @Option(
     help: ArgumentHelp(
       "The lowest level that is logged: trace, debug, info, notice, warning, error, critical.",
       valueName: "level"))

@@ -33,6 +33,7 @@ struct NodeService: Service {
       metadata["transport"] = .string(tls.allowsPlaintext ? "mixed" : "tls")
     }
     logger.notice("listening", metadata: metadata)
+    let console = try await startConsole(node)
     let worker = try await startWorker(node)
     let end = await withTaskGroup(of: NodeEnd?.self) { tasks in
       tasks.addTask { await node.whenEnded() }
@@ -40,7 +41,10 @@ struct NodeService: Service {
         guard (try? await gracefulShutdown()) != nil else { return nil }
         logger.notice("stopping")
         await worker?.drain(within: settings.options.server.drainGrace)
+        // Together: the node's drain is what answers the console's long polls.
+        async let closed: Void? = console?.stop(within: settings.options.server.drainGrace)
         await node.drain()
+        await closed
         return nil
       }
       var end = NodeEnd(.ok, "stopped")
@@ -60,6 +64,16 @@ struct NodeService: Service {
     logger.notice("stopped")
   }
 
+  private func startConsole(_ node: RunningNode) async throws -> RunningConsole? {
+    guard let console = settings.console else { return nil }
+    do {
+      return try await RunningConsole.start(console, of: node, settings.options, logger: logger)
+    } catch {
+      await node.stop()
+      throw error
+    }
+  }
+
   /// Starts the node's own slots: a worker like any other, which connects to the node's address.
   private func startWorker(_ node: RunningNode) async throws -> RunningWorker? {
     guard settings.options.workerSlots > 0 else { return nil }
@@ -69,11 +83,11 @@ struct NodeService: Service {
     options.version = Version.text
     options.capacity = settings.options.workerSlots
     options.queues = settings.workerQueues
+    if !settings.keyFiles.isEmpty { options.hidden = settings.privateDirectories }
     var client = ClientOptions()
     if let credentials = node.credentials {
       // It accepts every node, because it follows the leader.
       client.security = .tls(credentials, expects: .node(nil), orPlaintext: false)
-      options.hidden = settings.privateDirectories
     } else {
       // In plain text this is all that tells a node's own worker from a client.
       client.usesChecksums = true

@@ -36,11 +36,17 @@ extension NodeSettings {
     return tls
   }
 
-  /// What only the node itself may read: its data, and the directory of its key.
+  /// The files of the node's key and of its console's.
+  var keyFiles: [String] { [options.tls?.files.key, console?.files?.key].compactMap { $0 } }
+
+  /// What only the node itself may read: its data, and the directories of its keys.
   var privateDirectories: [String] {
-    let key = options.tls?.files.key
-    return [Daemon.absolute(options.dataDirectory)]
-      + (key.map { ResolvedPath.directories(of: $0).map(\.description) } ?? [])
+    var directories = [Daemon.absolute(options.dataDirectory)]
+    for directory in keyFiles.flatMap({ ResolvedPath.directories(of: $0) }).map(\.description)
+    where !directories.contains(directory) {
+      directories.append(directory)
+    }
+    return directories
   }
 
   private static func readMinimum(_ reader: SettingReader) throws(UsageFailure) -> TLSMinimum? {
@@ -103,7 +109,7 @@ extension NodeSettings {
   }
 
   /// An empty path is an error, since `--tls-directory "$UNSET"` must not turn TLS off.
-  private static func readPath(
+  static func readPath(
     _ key: String, _ reader: SettingReader
   ) throws(UsageFailure) -> String? {
     let path = try reader.string(key)
@@ -112,7 +118,7 @@ extension NodeSettings {
   }
 
   /// Handlers do not see the directory of the node's key, so nothing that they need may be there.
-  private static func checkIsApart(_ key: String, data: String) throws(UsageFailure) {
+  static func checkIsApart(_ key: String, data: String) throws(UsageFailure) {
     let needed = [
       data, "/bin", "/dev", "/etc", "/lib", "/proc", "/run", "/sys", "/tmp", "/usr", "/var",
     ]

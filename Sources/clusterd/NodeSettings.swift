@@ -11,16 +11,18 @@ struct NodeSettings {
   /// The queues that the node's own worker serves; empty for all.
   var workerQueues: [String] = []
   var logLevel: Logger.Level
+  var console: ConsoleSettings?
 
   /// The keys of the file. In the environment a key begins with CARILLON_ and is in upper case,
   /// with `_` between its words.
-  static let keys = [
-    "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "allowPlaintext",
-    "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum", "log.level",
-    "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
-    "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
-    "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
-  ]
+  static let keys =
+    [
+      "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "allowPlaintext",
+      "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum", "log.level",
+      "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
+      "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
+      "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
+    ] + ConsoleSettings.keys
 
   static func load(_ flags: NodeFlags) async throws -> NodeSettings {
     NodeSettings.unsetEmptyVariables()
@@ -58,6 +60,10 @@ struct NodeSettings {
     set("tls.authority", flags.tlsAuthority)
     set("tls.minimum", flags.tlsMinimum)
     set("log.level", flags.logLevel)
+    set("console", flags.console)
+    set("consoleCertificate", flags.consoleCertificate)
+    set("consoleKey", flags.consoleKey)
+    set("consoleHosts", flags.consoleHosts)
     if let join = flags.join {
       let list = join.split(separator: ",").map(String.init)
       values["join"] = ConfigValue(.stringArray(list), isSecret: false)
@@ -121,6 +127,7 @@ struct NodeSettings {
       throw UsageFailure(
         .usage, "\(listen) is no address that others can connect to: give --advertise beside it")
     }
+    console = try ConsoleSettings(reader, node: options)
   }
 
   /// Reads the disk settings; sizes are in bytes.

@@ -40,6 +40,7 @@ struct DevCommand: AsyncParsableCommand {
 
       Examples:
         clusterd dev
+        clusterd dev --console
         clusterd dev --data ~/carillon --listen 127.0.0.1:7600
       """)
 
@@ -81,11 +82,14 @@ enum NodeProcess {
     } catch { Daemon.fail(error) }
     // Handlers run as the same user. One could allow core dumps of this process, end it by a signal
     // and find the key in the dump.
-    if settings.options.tls != nil, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
+    if !settings.keyFiles.isEmpty, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
     await Daemon.run(level: settings.logLevel, label: "clusterd") { logger in
       var (settings, logger) = (settings, logger)
       logger[metadataKey: "node"] = "\(settings.options.name)"
-      settings.options.server.maxConnections = Daemon.connections(logger: logger)
+      let connections = Daemon.connections(logger: logger)
+      settings.options.server.maxConnections = min(
+        settings.options.server.maxConnections,
+        settings.console?.share(of: connections) ?? connections)
       return NodeService(settings: settings, logger: logger)
     }
   }

@@ -4,7 +4,7 @@ import TestKit
 import Testing
 
 /// A page of `docs/` whose commands run as written, in one shell, against real processes. Only the
-/// ports from 7601 on are replaced by free ones.
+/// ports from 7601 on, and 7681, are replaced by free ones.
 struct ManualPage {
   let name: String
   let blocks: [String]
@@ -40,6 +40,10 @@ struct ManualPage {
     for (place, address) in try await Ports.free(ports).enumerated() {
       script = script.replacingOccurrences(
         of: "127.0.0.1:760\(place + 1)", with: address.description)
+    }
+    // The REST API's port is 80 above a node's, which need not be free here.
+    if script.contains("127.0.0.1:7681"), let address = try await Ports.free(1).first {
+      script = script.replacingOccurrences(of: "127.0.0.1:7681", with: address.description)
     }
     let shell = try Program(
       "/bin/bash", ["-c", script], log: directory + "/\(name).log")

@@ -6,13 +6,19 @@ import sys
 import tempfile
 
 import carriers
+import comments
 import methods
 import model
 import rules
 import swift
 
 ROOTS = ("carillon", "google", "grpc")
-OWNED = ("Sources/CMessages/generated", "Sources/CMessages/include", "Sources/Messages/Generated")
+OWNED = (
+    "Sources/CMessages/generated",
+    "Sources/CMessages/include",
+    "Sources/Messages/Generated",
+    "Sources/Gateway/Generated",
+)
 BY_HAND = {
     "Sources/CMessages/include/arena.h",
     "Sources/CMessages/include/descriptors.h",
@@ -51,6 +57,7 @@ def make():
     outputs.update(table.source())
     outputs.update(swift.Generator(files, members, descriptors, table).outputs())
     outputs.update(methods.methods(files, table))
+    outputs.update(comments.comments(files))
     return outputs
 
 

@@ -1,0 +1,88 @@
+import Client
+import GRPC
+import HTTPTypes
+import Messages
+import Units
+
+extension HTTPField.Name {
+  static let idempotencyKey = named("Idempotency-Key")
+  static let timeout = named("Carillon-Timeout")
+  static let read = named("Carillon-Read")
+  static let minIndex = named("Carillon-Min-Index")
+  static let traceparent = named("Traceparent")
+  static let lastEventID = named("Last-Event-ID")
+  static let link = named("Link")
+  static let fetchSite = named("Sec-Fetch-Site")
+
+  static func named(_ name: String) -> HTTPField.Name {
+    guard let name = HTTPField.Name(name) else {
+      preconditionFailure("\(name) is no header's name")
+    }
+    return name
+  }
+}
+
+extension HTTPFields {
+  private static let trailers = [
+    "Carillon-Index", "Carillon-Term", "Carillon-Node", "Carillon-Leader",
+  ].map(HTTPField.Name.named)
+
+  mutating func append(trailers: Metadata) {
+    trailers.forEach { key, value in
+      guard let name = HTTPFields.trailers.first(where: { $0.canonicalName == key }) else { return }
+      append(HTTPField(name: name, value: value))
+    }
+  }
+
+  /// The value of a header that may come only once.
+  func single(_ name: HTTPField.Name) throws(Failure) -> String? {
+    var found: String?
+    for field in self where field.name == name {
+      guard found == nil else { throw .field(name.rawName, .fieldInvalid, "it comes twice") }
+      found = field.value
+    }
+    return found
+  }
+}
+
+extension CallOptions {
+  static let defaultTimeout = Timeout.seconds(30)
+  static let longestTimeout = Timeout.hours(1)
+  /// Nothing else reaches the node: the other fields of a call are what nodes say about its caller.
+  private static let passed: [HTTPField.Name] = [.authorization, .read, .minIndex, .traceparent]
+
+  /// The options of a call on behalf of whoever sent these headers.
+  init(passing headers: HTTPFields, isRead: Bool) throws(Failure) {
+    self.init()
+    self.isRead = isRead
+    followsLeader = false
+    endsWithTask = true
+    // The node waits for a leader and forwards by itself. The second attempt is for a lost connection.
+    retry.attempts = 2
+    retry.hedge = nil
+    retry.waitsForQuota = false
+    for name in CallOptions.passed {
+      guard let value = try CallOptions.printable(name, in: headers) else { continue }
+      metadata.add(name.canonicalName, value, isVolatile: true)
+    }
+    idempotencyKey = try CallOptions.printable(.idempotencyKey, in: headers)
+    timeout = CallOptions.defaultTimeout
+    guard let text = try headers.single(.timeout) else { return }
+    guard let span = Timeout(text: text), span > .zero, span <= CallOptions.longestTimeout else {
+      throw .field(
+        HTTPField.Name.timeout.rawName, .fieldInvalid,
+        "'\(text.prefix(bytes: 40))' is not a span such as 90s, of at most an hour")
+    }
+    timeout = span
+  }
+
+  private static func printable(
+    _ name: HTTPField.Name, in headers: HTTPFields
+  ) throws(Failure) -> String? {
+    guard let value = try headers.single(name) else { return nil }
+    guard value.utf8.count <= 1_024, Metadata.isLegal(value: value) else {
+      throw .field(name.rawName, .fieldInvalid, "it must be printable ASCII, at most 1,024 bytes")
+    }
+    return value
+  }
+}

@@ -1,0 +1,123 @@
+import Client
+import GRPC
+import HTTPTypes
+import HummingbirdCore
+import Messages
+import NIOCore
+import Units
+
+/// A refusal, by the node or by the gateway, as HTTP shows it.
+struct HTTPProblem: Error {
+  var status: HTTPResponse.Status
+  var failure: Failure
+  var headers = HTTPFields()
+  /// The node's own details, which may hold more than `failure` does.
+  private var details: [Google.AnyMessage]?
+
+  init(_ failure: Failure) {
+    self.failure = failure
+    status = HTTPProblem.status(of: failure)
+  }
+
+  /// A refusal for which HTTP has a more exact status than gRPC.
+  init(_ status: HTTPResponse.Status, _ failure: Failure) {
+    self.status = status
+    self.failure = failure
+  }
+
+  /// - Parameter isWrite: whether the call may have changed something if its answer was lost.
+  init(_ error: CallError, isWrite: Bool = false) {
+    let code = StatusCode(rawValue: error.status.code.rawValue) ?? .unknown
+    var failure = Failure(code: code, message: error.status.message, details: error.status.details)
+    if !error.isFromServer, code == .unavailable || code == .deadlineExceeded {
+      failure.reason = code == .unavailable ? .notReady : .expired
+      failure.message = "the node has not answered: \(error.status.message)"
+      if isWrite {
+        failure.message += "; the write may have taken effect"
+        failure.metadata.append(HTTPProblem.unknownOutcome)
+      }
+    }
+    self.init(failure)
+    if error.isFromServer {
+      details = (try? Google.Status(decoding: error.status.details))?.details
+    }
+    headers.append(trailers: error.trailers)
+  }
+
+  private static let unknownOutcome = Failure.Entry("outcome", "unknown")
+
+  static let shuttingDown = HTTPProblem(
+    Failure(.unavailable, .shuttingDown, "this node is stopping: ask another one"))
+
+  /// The mapping of google/rpc/code.proto, and 413 for what is too large.
+  private static func status(of failure: Failure) -> HTTPResponse.Status {
+    if failure.reason == .payloadTooLarge || failure.reason == .resultTooLarge {
+      return .contentTooLarge
+    }
+    return switch failure.code {
+    case .invalidArgument, .failedPrecondition, .outOfRange: .badRequest
+    case .unauthenticated: .unauthorized
+    case .permissionDenied: .forbidden
+    case .notFound: .notFound
+    case .alreadyExists, .aborted: .conflict
+    case .resourceExhausted: .tooManyRequests
+    case .cancelled: HTTPResponse.Status(code: 499, reasonPhrase: "Client Closed Request")
+    case .unimplemented: .notImplemented
+    case .unavailable: .serviceUnavailable
+    case .deadlineExceeded: .gatewayTimeout
+    // Bytes that do not match their hash are the caller's.
+    case .dataLoss where failure.reason == .bundleCorrupt: .badRequest
+    case .ok, .unknown, .internal, .dataLoss: .internalServerError
+    }
+  }
+
+  /// The same problem for a request whose body stays unread.
+  var closing: HTTPProblem {
+    var problem = self
+    problem.headers[.connection] = "close"
+    return problem
+  }
+
+  var json: Bytes {
+    var writer = AnswerWriter(.api)
+    let name = Status.Code(rawValue: failure.code.rawValue)?.name ?? "UNKNOWN"
+    writer.output.put(text: #"{"error":{"code":\#(status.code),"status":"\#(name)","message":"#)
+    writer.output.string(failure.message)
+    writer.output.put(text: #","details":["#)
+    for detail in details ?? failure.status.details {
+      let name = detail.typeUrl.split(separator: "/").last ?? ""
+      guard let type = Schema.api[String(name)] else { continue }
+      writer.output.separate()
+      writer.output.put(text: #"{"@type":"#)
+      writer.output.string(detail.typeUrl)
+      writer.members(of: WireView(detail.value), as: type)
+      writer.output.put("}")
+    }
+    writer.output.put(text: "]}}")
+    return writer.output.bytes
+  }
+
+  var response: Response {
+    var headers = headers
+    // Clients repeat what has `Retry-After`.
+    let mayRepeat =
+      status == .serviceUnavailable && !failure.metadata.contains(HTTPProblem.unknownOutcome)
+    if let wait = failure.retryAfter ?? (mayRepeat ? .seconds(1) : nil) {
+      headers[.retryAfter] = String(max(1, (wait.milliseconds + 999) / 1_000))
+    }
+    if status == .unauthorized { headers[.wwwAuthenticate] = "Bearer" }
+    return Response(json: json, status: status, headers: headers)
+  }
+}
+
+extension Response {
+  private static let jsonType = HTTPField(name: .contentType, value: "application/json")
+
+  init(json: Bytes, status: HTTPResponse.Status = .ok, headers: consuming HTTPFields) {
+    headers.append(Response.jsonType)
+    var buffer = ByteBufferAllocator().buffer(capacity: json.count + 1)
+    buffer.writeBytes(json)
+    buffer.writeInteger(UInt8(ascii: "\n"))
+    self.init(status: status, headers: headers, body: ResponseBody(byteBuffer: buffer))
+  }
+}

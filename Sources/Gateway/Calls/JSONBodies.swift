@@ -1,0 +1,81 @@
+import HTTPTypes
+import HummingbirdCore
+import Messages
+import NIOCore
+import Synchronization
+import Units
+
+/// Reads the bodies of requests, within bounds on each and on all together: they arrive before anybody
+/// is authenticated.
+final class JSONBodies: Sendable {
+  private let limits: GatewayLimits
+  private let held = Atomic(0)
+
+  init(_ limits: GatewayLimits) { self.limits = limits }
+
+  func check(_ head: HTTPRequest, of route: Route) throws(HTTPProblem) {
+    guard head.hasBody else { return }
+    if case .none = route.body {
+      throw HTTPProblem(
+        .field("body", .fieldInvalid, "this request has none; its fields belong in the query"))
+    }
+    if head.contentLength ?? 0 > limits.body { throw tooLarge }
+    let type = head.headerFields[.contentType] ?? ""
+    guard JSONBodies.isJSON(type) else {
+      throw JSONBodies.unsupported(
+        "Content-Type", "'\(type.prefix(bytes: 80))' is not application/json in UTF-8")
+    }
+    try JSONBodies.checkIsPlain(head)
+  }
+
+  static func checkIsPlain(_ head: HTTPRequest) throws(HTTPProblem) {
+    guard let coding = head.headerFields[.contentEncoding], coding != "identity" else { return }
+    throw unsupported("Content-Encoding", "compressed bodies are not read")
+  }
+
+  /// The body, which counts as held until it is given to `release`.
+  func read(_ request: Request) async throws -> Bytes {
+    guard request.head.hasBody else { return [] }
+    let deadline = NIODeadline.now() + .microseconds(limits.bodyTime.microseconds)
+    var body = Bytes()
+    do {
+      for try await part in request.body {
+        body.append(contentsOf: part.readableBytesView)
+        let all = held.add(part.readableBytes, ordering: .relaxed).newValue
+        guard body.count <= limits.body else { throw tooLarge.closing }
+        guard all <= limits.allBodies else {
+          throw RESTAPI.full("bytes of requests", limits.allBodies).closing
+        }
+        guard NIODeadline.now() < deadline else {
+          let message = "the body did not arrive within \(limits.bodyTime)"
+          throw HTTPProblem(.requestTimeout, Failure(.deadlineExceeded, .expired, message)).closing
+        }
+      }
+      // The sequence also ends when the connection does.
+      guard body.count == request.head.contentLength ?? body.count else {
+        throw CancellationError()
+      }
+    } catch {
+      release(body)
+      throw error
+    }
+    return body
+  }
+
+  func release(_ body: Bytes) { held.subtract(body.count, ordering: .relaxed) }
+
+  private var tooLarge: HTTPProblem {
+    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(limits.body) bytes"))
+  }
+
+  private static func isJSON(_ type: String) -> Bool {
+    if type == "application/json" { return true }
+    let parts = type.lowercased().filter { $0 != " " && $0 != "\"" }.split(separator: ";")
+    return parts.first == "application/json"
+      && parts.dropFirst().allSatisfy { !$0.hasPrefix("charset=") || $0 == "charset=utf-8" }
+  }
+
+  private static func unsupported(_ header: String, _ what: String) -> HTTPProblem {
+    HTTPProblem(.unsupportedMediaType, .field(header, .fieldInvalid, what))
+  }
+}

@@ -1,0 +1,77 @@
+import Client
+import GRPC
+import Synchronization
+import Units
+
+/// The streams that are open, so that there is a bound on them and a shutdown can end them.
+final class OpenStreams: Sendable {
+  /// A stream that is counted until the object is released.
+  final class Stream: Sendable {
+    private let responses: ResumingStream
+    private let slot: NodeConnections.Slot
+    private let owner: OpenStreams
+
+    fileprivate init(
+      _ responses: ResumingStream, _ slot: NodeConnections.Slot, _ owner: OpenStreams
+    ) {
+      self.responses = responses
+      self.slot = slot
+      self.owner = owner
+    }
+
+    deinit {
+      let id = ObjectIdentifier(responses)
+      owner.state.withLock { $0.open[id] = nil }
+    }
+
+    /// As `ResumingStream.next`.
+    func next(within wait: Timeout?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
+      do {
+        return try await responses.next(within: wait)
+      } catch {
+        throw owner.state.withLock { $0.isStopping } ? .shuttingDown : HTTPProblem(error)
+      }
+    }
+  }
+
+  private struct State {
+    var open: [ObjectIdentifier: ResumingStream] = [:]
+    var isStopping = false
+  }
+
+  /// Longer than a cluster needs to get a leader, also when several nodes restart.
+  private static let patience = Timeout.seconds(60)
+
+  private let connections: NodeConnections
+  private let most: Int
+  private let state = Mutex(State())
+
+  init(over connections: NodeConnections, most: Int) {
+    self.connections = connections
+    self.most = most
+  }
+
+  func slot() throws(HTTPProblem) -> NodeConnections.Slot {
+    guard let slot = connections.take() else { throw RESTAPI.full("streams", most) }
+    return slot
+  }
+
+  func open(_ cursor: some StreamCursor, _ options: CallOptions) throws(HTTPProblem) -> Stream {
+    let slot = try slot()
+    let responses = slot.client.follow(cursor, options, patience: OpenStreams.patience)
+    let isStopping = state.withLock { state in
+      state.open[ObjectIdentifier(responses)] = responses
+      return state.isStopping
+    }
+    if isStopping { responses.cancel() }
+    return Stream(responses, slot, self)
+  }
+
+  func endAll() {
+    let open = state.withLock { state in
+      state.isStopping = true
+      return Array(state.open.values)
+    }
+    for responses in open { responses.cancel() }
+  }
+}

@@ -1,0 +1,400 @@
+// Made by tools/generate from proto/; do not edit.
+// swift-format-ignore-file
+
+/// The comments of `proto/`, which the embedded descriptors lack.
+enum Comments {
+  /// One a line: a full name, a space, and the comment.
+  static let text = ##"""
+    carillon.v1.Access Who may do what. A binding gives a role over modules or names.
+    carillon.v1.Selection What a bulk action touches: a filter, or ids, not both.
+    carillon.v1.Count How many records are in a state (or wait for a reason), from counters, never by scanning.
+    carillon.v1.ListNote What a list says about itself beside its records.
+    carillon.v1.ListNote.stopped_early A term of the filter had no index and the bounded scan stopped before the end.
+    carillon.v1.TimeRange A time range: from `start_time` (inclusive) to `end_time` (exclusive).
+    carillon.v1.RetryPolicy Backoff between attempts, and how many there are.
+    carillon.v1.RetryPolicy.retries Retries after the first attempt: 3 is four attempts in all. Presence: 0 is a meaningful value.
+    carillon.v1.RetryPolicy.jitter_percent Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
+    carillon.v1.RetryPolicy.multiplier_permille Thousandths by which an exponential delay grows; 0 is 2,000.
+    carillon.v1.RetryPolicy.lost_limit LOST and MEMORY in a row before the execution is POISONED; 0 is 3.
+    carillon.v1.RetryPolicy.final_exit_codes Exit codes that end the execution at once.
+    carillon.v1.Timeouts.attempt Of each attempt; 300 s where it is absent.
+    carillon.v1.Timeouts.total From first due time to the end, waits and retries included.
+    carillon.v1.Timeouts.progress Without progress message, log byte or beat.
+    carillon.v1.Timeouts.start_within Not started this long after it was due: EXPIRED.
+    carillon.v1.Timeouts.finish_within Only a notice.
+    carillon.v1.Timeouts.kill_grace Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
+    carillon.v1.Concurrency How many may run at once.
+    carillon.v1.Concurrency.limit Of the job; 0 is without limit.
+    carillon.v1.Concurrency.limit_per_key Per key; 0 is without limit.
+    carillon.v1.Concurrency.key_pointer Where the key is in the payload, as a JSON pointer; a key in the request wins.
+    carillon.v1.RateLimit A token bucket.
+    carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket.
+    carillon.v1.Deduplication At most one live execution per key.
+    carillon.v1.Placement Which workers may run it.
+    carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`.
+    carillon.v1.Target On how many matching workers.
+    carillon.v1.Target.stop_after Failures after which no further wave begins; 0 is never.
+    carillon.v1.PoolClaim Units of a pool that one execution takes.
+    carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
+    carillon.v1.ResourceLimits.strict What a module demands: refuse to run where the host cannot enforce all of it.
+    carillon.v1.Retention How long finished executions are kept; the stricter of age and count.
+    carillon.v1.SecretReference A secret by name and where the handler finds it.
+    carillon.v1.SecretReference.environment The name of an environment variable.
+    carillon.v1.SecretReference.descriptor The number of a file descriptor, from 5.
+    carillon.v1.LogPolicy What happens to log lines beyond the limit.
+    carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
+    carillon.v1.ExclusionWindow.cron When it opens.
+    carillon.v1.TraceContext W3C trace context.
+    carillon.v1.EventDraft One event to publish.
+    carillon.v1.EventDraft.not_before_time Not visible before.
+    carillon.v1.EventDraft.causation What caused it: an event's or an execution's id.
+    carillon.v1.ItemError What went wrong with one item, as a call would have said it.
+    carillon.v1.ItemError.code gRPC's code.
+    carillon.v1.ItemError.reason The stable upper-case reason.
+    carillon.v1.AccessService.EnableAccess Switches access control on, and makes an admin with a token in the same step.
+    carillon.v1.AccessService.DisableAccess Tokens, bindings and audit events stay.
+    carillon.v1.AccessService.CheckAccess Whether a call is permitted under access control, also while that is off.
+    carillon.v1.AccessService.GetAccessReport Who would be refused if access control were switched on.
+    carillon.v1.Token What proves a principal: a bearer token, or a client's certificate with `subject`.
+    carillon.v1.Token.expire_time Absent for a subject without a lifetime: its certificate has an end.
+    carillon.v1.Token.subject As `clusterctl cert show -o json` prints it.
+    carillon.v1.Token.previous_expire_time After a rotation: until when the secret before it serves.
+    carillon.v1.CreateTokenRequest.lifetime 90 days by default, ten years at most.
+    carillon.v1.CreateTokenRequest.secret_hash SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes no second token. Empty with `token.subject`.
+    carillon.v1.CreateTokenRequest.binding Made in the same step, or neither is.
+    carillon.v1.CreateTokenResponse.secret Always empty: only the caller knows the secret.
+    carillon.v1.RotateTokenRequest.token The id of a token, or a principal that has only one.
+    carillon.v1.RotateTokenRequest.overlap How long the old one still serves.
+    carillon.v1.RotateTokenRequest.lifetime By default the one that the token had.
+    carillon.v1.RotateTokenRequest.secret_hash As in `CreateTokenRequest`.
+    carillon.v1.RevokeTokenRequest.token The id of a token.
+    carillon.v1.RevokeTokenRequest.principal Instead: all tokens, subjects and bindings of this principal.
+    carillon.v1.Binding Gives a principal a role. A record has to match each list that is not empty.
+    carillon.v1.Binding.name `PRINCIPAL-ROLE` by default.
+    carillon.v1.Binding.names Patterns over the names of jobs and events; for a worker, of handlers. `*` stands for any text.
+    carillon.v1.Binding.Quota Limits at each node; 0 sets none. Of a principal's bindings the lowest limit counts.
+    carillon.v1.Binding.Quota.streams Open streams and long polls.
+    carillon.v1.Binding.Quota.bytes_per_second Of what the principal sends.
+    carillon.v1.CreateBindingRequest.binding Replaces the principal's binding of the same name.
+    carillon.v1.WhoAmIResponse.means By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
+    carillon.v1.EnableAccessRequest.principal Becomes an admin; `admin` by default.
+    carillon.v1.EnableAccessRequest.secret_hash Of that admin's token, as in `CreateTokenRequest`.
+    carillon.v1.AccessStatus.token What `EnableAccess` made.
+    carillon.v1.CheckAccessRequest.method `ExecuteJob`, or `JobService.ExecuteJob`.
+    carillon.v1.CheckAccessRequest.resource By the method's service: a job (also for schedules and executions), a queue (also for workers), a module, or the name of an event. Empty asks whether there is any for which the call is permitted.
+    carillon.v1.CheckAccessRequest.principal Only admins may ask for others.
+    carillon.v1.CheckAccessResponse.binding The binding that permits it.
+    carillon.v1.CheckAccessResponse.reason Why it is not permitted.
+    carillon.v1.AccessReport.silent_nodes Nodes whose callers are missing.
+    carillon.v1.AccessReport.obstacles Why access control cannot be switched on.
+    carillon.v1.AccessReport.Caller Calls of the last hour.
+    carillon.v1.AccessReport.Caller.principal `anonymous` without valid credentials.
+    carillon.v1.AuditEvent.code gRPC's code.
+    carillon.v1.AuditEvent.count How many calls it stands for.
+    carillon.v1.OperationService.CancelOperation What is done stays done.
+    carillon.v1.OperationService.WaitOperation Answers when it is done, or at the deadline with what it is then.
+    carillon.v1.Operation.total How many it will touch, as far as is known.
+    carillon.v1.Operation.skipped Counted, but changed or gone when their turn came; due times that the overlap policy left out.
+    carillon.v1.Operation.description What it was asked to do, in one sentence.
+    carillon.v1.Operation.item_errors The first items that failed.
+    carillon.v1.Operation.subject What it is about: a schedule, a queue, a consumer.
+    carillon.v1.Operation.counting The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
+    carillon.v1.Operation.cancelled_by Who stopped it.
+    carillon.v1.Operation.range Of a backfill.
+    carillon.v1.Operation.priority Of REPRIORITIZE.
+    carillon.v1.ExecutionService.EnqueueBatch All or nothing, up to 10,000.
+    carillon.v1.ExecutionService.AwaitExecution Answers when it is terminal, or at the deadline with what it is then.
+    carillon.v1.ExecutionService.DiscardExecutions Takes executions off the list of dead letters.
+    carillon.v1.ExecutionService.FollowExecution State changes, progress and log lines from a position, without gap.
+    carillon.v1.ExecutionService.ListOutcomes How many executions ended in each minute of the last day, by outcome.
+    carillon.v1.Execution.attempt Attempts begun.
+    carillon.v1.Execution.cancelling RUNNING, and asked to stop.
+    carillon.v1.Execution.end_reason Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
+    carillon.v1.Execution.causation The event that a listener answered, or that caused it.
+    carillon.v1.Execution.redacted Fields masked by redaction rules.
+    carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
+    carillon.v1.Waiting.detail One sentence for people.
+    carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
+    carillon.v1.Waiting.behind How many are before it.
+    carillon.v1.Attempt.token The fencing token of its lease.
+    carillon.v1.Attempt.unenforced What the host could not enforce.
+    carillon.v1.DueTime The due time of a schedule that an execution stands for.
+    carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
+    carillon.v1.ExecutionProgress.percent 0 to 100.
+    carillon.v1.EnqueueRequest.job Name or id.
+    carillon.v1.EnqueueRequest.content_type Empty is `application/json`.
+    carillon.v1.EnqueueRequest.queue Empty is the job's.
+    carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
+    carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
+    carillon.v1.EnqueueRequest.children A flow: all of it in one entry.
+    carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
+    carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
+    carillon.v1.RequeueExecutionsRequest.keep_definition Keeps the definition and bundle that it was created with, instead of the newest.
+    carillon.v1.RequeueExecutionsRequest.failed_only Only what ended FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.RequeueExecutionsResponse.items Where ids were given.
+    carillon.v1.RequeueExecutionsResponse.operation Where a filter was given.
+    carillon.v1.RequeueExecutionsResponse.would_touch With `validate_only`.
+    carillon.v1.RequeueExecutionsResponse.Item.error Why it was left out, with `failed_only`.
+    carillon.v1.RequeueExecutionsResponse.Item.requeued_before As what it had been requeued before, where it had.
+    carillon.v1.LogLine.offset Of its first byte, within the attempt.
+    carillon.v1.LogLine.dropped_bytes Bytes left out right before this line.
+    carillon.v1.ListLogsRequest.attempt 0 is the newest.
+    carillon.v1.ListLogsRequest.tail From the end backwards.
+    carillon.v1.ListLogsResponse.open More may come: the attempt is open.
+    carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
+    carillon.v1.FollowExecutionRequest.children Follows an execution's children too.
+    carillon.v1.FollowExecutionResponse.position Give it back as `position` to go on right after this one.
+    carillon.v1.ListOutcomesRequest.job Name or id; empty is the whole cluster.
+    carillon.v1.ListOutcomesRequest.start_time Minutes before this one are left out. They are kept for 24 hours.
+    carillon.v1.ListOutcomesResponse.minutes Oldest first, without those in which nothing ended.
+    carillon.v1.GetFlowResponse.nodes Parents before children.
+    carillon.v1.ScheduleService.Forecast What will run when, with usual durations.
+    carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges.
+    carillon.v1.Schedule.at_time Once.
+    carillon.v1.Schedule.zone IANA name; empty is UTC.
+    carillon.v1.Schedule.enabled Absent is true.
+    carillon.v1.Schedule.max_runs The most runs; 0 means no limit.
+    carillon.v1.Schedule.jitter Drawn anew for each firing.
+    carillon.v1.Schedule.spread Each due time is later by less than this. The id decides by how much, so it never changes.
+    carillon.v1.Schedule.buffer_limit Of BUFFER_ALL; 0 is 1,000.
+    carillon.v1.Schedule.catch_up_window Due times older than this are never made up; 24 h where it is absent.
+    carillon.v1.Schedule.catch_up_limit Of EACH; 0 is 100.
+    carillon.v1.Schedule.lateness A due time decided within this is late, not missed; 60 s where it is absent.
+    carillon.v1.Schedule.pause Output only.
+    carillon.v1.Schedule.skipped_times Due times that will be left out.
+    carillon.v1.Schedule.words The expression in plain words.
+    carillon.v1.Schedule.to_be_computed Without a next due time until the leader has computed it.
+    carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
+    carillon.v1.Pause Why something stands still, who said so and until when.
+    carillon.v1.GetScheduleRequest.schedule Id, or `name` where it is unique, or `job/name`.
+    carillon.v1.TriggerScheduleRequest.overlap Instead of the schedule's own.
+    carillon.v1.TriggerScheduleResponse.execution Empty where the overlap policy left it out.
+    carillon.v1.SkipDueTimesRequest.count The next so many.
+    carillon.v1.SkipDueTimesRequest.due_times Or these.
+    carillon.v1.SkipDueTimesRequest.undo Takes back these times, or so many of the count; with neither, all.
+    carillon.v1.ForecastRequest.range From now, and for 24 hours, where absent.
+    carillon.v1.ForecastRequest.filter As for ListSchedules.
+    carillon.v1.ForecastResponse.items Soonest first.
+    carillon.v1.ForecastResponse.Item.note Why it will not run, or may not, and what a transition of the zone did to it.
+    carillon.v1.ForecastResponse.Item.skipped It is left out on request: SkipDueTimes.
+    carillon.v1.ForecastResponse.Item.zone The schedule's zone.
+    carillon.v1.BackfillScheduleRequest.overlap BUFFER_ALL, the default, runs one after the other; ALLOW does not wait; SKIP leaves out what is due while an execution of the schedule is live.
+    carillon.v1.BackfillScheduleRequest.rate At most `permits` due times in each `period`.
+    carillon.v1.BackfillScheduleRequest.skip A recorded skip to make up, instead of a range.
+    carillon.v1.PreviewScheduleRequest.schedule A stored schedule, or `definition`.
+    carillon.v1.PreviewScheduleRequest.count 0 is 10; at most 1,000.
+    carillon.v1.PreviewScheduleResponse.words In plain words.
+    carillon.v1.PreviewScheduleResponse.ends It never fires again after the last item.
+    carillon.v1.PreviewScheduleResponse.warnings What may be meant otherwise than it is read.
+    carillon.v1.PreviewScheduleResponse.Item.local Local time with the zone's abbreviation, for people: `Sun 2027-03-28 03:00 CEST`.
+    carillon.v1.PreviewScheduleResponse.Item.note What a transition of the zone did to it.
+    carillon.v1.Skip.on What stood in the way.
+    carillon.v1.Skip.made_up_by The backfill that made it up.
+    carillon.v1.Calendar Days on which schedules that name it do not fire.
+    carillon.v1.Calendar.days `2027-12-24`, or `12-24` for every year.
+    carillon.v1.QueueService.UpdateQueue Makes it where it is new.
+    carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
+    carillon.v1.Queue.concurrency Running at once; 0 is without limit.
+    carillon.v1.Queue.depth_limit In all; 0 is 10,000,000.
+    carillon.v1.Queue.aging One priority higher for each such span waited; absent is never.
+    carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
+    carillon.v1.Queue.pending Output only.
+    carillon.v1.Queue.Depth What waits, by reason.
+    carillon.v1.Pool Named units that executions share, whatever their job.
+    carillon.v1.Pool.units_in_use Output only.
+    carillon.v1.FreezeRequest.filter Over names and labels of the scope.
+    carillon.v1.FreezeRecord A freeze in force or gone; what it left out is a range with its id.
+    carillon.v1.UnfreezeRequest.make_up Make up what it left out.
+    carillon.v1.ClusterService.AddMember Announces a node: its name and its address are kept for it, and it is let in when it asks.
+    carillon.v1.ClusterService.ReplaceMember Another node for one of the voters: a learner first, then in its place by one joint change. The answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
+    carillon.v1.ClusterService.Release After a restore.
+    carillon.v1.ClusterMember.name `n1`.
+    carillon.v1.ClusterMember.client_address Where clients find it.
+    carillon.v1.ClusterMember.lag Entries behind the leader's last.
+    carillon.v1.ClusterMember.snapshot_percent Under way: a snapshot to it, by percent.
+    carillon.v1.ClusterMember.replaces The voter that it shall replace.
+    carillon.v1.ClusterMember.match As the leader knows it: every entry up to here is on its disk.
+    carillon.v1.ClusterMember.agreed_index The newest index at which its state was compared and found to equal a majority's.
+    carillon.v1.ClusterMember.since_time Since when it is known to the cluster.
+    carillon.v1.ClusterMember.free_bytes On the file system of its data directory.
+    carillon.v1.ClusterMember.slow_turns Turns of its event loop that took over 10 ms, since its start, by the method or command that took most of each.
+    carillon.v1.ClusterMember.certificate_end_time When the node's certificate ends.
+    carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
+    carillon.v1.ClusterStatus.leader Empty where none is known.
+    carillon.v1.ClusterStatus.tolerates Voters that may still be lost.
+    carillon.v1.ClusterStatus.late_p99 Due to granted.
+    carillon.v1.ClusterStatus.held After a restore, until released.
+    carillon.v1.ClusterStatus.node The node that answered.
+    carillon.v1.AddMemberRequest.learner It stays without a vote until it is promoted by hand.
+    carillon.v1.AddMemberRequest.expected_configuration_index Refused where another configuration is in force; zero asks for none.
+    carillon.v1.PromoteMemberRequest.member By name, or `#4`.
+    carillon.v1.ReplaceMemberRequest.member Who leaves.
+    carillon.v1.ReplaceMemberRequest.address Of the newcomer, where it has not joined yet.
+    carillon.v1.ReplaceMemberRequest.name The newcomer's; a wiped node may come back under the name of the one that it replaces.
+    carillon.v1.ReplaceMemberResponse.member The newcomer.
+    carillon.v1.TransferLeadershipRequest.member Empty is the voter that is furthest.
+    carillon.v1.CheckConsistencyRequest.full Compare what the stores hold too, not only the running digests.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.equal To a majority of the voters'.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.note Why there is no digest.
+    carillon.v1.CheckConsistencyResponse.NodeDigest.contents Of everything that the store holds, where `full` was asked.
+    carillon.v1.ReleaseRequest.validate_only Only list what would happen.
+    carillon.v1.ReleaseRequest.rerun_running Must be true: what ran at the time of the backup becomes LOST and is retried by the rules of its job.
+    carillon.v1.UpdateZonesRequest.bundle A bundle; empty is the leader's system's.
+    carillon.v1.ZoneData.release `2026a`.
+    carillon.v1.EventService.PublishEvents 1 to 1,000, all or nothing.
+    carillon.v1.EventService.Subscribe From now, an offset or a time, then the live tail, without a gap between.
+    carillon.v1.EventService.TraceEvent The chain up and down from an event or an execution.
+    carillon.v1.Event.offset Consecutive over all events of the cluster, from 1. A restore leaves one gap.
+    carillon.v1.Event.system The runtime's own.
+    carillon.v1.Event.replayed Made by a replay.
+    carillon.v1.Event.executions Executions that listeners made of it.
+    carillon.v1.Event.stopped_listeners Listeners that were stopped from answering it, and why.
+    carillon.v1.PublishEventsResponse.Item.offset 0 where it is not visible yet.
+    carillon.v1.GetEventRequest.event Id, or `#` and the offset.
+    carillon.v1.EventFilter.names `vm.*`, `vm.**`; empty is all. Any of them.
+    carillon.v1.EventFilter.predicate Over the payload: `payload.size > 10`.
+    carillon.v1.EventFilter.include_system The runtime's own too.
+    carillon.v1.ListEventsRequest.name An event's name, or a pattern.
+    carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
+    carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
+    carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
+    carillon.v1.SubscribeResponse.Mark Everything up to here was looked at.
+    carillon.v1.SubscribeResponse.Mark.live From here on it is live.
+    carillon.v1.TraceEventRequest.id An event's or an execution's id.
+    carillon.v1.TraceEventResponse.nodes Parents before children, the root first.
+    carillon.v1.TraceEventResponse.more Left out beyond `limit`.
+    carillon.v1.TraceEventResponse.Node.stopped A listener that was stopped, and why.
+    carillon.v1.EventType.name A name or a pattern.
+    carillon.v1.EventType.hard_cap_bytes Consumers win over retention, up to this cap; then publishing is refused.
+    carillon.v1.EventType.first_offset Output only.
+    carillon.v1.ConsumerService.Fetch Long poll.
+    carillon.v1.Consumer.max_in_flight In flight at once; 0 is 1,000.
+    carillon.v1.Consumer.max_deliveries Deliveries before the dead letters; 0 is 10.
+    carillon.v1.Consumer.acknowledge_timeout To acknowledge in; 30 s where it is absent.
+    carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`.
+    carillon.v1.Consumer.coalesce At most one live execution per key, with the newest ids.
+    carillon.v1.Consumer.reenter How often the same chain may come by here again.
+    carillon.v1.Consumer.start_offset 0 is from now.
+    carillon.v1.Consumer.start_time Where a new one begins.
+    carillon.v1.Consumer.acknowledged_offset Output only.
+    carillon.v1.Consumer.cut_time When retention will cut what it has not seen.
+    carillon.v1.Delivery An event on its way to a consumer.
+    carillon.v1.Delivery.token Names this delivery; grows.
+    carillon.v1.Delivery.count 1 for the first.
+    carillon.v1.FetchResponse.gap Offsets that the consumer lost to retention.
+    carillon.v1.ConsumeRequest.Rejection.final To the dead letters at once.
+    carillon.v1.ConsumeResponse.Result.error Absent is success.
+    carillon.v1.AcknowledgeRequest.up_to_offset All up to and including this offset; STRICT only.
+    carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
+    carillon.v1.JobService.ExecuteJob The manual trigger.
+    carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
+    carillon.v1.Job A definition. An execution keeps the version that it was created with; only waiting executions of a module's job follow the newest one.
+    carillon.v1.Job.enabled Absent is true.
+    carillon.v1.Job.priority 1 is the highest, 9 the lowest; 0 is 5.
+    carillon.v1.Job.config JSON, handed to every execution.
+    carillon.v1.Job.schedule The schedule named `default`: a cron expression; clearing it deletes that schedule.
+    carillon.v1.Job.payload_schema JSON Schema (2020-12) that each payload has to satisfy.
+    carillon.v1.Job.child_policy What a flow's parent does when a child does not complete.
+    carillon.v1.Job.indexed_labels At most four labels by which lists find its executions through an index.
+    carillon.v1.Job.next_run_time Output only.
+    carillon.v1.Job.bundle Of the bundle that the newest executions use.
+    carillon.v1.Job.usual_duration The median of the last five attempts that completed.
+    carillon.v1.Job.warnings What keeps it from running, such as a disabled module.
+    carillon.v1.Job.disabled Who disabled it, and why: absent where its definition says so.
+    carillon.v1.Job.last_success The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
+    carillon.v1.GetJobRequest.job Name or id.
+    carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
+    carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
+    carillon.v1.ExecuteJobRequest.force By this trigger the dedup key and the overlap rules do not count.
+    carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
+    carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
+    carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operations.md) make the file.
+    carillon.v1.SaveSnapshotRequest.rate Bytes a second at most; 0 is no bound.
+    carillon.v1.SaveSnapshotRequest.token Of an earlier call's header, at the same node: goes on with that backup from `offset` on. Where the node has it no more a new one begins, with a header.
+    carillon.v1.SaveSnapshotResponse.Header.configuration `Configuration.encoded()`.
+    carillon.v1.SaveSnapshotResponse.Header.archive What the file begins with, as it is.
+    carillon.v1.SaveSnapshotResponse.Header.size Of the whole file.
+    carillon.v1.SaveSnapshotResponse.Header.token To go on after this call broke.
+    carillon.v1.SaveSnapshotResponse.Header.node The node that has it.
+    carillon.v1.SaveSnapshotResponse.Chunk.offset In the file, from its beginning.
+    carillon.v1.SaveSnapshotResponse.Chunk.crc32c Of `data`.
+    carillon.v1.DiagnoseRequest.node Empty is the node that answers.
+    carillon.v1.DiagnoseResponse.check `clock`, `disk`, `files`, `version`, `certificate`, `lag` …
+    carillon.v1.DiagnoseResponse.remedy What to do.
+    carillon.v1.SetLogLevelRequest.label A part of the daemon; empty is all.
+    carillon.v1.ModuleService.GetBundle How much of an upload is here, to go on after.
+    carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
+    carillon.v1.Bundle The files of a module, as a tar or zip archive that is named by its hash.
+    carillon.v1.Bundle.hash SHA-256, lower-case hex.
+    carillon.v1.UploadBundleRequest.hash In the first message.
+    carillon.v1.UploadBundleRequest.offset Of `data`; equals what is here already.
+    carillon.v1.Module.module_version As the manifest says: `1.0.0`.
+    carillon.v1.Module.manifest JSON, as it was applied.
+    carillon.v1.Module.history What RollbackModule can go back to, newest first.
+    carillon.v1.Module.disabled Who disabled it, and why.
+    carillon.v1.Module.changes In the answer to a call that changes it: what became of its jobs, schedules and listeners.
+    carillon.v1.ApplyModuleRequest.validate_only The answer says what would change; the bundle need not be there yet.
+    carillon.v1.ApplyModuleRequest.enable Enable it in the same entry.
+    carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `event_type`.
+    carillon.v1.ApplyModuleResponse.Change.change `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
+    carillon.v1.ApplyModuleResponse.Change.changed_fields Which differ from before.
+    carillon.v1.ApplyModuleResponse.Change.kept_fields Which stay as somebody set them, although the manifest says otherwise.
+    carillon.v1.ApplyModuleResponse.Change.disabled Who switched it off, where it stays off: a disabled job, a paused schedule.
+    carillon.v1.ApplyModuleResponse.Change.waiting Of a job that is deleted: its executions that wait and run, and go on.
+    carillon.v1.RollbackModuleRequest.module_version Empty is the one before.
+    carillon.v1.ValidateManifestResponse.module What it would be.
+    carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
+    carillon.v1.SecretService.ResolveSecrets For a held lease.
+    carillon.v1.Secret Never answers its value.
+    carillon.v1.Secret.value Input only.
+    carillon.v1.Secret.modules Modules that may use it; empty is all.
+    carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
+    carillon.v1.ListSettingsHistoryResponse.settings Newest first.
+    carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
+    carillon.v1.HeldLease A lease by its execution and fencing token.
+    carillon.v1.HeldLease.ended The attempt has ended; its `Complete` or `Fail` is not answered yet.
+    carillon.v1.HandlerName.bundle Of its bundle.
+    carillon.v1.Hello What a worker is and can.
+    carillon.v1.Hello.capacity Attempts at once.
+    carillon.v1.Hello.session The session to go on with, empty for a new one.
+    carillon.v1.Hello.last_grant Number of the last grant received, 0 for none.
+    carillon.v1.Hello.unanswered Sequence numbers of changes that are not answered yet.
+    carillon.v1.Hello.isolation What this host enforces: `namespaces`, `cgroups`, `network` …
+    carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
+    carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
+    carillon.v1.Welcome.last_answered The last sequence number that was answered.
+    carillon.v1.Lease One grant.
+    carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
+    carillon.v1.Lease.last_outcome Of the last attempt.
+    carillon.v1.Lease.event The event that a listener answers.
+    carillon.v1.ChildResult What a parent is told of a child; bodies by page.
+    carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
+    carillon.v1.Fail An attempt that did not.
+    carillon.v1.Fail.retry_after Instead of the backoff.
+    carillon.v1.Fail.final Do not retry.
+    carillon.v1.Fail.snooze Later, uncounted.
+    carillon.v1.Fail.hold Nothing of that key, queue or pool starts for a while.
+    carillon.v1.AttemptReport What the supervisor saw.
+    carillon.v1.LogChunk.offset Of the first byte, in uncompressed bytes of the attempt.
+    carillon.v1.LogChunk.data Encoded `LogLines`.
+    carillon.v1.LogLines What a chunk holds.
+    carillon.v1.WorkRequest.sequence Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
+    carillon.v1.WorkRequest.last_grant The last grant received.
+    carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
+    carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
+    carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
+    carillon.v1.WorkResponse.Result.error Absent is success.
+    carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
+    carillon.v1.WorkResponse.Result.index Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was refused before.
+    carillon.v1.WorkResponse.Beat.confirmed_sequence The renewal that was sent last and is confirmed by a quorum.
+    carillon.v1.KeepAliveResponse.ttl From when this was sent.
+    carillon.v1.LeaseExecutionsRequest.count At most; 0 is 1.
+    carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.
+    carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
+    carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
+    carillon.v1.Worker.id The session's.
+    carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
+    carillon.v1.GetWorkerRequest.worker Session id, or name where it is unique.
+    """##
+}

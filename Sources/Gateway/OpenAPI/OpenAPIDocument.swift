@@ -1,0 +1,154 @@
+import Messages
+import Units
+
+/// The OpenAPI 3.1 description of the routes, from the same tables that serve them.
+struct OpenAPIDocument {
+  /// Made when it is first asked for.
+  static let json: Bytes = {
+    var document = OpenAPIDocument(.api)
+    return Bytes(document.make((try? RouteTable(in: .api))?.routes ?? []).encoded.utf8)
+  }()
+
+  private let schema: Schema
+  private var catalog: SchemaCatalog
+
+  private init(_ schema: Schema) {
+    self.schema = schema
+    catalog = SchemaCatalog(schema)
+  }
+
+  private mutating func make(_ routes: [Route]) -> JSON {
+    var paths: [String: [JSON.Member]] = [:]
+    for route in routes {
+      let member = JSON.Member(route.verb.rawValue.lowercased(), operation(route))
+      paths[OpenAPIDocument.path(of: route), default: []].append(member)
+    }
+    let services = Set(routes.map { String($0.method.service) }).sorted()
+    return .of([
+      "openapi": .string("3.1.0"),
+      "info": .of(["title": .string("Carillon"), "version": .string("v1")]),
+      // The empty alternative: without access control no token is needed.
+      "security": .array([.of(["token": .array([])]), .of([:])]),
+      "tags": .array(
+        services.map {
+          .of(["name": .string(Schema.shortName($0)), "description": catalog.comment(on: $0)])
+        }),
+      "paths": .object(
+        paths.sorted { $0.key < $1.key }.map { JSON.Member($0.key, .object($0.value)) }),
+      "components": .of([
+        "securitySchemes": .of([
+          "token": .of(["type": .string("http"), "scheme": .string("bearer")])
+        ]),
+        "parameters": .object(SharedParts.headers),
+        "responses": .of(["Error": SharedParts.errorResponse]),
+        "schemas": .object(catalog.members + [JSON.Member("Error", SharedParts.error)]),
+      ]),
+    ])
+  }
+
+  /// `{job.name}` and `{schedule=**}` become `{job}` and `{schedule}`.
+  private static func path(of route: Route) -> String {
+    route.pattern.split(separator: "/", omittingEmptySubsequences: false).map { part in
+      guard part.hasPrefix("{"), let end = part.firstIndex(of: "}") else { return String(part) }
+      return String(part.prefix { $0 != "." && $0 != "=" && $0 != "}" }) + part[end...]
+    }.joined(separator: "/")
+  }
+
+  private mutating func operation(_ route: Route) -> JSON {
+    let method = route.method
+    let isMain = method.routes.first?.pattern == route.pattern
+    let suffix = route.variables.map { "By" + $0.name.prefix(1).uppercased() + $0.name.dropFirst() }
+    let comment = catalog.comment(on: "\(method.service).\(method.name)")?.text
+    let role = "Role: \(method.role.protoName?.lowercased() ?? "none")."
+    let note = route.transfer == .unavailable ? "Only over gRPC; this route answers 501." : nil
+    return .of([
+      "operationId": .string(String(method.name) + (isMain ? "" : suffix.joined())),
+      "tags": .strings([Schema.shortName(String(method.service))]),
+      "description": .string([note, comment, role].compactMap { $0 }.joined(separator: " ")),
+      "parameters": .array(parameters(route)), "requestBody": body(route),
+      "responses": responses(route),
+    ])
+  }
+
+  private mutating func parameters(_ route: Route) -> [JSON] {
+    var all: [JSON] = route.variables.map { variable in
+      .of([
+        "name": .string((variable.parents.first ?? variable.field).name), "in": .string("path"),
+        "required": .bool(true),
+        "description": catalog.comment(on: "\(route.request.name).\(variable.name)"),
+        "schema": .of(["type": .string("string"), "minLength": .whole(1)]),
+      ])
+    }
+    for spelling in schema.parameters(of: route)
+    where !route.hasPositions || spelling.name != "position" {
+      let text = catalog.comment(on: "\(route.request.name).\(spelling.field.name)")
+      let value = catalog.value(of: spelling, .parameter)
+      all.append(
+        .of([
+          "name": .string(spelling.name), "in": .string("query"), "description": text,
+          "schema": value,
+        ]))
+    }
+    var shared = route.verb == .get ? ["Carillon-Read", "Carillon-Min-Index"] : []
+    if route.transfer == .unary {
+      shared += ["Carillon-Timeout", route.verb == .get ? "If-None-Match" : "Idempotency-Key"]
+    }
+    if route.expectedVersion != nil { shared.append("If-Match") }
+    if route.hasPositions { shared += ["position", "Last-Event-ID"] }
+    return all + shared.map { .reference("parameters", $0) }
+  }
+
+  private mutating func body(_ route: Route) -> JSON? {
+    if route.transfer == .upload {
+      return .of(["required": .bool(true), "content": SharedParts.bytes])
+    }
+    guard route.transfer != .unavailable else { return nil }
+    switch route.body {
+    case .none: return nil
+    case .whole:
+      let object = catalog.object(route.request, .body, without: route.variables.map(\.field))
+      return .of(["content": SharedParts.content("application/json", object)])
+    case .field(let field):
+      guard let type = schema.type(of: field) else { return nil }
+      let content = SharedParts.content("application/json", catalog.reference(to: type, .body))
+      return .of(["required": .bool(true), "content": content])
+    }
+  }
+
+  private mutating func responses(_ route: Route) -> JSON {
+    let error = JSON.reference("responses", "Error")
+    guard route.transfer != .unavailable else { return .of(["4XX": error, "5XX": error]) }
+    let isCached = route.verb == .get && route.transfer == .unary
+    return .of([
+      "200": success(route, hasTag: isCached || route.version != nil),
+      "204": route.transfer == .events
+        ? .of(["description": .string("The stream has ended.")]) : nil,
+      "304": isCached
+        ? .of(["description": .string("The answer is the one of `If-None-Match`.")]) : nil,
+      "4XX": error, "5XX": error,
+    ])
+  }
+
+  private mutating func success(_ route: Route, hasTag: Bool) -> JSON {
+    if route.transfer == .download {
+      return .of(["description": .string("The bundle."), "content": SharedParts.bytes])
+    }
+    let message = catalog.reference(to: route.response, .answer)
+    guard route.transfer == .events else {
+      return .of([
+        "description": .string(route.response.shortName),
+        "headers": .of([
+          "ETag": hasTag ? SharedParts.header("The version, and a hash of the answer.") : nil,
+          "Link": route.nextPageToken.map { _ in SharedParts.header("The next page.") },
+          "Carillon-Index": SharedParts.header("The log index that the answer reflects."),
+        ]), "content": SharedParts.content("application/json", message),
+      ])
+    }
+    return .of([
+      "description": .string("A \(route.response.shortName) in each event, or in each line."),
+      "content": .of([
+        EventFormat.lines: .of(["x-itemSchema": message]), EventFormat.eventStream: .of([:]),
+      ]),
+    ])
+  }
+}

@@ -1,0 +1,121 @@
+import Messages
+
+/// The JSON Schemas of the messages that the routes use. A message has one schema for answers and one,
+/// named `…Input`, for requests, which may use null and either form of a 64-bit number.
+struct SchemaCatalog {
+  enum Use { case body, parameter, answer }
+
+  private let schema: Schema
+  private var made: [String: JSON] = [:]
+  private let comments: [Substring: String]
+
+  init(_ schema: Schema) {
+    self.schema = schema
+    let lines = Comments.text.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) }
+    comments = Dictionary(lines.map { ($0[0], String($0[$0.count - 1])) }) { first, _ in first }
+  }
+
+  var members: [JSON.Member] {
+    made.sorted { $0.key < $1.key }.map { JSON.Member($0.key, $0.value) }
+  }
+
+  func comment(on name: String) -> JSON? { comments[name[...]].map(JSON.string) }
+
+  mutating func reference(to type: MessageType, _ use: Use) -> JSON {
+    let name = type.shortName + (use == .answer ? "" : "Input")
+    if made[name] == nil {
+      // A message may contain itself.
+      made[name] = .null
+      let definition = object(type, use)
+      made[name] = definition
+    }
+    return .reference("schemas", name)
+  }
+
+  /// - Parameter omitted: the fields that the path gives.
+  mutating func object(_ type: MessageType, _ use: Use, without omitted: [Field] = []) -> JSON {
+    var properties: [JSON.Member] = []
+    for field in type.fields where !omitted.contains(where: { $0 === field }) {
+      guard let spelling = type.spellings[field.jsonName], !spelling.isMilliseconds,
+        use != .answer || !field.options.isSealed
+      else { continue }
+      let text = comment(on: "\(type.name).\(field.name)")
+      properties.append(JSON.Member(field.jsonName, property(spelling, use, text)))
+    }
+    for alias in type.aliases {
+      let path = (alias.parents + [alias.field]).map(\.jsonName).joined(separator: ".")
+      let text = "The same as `\(path)`" + (alias.isMilliseconds ? ", in milliseconds." : ".")
+      let isOwn = alias.name == path
+      properties.append(
+        JSON.Member(alias.name, property(alias, use, .string(isOwn ? "In milliseconds." : text))))
+    }
+    return .of([
+      "type": .string("object"), "description": comment(on: type.name),
+      "properties": .object(properties),
+      "additionalProperties": use == .answer ? nil : .bool(false),
+    ])
+  }
+
+  private mutating func property(_ spelling: Spelling, _ use: Use, _ description: JSON?) -> JSON {
+    var value = value(of: spelling, use)
+    if use == .body, spelling.field.kind != .json {
+      value = .of(["anyOf": .array([value, .of(["type": .string("null")])])])
+    }
+    let isIgnored = use == .body && spelling.field.options.isOutputOnly
+    let note = "Only the cluster sets it; it may be sent back as it was read."
+    return value.adding(["description": isIgnored ? .string(note) : description])
+  }
+
+  mutating func value(of spelling: Spelling, _ use: Use) -> JSON {
+    let element = element(of: spelling, use)
+    guard spelling.field.options.isRepeated else { return element }
+    return .of(["type": .string("array"), "items": element])
+  }
+
+  private mutating func element(of spelling: Spelling, _ use: Use) -> JSON {
+    let string = JSON.of(["type": .string("string")])
+    switch spelling.field.kind {
+    case .bool: return .of(["type": .string("boolean")])
+    case .int32: return SchemaCatalog.integer(Int32.min, Int32.max)
+    case .uint32, .fixed32: return SchemaCatalog.integer(0, UInt32.max)
+    case .int64: return SchemaCatalog.long(Int64.min, Int64.max, use)
+    case .uint64, .fixed64: return SchemaCatalog.long(0, UInt64.max, use)
+    case .string, .mask: return string
+    case .bytes: return string.adding(["format": .string("byte")])
+    case .json: return .of([:])
+    case .timestamp: return string.adding(["format": .string("date-time")])
+    case .duration where spelling.isMilliseconds:
+      let most = ScalarText.mostDurationSeconds * 1_000
+      return SchemaCatalog.integer(use == .answer ? -most : 0, most)
+    case .duration:
+      return string.adding([
+        "pattern": .string(#"^-?[0-9]+(\.[0-9]+)?s$"#), "maxLength": .whole(24),
+      ])
+    case .map: return .of(["type": .string("object"), "additionalProperties": string])
+    case .enumeration(let place):
+      let type = schema.enums[place]
+      let name = Schema.shortName(type.name)
+      made[name] = string.adding(["enum": .strings(type.values.map(\.name))])
+      return .reference("schemas", name)
+    case .message(let place): return reference(to: schema.messages[place], use)
+    }
+  }
+
+  private static func integer<Value: BinaryInteger>(_ least: Value, _ most: Value) -> JSON {
+    .of(["type": .string("integer"), "minimum": .whole(least), "maximum": .whole(most)])
+  }
+
+  /// Answers have 64-bit numbers as strings, because JavaScript would round them.
+  private static func long<Value: BinaryInteger>(_ least: Value, _ most: Value, _ use: Use) -> JSON
+  {
+    let text = JSON.of([
+      "type": .string("string"), "pattern": .string(least < 0 ? "^-?[0-9]+$" : "^[0-9]+$"),
+      "maxLength": use == .answer ? .whole(20) : nil,
+    ])
+    return switch use {
+    case .answer: text
+    case .parameter: integer(least, most)
+    case .body: .of(["anyOf": .array([text, integer(least, most)])])
+    }
+  }
+}

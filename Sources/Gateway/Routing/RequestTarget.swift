@@ -1,0 +1,82 @@
+import Messages
+import Units
+
+/// The path and the query of a request line.
+struct RequestTarget {
+  struct Parameter {
+    var name: String
+    var value: String
+  }
+
+  static let mostParameters = 256
+
+  /// Still percent-encoded.
+  let path: ArraySlice<UInt8>
+  let parameters: [Parameter]
+
+  init(_ text: String) throws(Failure) {
+    let bytes = Bytes(text.utf8)
+    let mark = bytes.firstIndex(of: UInt8(ascii: "?")) ?? bytes.count
+    path = bytes[..<mark]
+    let pairs = bytes[mark...].dropFirst().split(separator: UInt8(ascii: "&"))
+    guard pairs.count <= RequestTarget.mostParameters else {
+      throw .field(
+        "query", .fieldInvalid,
+        "it has \(pairs.count) parameters, at most \(RequestTarget.mostParameters) are read")
+    }
+    var parameters: [Parameter] = []
+    for pair in pairs {
+      let spaced = pair.map { $0 == UInt8(ascii: "+") ? UInt8(ascii: " ") : $0 }
+      let sign = spaced.firstIndex(of: UInt8(ascii: "=")) ?? spaced.count
+      let name = try RequestTarget.decode(spaced[..<sign], at: Place(name: "query"))
+      let value = try RequestTarget.decode(spaced[sign...].dropFirst(), at: Place(name: name))
+      parameters.append(Parameter(name: name, value: value))
+    }
+    self.parameters = parameters
+  }
+
+  static func decode(_ encoded: ArraySlice<UInt8>, at place: Place) throws(Failure) -> String {
+    var (rest, bytes) = (encoded, Bytes())
+    bytes.reserveCapacity(encoded.count)
+    while let byte = rest.popFirst() {
+      guard byte == UInt8(ascii: "%") else {
+        bytes.append(byte)
+        continue
+      }
+      guard let high = hexDigit(rest.popFirst()), let low = hexDigit(rest.popFirst()) else {
+        throw place.failure("a % needs two hexadecimal digits after it; write %25 for the sign")
+      }
+      bytes.append(high << 4 | low)
+    }
+    guard let text = String(validating: bytes, as: UTF8.self) else {
+      throw place.failure("it is not UTF-8")
+    }
+    return text
+  }
+
+  /// The same request for another page.
+  func link(toPage token: String) -> String {
+    let kept = parameters.filter { $0.name != "pageToken" && $0.name != "page_token" }
+    let query = (kept + [Parameter(name: "pageToken", value: token)]).map {
+      RequestTarget.encode($0.name.utf8) + "=" + RequestTarget.encode($0.value.utf8)
+    }
+    return RequestTarget.encode(path, keeping: "/:%") + "?" + query.joined(separator: "&")
+  }
+
+  private static func encode(_ bytes: some Sequence<UInt8>, keeping kept: String = "") -> String {
+    var text = ""
+    for byte in bytes {
+      let isAlphanumeric = (byte | 0x20) &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10
+      if isAlphanumeric || "-._~".utf8.contains(byte) || kept.utf8.contains(byte) {
+        text.unicodeScalars.append(Unicode.Scalar(byte))
+      } else {
+        text += (byte < 16 ? "%0" : "%") + String(byte, radix: 16, uppercase: true)
+      }
+    }
+    return text
+  }
+
+  private static func hexDigit(_ byte: UInt8?) -> UInt8? {
+    byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
+  }
+}

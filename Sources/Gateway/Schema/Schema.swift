@@ -1,0 +1,110 @@
+import Messages
+import Units
+
+/// The messages of the API, read once from the embedded descriptors (descriptor.proto has the numbers
+/// that are used here).
+final class Schema: Sendable {
+  static let api = Schema()
+
+  let messages: [MessageType]
+  let enums: [EnumType]
+  private let places: [String: Int]
+
+  subscript(name: String) -> MessageType? { places[name].map { messages[$0] } }
+
+  /// The type of a field that holds a message.
+  func type(of field: Field) -> MessageType? {
+    guard case .message(let place) = field.kind else { return nil }
+    return messages[place]
+  }
+
+  static func shortName(_ name: String) -> String {
+    name.split(separator: ".").dropFirst(2).joined(separator: ".")
+  }
+
+  private init() {
+    var declared = Declarations()
+    for name in Descriptors.fileNames where Schema.isUsed(name) {
+      let file = WireView(Descriptors.file(named: name) ?? [])
+      declared.add(messages: file.messages(4), enums: file.messages(5), in: file.text(2))
+    }
+    let fields = declared.messages.map { declared.fields(of: $0.descriptor) }
+    messages = declared.messages.enumerated().map { place, message in
+      MessageType(
+        name: message.name, fields: fields[place],
+        aliases: ShortNames.spellings(of: message.name, fields[place]) { fields[$0] })
+    }
+    enums = declared.enums
+    places = declared.messagePlaces
+  }
+
+  private static func isUsed(_ file: String) -> Bool {
+    file.hasPrefix("carillon/v1/") || file == "google/rpc/error_details.proto"
+      || file == "google/protobuf/empty.proto"
+  }
+}
+
+private struct Declarations {
+  /// The numbers of the options in `options.proto`.
+  private static let (sealed, json, outputOnly) = (50_001, 50_002, 50_008)
+  private static let scalars: [UInt64: Field.Kind] = [
+    3: .int64, 4: .uint64, 5: .int32, 6: .fixed64, 7: .fixed32, 8: .bool, 9: .string, 12: .bytes,
+    13: .uint32,
+  ]
+
+  private(set) var messages: [(name: String, descriptor: WireView)] = []
+  private(set) var messagePlaces: [String: Int] = [:]
+  private(set) var enums: [EnumType] = []
+  private var named: [String: Field.Kind] = [
+    "google.protobuf.Timestamp": .timestamp, "google.protobuf.Duration": .duration,
+    "google.protobuf.FieldMask": .mask,
+  ]
+
+  mutating func add(messages new: [WireView], enums newEnums: [WireView], in scope: String) {
+    for descriptor in newEnums {
+      let name = "\(scope).\(descriptor.text(1))"
+      let values = descriptor.messages(2).map {
+        (name: $0.text(1), number: Int32(truncatingIfNeeded: $0.number(2)))
+      }
+      named[name] = .enumeration(enums.count)
+      enums.append(EnumType(name: name, values: values))
+    }
+    for descriptor in new {
+      let name = "\(scope).\(descriptor.text(1))"
+      if descriptor.messages(7).first?.number(7) == 1 {
+        named[name] = .map
+        continue
+      }
+      named[name] = .message(messages.count)
+      messagePlaces[name] = messages.count
+      messages.append((name, descriptor))
+      add(messages: descriptor.messages(3), enums: descriptor.messages(4), in: name)
+    }
+  }
+
+  func fields(of message: WireView) -> [Field] {
+    let all = message.messages(2)
+    func number(_ name: String) -> Int? {
+      all.first { $0.text(1) == name }.map { Int($0.number(3)) }
+    }
+    return all.map { descriptor in
+      let name = descriptor.text(1)
+      let declared = descriptor.messages(8).first ?? WireView([])
+      guard
+        let kind = Declarations.scalars[descriptor.number(5)]
+          ?? named[String(descriptor.text(6).dropFirst())]
+      else { preconditionFailure("the gateway lacks the type of \(message.text(1)).\(name)") }
+      var options = Field.Options()
+      options.isRepeated = descriptor.number(4) == 3 && kind != .map
+      options.isSealed = declared.number(Declarations.sealed) != 0
+      options.isOutputOnly = declared.number(Declarations.outputOnly) != 0
+      options.group = descriptor.last(9).map { Int($0.value) }
+      if name == "payload" || name == "result" {
+        options.contentType = number("\(name)_content_type") ?? number("content_type")
+      }
+      return Field(
+        name: name, jsonName: descriptor.text(10), number: Int(descriptor.number(3)),
+        kind: declared.number(Declarations.json) != 0 ? .json : kind, options: options)
+    }
+  }
+}

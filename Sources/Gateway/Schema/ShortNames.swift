@@ -1,0 +1,50 @@
+/// The second spelling of fields: the names of the REST API's original specification. Requests may
+/// use either, and answers have both.
+enum ShortNames {
+  /// By message: the short name and the path of its field. A duration becomes milliseconds. A path
+  /// through a list stands for the list's only element.
+  private static let table: [String: KeyValuePairs<String, String>] = [
+    "Job": [
+      "moduleId": "module", "timeout": "timeouts.attempt", "retries": "retry.retries",
+      "createdAt": "create_time", "updatedAt": "update_time", "nextRun": "next_run_time",
+      "lastRun": "last_run_time",
+    ],
+    "Execution": [
+      "jobId": "job", "status": "state", "startedAt": "start_time", "completedAt": "end_time",
+      "duration": "duration",
+    ],
+    "Schedule": [
+      "jobId": "job", "schedule": "cron", "timezone": "zone", "createdAt": "create_time",
+      "updatedAt": "update_time", "nextRun": "next_run_time", "lastRun": "last_run_time",
+    ],
+    "Event": ["createdAt": "time"],
+    "EnqueueRequest": ["jobId": "job"],
+    "ListExecutionsRequest": ["jobId": "job", "status": "state"],
+    "PublishEventsRequest": [
+      "name": "events.name", "source": "events.source", "payload": "events.payload",
+      "key": "events.key",
+    ],
+    "PublishEventsResponse": ["id": "items.id", "offset": "items.offset"],
+  ]
+
+  /// - Parameter fieldsOf: the fields of the message with an index.
+  static func spellings(
+    of message: String, _ fields: [Field], fieldsOf: (Int) -> [Field]
+  ) -> [Spelling] {
+    guard message.hasPrefix("carillon."), let names = table[Schema.shortName(message)] else {
+      return []
+    }
+    return names.map { name, path in
+      var (candidates, found) = (fields, [Field]())
+      for step in path.split(separator: ".") {
+        guard let field = candidates.first(where: { $0.name == step }) else {
+          preconditionFailure("\(message) has no field \(path)")
+        }
+        found.append(field)
+        if case .message(let place) = field.kind { candidates = fieldsOf(place) }
+      }
+      let field = found.removeLast()
+      return Spelling(name, parents: found, field: field, isMilliseconds: field.kind == .duration)
+    }
+  }
+}

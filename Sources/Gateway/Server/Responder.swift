@@ -1,0 +1,57 @@
+import HTTPTypes
+public import HummingbirdCore
+import Messages
+import NIOCore
+
+/// Answers the requests outside `/api/`. They have passed the checks of `Host` and `Origin`, and their
+/// answers get the security headers.
+public typealias PageResponder = @Sendable (Request) async throws -> Response
+
+/// The steps of every request: the browser's guard, the API or a page, and the headers of the answer.
+struct Responder: Sendable {
+  let browsers: BrowserGuard
+  let api: RESTAPI
+  let pages: PageResponder?
+
+  /// How long a client that is still sending has to read its refusal. Closing at once would reset the
+  /// connection, which discards what the client has not read.
+  private static let lingering = TimeAmount.seconds(2)
+
+  func respond(to request: Request, _ writer: consuming ResponseWriter, on channel: any Channel)
+    async throws
+  {
+    var response: Response
+    var isBodyUnread = request.head.hasBody
+    do {
+      try browsers.check(request.head)
+      let isAPI = request.head.path?.hasPrefix("/api/") == true
+      let plan = isAPI || pages == nil ? try api.plan(request.head) : nil
+      if isBodyUnread, request.headers[.expect]?.lowercased() == "100-continue" {
+        try await writer.writeInformationalHead(HTTPResponse(status: .continue))
+      }
+      isBodyUnread = false
+      if let plan {
+        response = try await api.respond(to: request, plan)
+      } else {
+        response = try await pages?(request) ?? Response(status: .notFound)
+      }
+    } catch let failure as Failure {
+      response = HTTPProblem(failure).response
+    } catch let problem as HTTPProblem {
+      response = problem.response
+    }
+    if isBodyUnread { response.headers[.connection] = "close" }
+    try await Responder.write(response, to: request, writer, on: channel)
+  }
+
+  static func write(
+    _ response: consuming Response, to request: Request, _ writer: consuming ResponseWriter,
+    on channel: any Channel
+  ) async throws {
+    BrowserGuard.protect(&response.headers)
+    let closes = response.headers.contains(.connection)
+    let head = response.head
+    try await writer.write(response: head, body: request.method == .head ? .init() : response.body)
+    if closes { channel.eventLoop.scheduleTask(in: lingering) { channel.close(promise: nil) } }
+  }
+}

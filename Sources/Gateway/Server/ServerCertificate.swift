@@ -1,0 +1,82 @@
+public import Certificates
+public import GRPC
+import NIOCore
+import NIOSSL
+import Synchronization
+import Units
+
+/// What the gateway shows to its clients. It asks for no certificate in return: it could not pass that
+/// proof on to the node.
+public final class ServerCertificate: Sendable {
+  public enum Source: Sendable {
+    case node(TLSCredentials)
+    /// PEM files. Their authority need not be the cluster's.
+    case files(certificate: String, key: String)
+  }
+
+  private struct Material: Equatable {
+    var chain: [ParsedCertificate]
+    var key: Bytes
+  }
+
+  private let source: Source
+  private let minimum: TLSMinimum
+  private let state: Mutex<(material: Material, context: NIOSSLContext)>
+
+  /// Reads files, and so blocks.
+  public init(_ source: Source, minimum: TLSMinimum) throws(CertificateProblem) {
+    let material = try ServerCertificate.read(source)
+    let context = try ServerCertificate.context(material, minimum)
+    self.source = source
+    self.minimum = minimum
+    state = Mutex((material, context))
+  }
+
+  /// Takes a renewed certificate into use for new connections, and returns whether there was one.
+  /// Blocks. After an error the present one stays.
+  public func refresh() throws(CertificateProblem) -> Bool {
+    let material = try ServerCertificate.read(source)
+    guard state.withLock({ $0.material != material }) else { return false }
+    let context = try ServerCertificate.context(material, minimum)
+    state.withLock { $0 = (material, context) }
+    return true
+  }
+
+  var context: NIOSSLContext { state.withLock { $0.context } }
+
+  func covers(host: String) -> Bool {
+    state.withLock { $0.material.chain.first?.covers(host: host) == true }
+  }
+
+  private static func read(_ source: Source) throws(CertificateProblem) -> Material {
+    switch source {
+    case .node(let credentials):
+      let set = credentials.current
+      return Material(chain: set.chain, key: set.key)
+    case .files(let certificate, let key):
+      return Material(
+        chain: try ParsedCertificate.all(inPEM: FileSystem.read(certificate), of: certificate),
+        key: try FileSystem.read(key))
+    }
+  }
+
+  private static func context(
+    _ material: Material, _ minimum: TLSMinimum
+  ) throws(CertificateProblem) -> NIOSSLContext {
+    do {
+      var configuration = TLSConfiguration.makeServerConfiguration(
+        certificateChain: try material.chain.map {
+          .certificate(try NIOSSLCertificate(bytes: $0.der, format: .der))
+        }, privateKey: .privateKey(try NIOSSLPrivateKey(bytes: material.key, format: .pem)))
+      configuration.minimumTLSVersion = minimum == .v12 ? .tlsv12 : .tlsv13
+      configuration.applicationProtocols = ["http/1.1"]
+      configuration.trustRoots = .certificates([])
+      configuration.shutdownTimeout = .milliseconds(500)
+      return try NIOSSLContext(configuration: configuration)
+    } catch {
+      throw CertificateProblem(
+        "the certificate of '\(material.chain.first?.subject ?? "nobody")' cannot be used with its key",
+        hint: "the key has to belong to it, in PEM form and without a password")
+    }
+  }
+}

@@ -1,0 +1,172 @@
+import Messages
+import Units
+
+/// Writes encoded messages as proto3 JSON with the short names added. Fields that this build does not
+/// know and sealed ones are left out.
+struct AnswerWriter {
+  var output = JSONOutput()
+  private let schema: Schema
+  /// The fields of the messages that are being written, the innermost last.
+  private var records: [WireRecord] = []
+
+  init(_ schema: Schema) { self.schema = schema }
+
+  static func json(_ message: Bytes, as type: MessageType, in schema: Schema) -> Bytes {
+    var writer = AnswerWriter(schema)
+    writer.output.bytes.reserveCapacity(message.count * 2 + 512)
+    writer.object(WireView(message), as: type)
+    return writer.output.bytes
+  }
+
+  mutating func object(_ message: WireView, as type: MessageType) {
+    output.put("{")
+    members(of: message, as: type)
+    output.put("}")
+  }
+
+  mutating func members(of message: WireView, as type: MessageType) {
+    let own = push(message)
+    defer { records.removeLast(own.count) }
+    if let items = type.pageItems, run(of: items, in: own).isEmpty {
+      output.member(items.key)
+      output.put(text: "[]")
+    }
+    var start = own.lowerBound
+    while start < own.upperBound {
+      let number = records[start].number
+      var end = start + 1
+      while end < own.upperBound, records[end].number == number { end += 1 }
+      if number < type.shown.count, let field = type.shown[number] {
+        output.member(field.key)
+        write(start..<end, of: field, in: message)
+      }
+      start = end
+    }
+    for alias in type.aliases { write(alias, in: message, own) }
+  }
+
+  /// Puts the fields of a message on the stack, in the order of their numbers.
+  private mutating func push(_ message: WireView) -> Range<Int> {
+    let start = records.count
+    var reader = WireReader(message.bytes, message.range)
+    var (last, isSorted) = (0, true)
+    while let record = reader.next() {
+      isSorted = isSorted && last <= record.number
+      last = record.number
+      records.append(record)
+    }
+    if !isSorted { records[start...].sort { $0.number < $1.number } }
+    return start..<records.count
+  }
+
+  private func run(of field: Field, in own: Range<Int>) -> Range<Int> {
+    let number = field.number
+    var start = own.lowerBound
+    while start < own.upperBound, records[start].number < number { start += 1 }
+    var end = start
+    while end < own.upperBound, records[end].number == number { end += 1 }
+    return start..<end
+  }
+
+  private mutating func write(_ run: Range<Int>, of field: Field, in message: WireView) {
+    if field.kind == .map { return writeMap(run, in: message.bytes) }
+    if field.options.isRepeated { return writeList(run, of: field, in: message) }
+    guard run.count > 1, let type = schema.type(of: field) else {
+      return value(records[run.upperBound - 1], of: field, in: message)
+    }
+    // The parts of a message that is given twice are merged.
+    object(WireView(records[run].flatMap { message.bytes[$0.content ?? 0..<0] }), as: type)
+  }
+
+  private mutating func writeList(_ run: Range<Int>, of field: Field, in message: WireView) {
+    output.put("[")
+    for index in run {
+      guard field.kind.wireType != 2, let packed = records[index].content else {
+        output.separate()
+        value(records[index], of: field, in: message)
+        continue
+      }
+      var reader = WireReader(message.bytes, packed)
+      while let number = reader.number(ofWireType: field.kind.wireType) {
+        output.separate()
+        value(WireRecord(number: field.number, value: number), of: field, in: message)
+      }
+    }
+    output.put("]")
+  }
+
+  private mutating func writeMap(_ run: Range<Int>, in bytes: Bytes) {
+    output.put("{")
+    for index in run {
+      let entry = WireView(bytes, records[index].content ?? 0..<0)
+      output.separate()
+      output.string(bytes[entry.last(1)?.content ?? 0..<0])
+      output.put(":")
+      output.string(bytes[entry.last(2)?.content ?? 0..<0])
+    }
+    output.put("}")
+  }
+
+  private mutating func write(_ alias: Spelling, in message: WireView, _ own: Range<Int>) {
+    let run = run(of: alias.parents.first ?? alias.field, in: own)
+    guard run.count == 1 else { return }
+    var (record, holder) = (records[run.lowerBound], message)
+    for step in alias.parents.indices {
+      let field = step + 1 < alias.parents.count ? alias.parents[step + 1] : alias.field
+      holder = WireView(message.bytes, record.content ?? 0..<0)
+      guard let inner = holder.last(field.number) else { return }
+      record = inner
+    }
+    guard alias.isMilliseconds else {
+      output.member(alias.key)
+      return value(record, of: alias.field, in: holder)
+    }
+    let time = AnswerWriter.time(WireView(message.bytes, record.content ?? 0..<0))
+    // Beside the exact value, a rounded one would be a contradiction when both are sent back.
+    guard time.nanos % 1_000_000 == 0 || alias.name == alias.field.jsonName else { return }
+    output.member(alias.key)
+    output.number(signed: time.seconds &* 1_000 &+ Int64(time.nanos / 1_000_000))
+  }
+
+  private mutating func value(_ record: WireRecord, of field: Field, in message: WireView) {
+    let content = record.content ?? 0..<0
+    switch field.kind {
+    case .bool: output.put(text: record.value != 0 ? "true" : "false")
+    case .int32: output.number(signed: Int64(Int32(truncatingIfNeeded: record.value)))
+    case .uint32, .fixed32: output.number(record.value)
+    case .int64: output.string(String(Int64(bitPattern: record.value)))
+    case .uint64, .fixed64:
+      output.put("\"")
+      output.number(record.value)
+      output.put("\"")
+    case .string: output.string(message.bytes[content])
+    case .bytes: output.base64(message.bytes[content])
+    case .json: payload(Bytes(message.bytes[content]), of: field, in: message)
+    case .timestamp: output.timestamp(AnswerWriter.time(WireView(message.bytes, content)))
+    case .duration: output.duration(AnswerWriter.time(WireView(message.bytes, content)))
+    case .enumeration(let place):
+      let number = Int32(truncatingIfNeeded: record.value)
+      let name = schema.enums[place].values.first { $0.number == number }?.name
+      if let name { output.put(text: "\"\(name)\"") } else { output.number(signed: Int64(number)) }
+    case .message(let place): object(WireView(message.bytes, content), as: schema.messages[place])
+    // `writeMap` writes maps, and only requests have masks.
+    case .map, .mask: output.put(text: "null")
+    }
+  }
+
+  private mutating func payload(_ blob: Bytes, of field: Field, in message: WireView) {
+    let contentType = field.options.contentType.map { message.text($0) } ?? ""
+    let isJSON = contentType.isEmpty || contentType == "application/json"
+    if isJSON, (try? JSON.validate(blob)) != nil {
+      output.json(blob)
+    } else {
+      output.base64(blob[...])
+    }
+  }
+
+  private static func time(_ message: WireView) -> ScalarText.Time {
+    ScalarText.Time(
+      seconds: Int64(bitPattern: message.number(1)),
+      nanos: Int32(truncatingIfNeeded: message.number(2)))
+  }
+}

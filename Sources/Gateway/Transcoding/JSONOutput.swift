@@ -1,0 +1,140 @@
+import Units
+
+/// Appends JSON tokens to bytes, straight from the bytes of a message. The text has no line ends, so
+/// it fits into one line of an event stream.
+struct JSONOutput {
+  var bytes = Bytes()
+
+  private static let hexDigits = Bytes("0123456789abcdef".utf8)
+  private static let base64Digits = Bytes(
+    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
+
+  mutating func put(_ letter: Unicode.Scalar) { bytes.append(UInt8(ascii: letter)) }
+  mutating func put(text: String) { bytes.append(contentsOf: text.utf8) }
+
+  /// Writes a comma unless an object or an array has just begun.
+  mutating func separate() {
+    guard let last = bytes.last, last != UInt8(ascii: "{"), last != UInt8(ascii: "[") else {
+      return
+    }
+    put(",")
+  }
+
+  /// - Parameter key: with its quotes and its colon.
+  mutating func member(_ key: Bytes) {
+    separate()
+    bytes.append(contentsOf: key)
+  }
+
+  mutating func number(_ value: UInt64, width: Int = 1) {
+    let start = bytes.count
+    var rest = value
+    while rest > 0 || bytes.count - start < width {
+      bytes.append(UInt8(ascii: "0") + UInt8(rest % 10))
+      rest /= 10
+    }
+    var (low, high) = (start, bytes.count - 1)
+    while low < high {
+      bytes.swapAt(low, high)
+      (low, high) = (low + 1, high - 1)
+    }
+  }
+
+  mutating func number(signed value: Int64) {
+    if value < 0 { put("-") }
+    number(value.magnitude)
+  }
+
+  mutating func string(_ text: String) { string(Bytes(text.utf8)[...]) }
+
+  /// - Parameter text: UTF-8.
+  mutating func string(_ text: ArraySlice<UInt8>) {
+    put("\"")
+    var plain = text.startIndex
+    for index in text.indices {
+      let byte = text[index]
+      guard byte < 0x20 || byte == 0x22 || byte == 0x5C || byte == 0x7F else { continue }
+      bytes.append(contentsOf: text[plain..<index])
+      plain = index + 1
+      escape(byte)
+    }
+    bytes.append(contentsOf: text[plain...])
+    put("\"")
+  }
+
+  private mutating func escape(_ byte: UInt8) {
+    put("\\")
+    switch byte {
+    case 0x22, 0x5C: bytes.append(byte)
+    case 0x0A: put("n")
+    case 0x0D: put("r")
+    case 0x09: put("t")
+    default:
+      put(text: "u00")
+      bytes.append(JSONOutput.hexDigits[Int(byte >> 4)])
+      bytes.append(JSONOutput.hexDigits[Int(byte & 15)])
+    }
+  }
+
+  /// A valid JSON text. Its line ends can only stand between tokens, and are dropped.
+  mutating func json(_ text: Bytes) {
+    let hasLines = text.contains { $0 == 0x0A || $0 == 0x0D }
+    bytes.append(contentsOf: hasLines ? text.filter { $0 != 0x0A && $0 != 0x0D } : text)
+  }
+
+  mutating func base64(_ blob: ArraySlice<UInt8>) {
+    put("\"")
+    for start in stride(from: blob.startIndex, to: blob.endIndex, by: 3) {
+      let count = min(3, blob.endIndex - start)
+      var group = 0
+      for place in 0..<count { group |= Int(blob[start + place]) << (16 - 8 * place) }
+      for place in 0..<4 {
+        let digit = JSONOutput.base64Digits[group >> (18 - 6 * place) & 63]
+        bytes.append(place <= count ? digit : UInt8(ascii: "="))
+      }
+    }
+    put("\"")
+  }
+
+  mutating func timestamp(_ time: ScalarText.Time) {
+    let range = ScalarText.timestampSeconds
+    let seconds = min(max(time.seconds, range.lowerBound), range.upperBound)
+    let day = seconds.flooredQuotient(dividingBy: 86_400)
+    let second = UInt64(seconds - day * 86_400)
+    let date = CivilDate(daysSinceEpoch: day)
+    put("\"")
+    number(UInt64(date.year), width: 4)
+    twoDigits(UInt64(date.month), after: "-")
+    twoDigits(UInt64(date.day), after: "-")
+    twoDigits(second / 3_600, after: "T")
+    twoDigits(second / 60 % 60, after: ":")
+    twoDigits(second % 60, after: ":")
+    fraction(time.nanos.magnitude)
+    put("Z")
+    put("\"")
+  }
+
+  mutating func duration(_ time: ScalarText.Time) {
+    put("\"")
+    if time.seconds < 0 || time.nanos < 0 { put("-") }
+    number(time.seconds.magnitude)
+    fraction(time.nanos.magnitude)
+    put("s")
+    put("\"")
+  }
+
+  private mutating func twoDigits(_ value: UInt64, after letter: Unicode.Scalar) {
+    put(letter)
+    bytes.append(UInt8(ascii: "0") + UInt8(value / 10))
+    bytes.append(UInt8(ascii: "0") + UInt8(value % 10))
+  }
+
+  /// 0, 3, 6 or 9 decimals.
+  private mutating func fraction(_ nanos: UInt32) {
+    guard nanos > 0 else { return }
+    var (value, width) = (UInt64(nanos), 9)
+    while value % 1_000 == 0 { (value, width) = (value / 1_000, width - 3) }
+    put(".")
+    number(value, width: width)
+  }
+}

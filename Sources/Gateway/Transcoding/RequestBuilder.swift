@@ -1,0 +1,108 @@
+import Messages
+import Units
+
+/// Puts the request of a method together from the parts of an HTTP request.
+struct RequestBuilder {
+  private let route: Route
+  private let encoder: FieldEncoder
+  private let draft = Draft()
+
+  init(_ route: Route, in schema: Schema) {
+    self.route = route
+    var encoder = FieldEncoder(schema: schema)
+    if case .field(let field) = route.body { encoder.resource = schema.type(of: field) }
+    self.encoder = encoder
+  }
+
+  func encoded() -> Bytes { draft.encoded() }
+
+  func add(body: Bytes) throws(Failure) {
+    let place = Place(name: "body")
+    var (type, target) = (route.request, draft)
+    if case .field(let field) = route.body, let resource = encoder.resource {
+      // An update without a body would clear the resource.
+      guard !body.isEmpty else {
+        throw place.failure("it is empty: send the \(resource.shortName) as a JSON object")
+      }
+      (type, target) = (resource, try draft.child(field, at: place))
+    }
+    guard !body.isEmpty else { return }
+    let object: JSONSlice
+    do { object = try JSONSlice(validating: body) } catch { throw error.failure(field: "body") }
+    guard object.kind == .object else {
+      throw place.failure("expected an object, found \(object.kind.rawValue)")
+    }
+    try BodyReader(encoder: encoder).read(object, as: type, into: target)
+  }
+
+  /// Call it after `add(body:)`.
+  func add(path values: [ArraySlice<UInt8>]) throws(Failure) {
+    for (variable, value) in zip(route.variables, values) {
+      let place = Place(prefix: "the path's ", name: variable.name)
+      let text = try RequestTarget.decode(value, at: place)
+      let holder = try draft.holder(of: variable, at: place)
+      if !variable.parents.isEmpty, try setReference(text, in: holder, at: place) { continue }
+      try holder.set(variable.field, to: encoder.encode(text, as: variable, at: place), at: place)
+    }
+  }
+
+  /// The path of an update may name its resource by id, or a schedule as `job/name`, while the body
+  /// has the plain name. Returns whether it does.
+  private func setReference(_ text: String, in resource: Draft, at place: Place) throws(Failure)
+    -> Bool
+  {
+    guard let type = encoder.resource, let name = type["name"] else { return false }
+    func set(_ field: Field, _ text: some StringProtocol) throws(Failure) {
+      var bytes = Bytes()
+      bytes.appendField(field.number, content: text.utf8)
+      try resource.set(field, to: bytes, at: place)
+    }
+    let job = type.name == Schedule.typeName ? type["job"] : nil
+    let isID = RecordID(text: text)?.text == text
+    // The node prefers a schedule's id to its name, but it is the path that says which one is meant.
+    if job != nil, !isID, let id = type["id"] { resource.remove(id) }
+    if let job, let slash = text.firstIndex(of: "/") {
+      try set(job, text[..<slash])
+      try set(name, text[slash...].dropFirst())
+      return true
+    }
+    guard job != nil || type.name == Job.typeName, isID, let id = type["id"]
+    else { return false }
+    try set(id, text)
+    // The node would look the resource up by these, and an update cannot change them.
+    resource.remove(name)
+    if let job { resource.remove(job) }
+    return true
+  }
+
+  func add(query parameters: [RequestTarget.Parameter]) throws(Failure) {
+    for (index, parameter) in parameters.enumerated() {
+      let place = Place(name: parameter.name)
+      guard let spelling = encoder.schema.spelling(of: parameter.name, in: route.request),
+        route.isInQuery(spelling)
+      else { throw place.failure("there is no such parameter; \(knownParameters)") }
+      let value = try encoder.encode(parameter.value, as: spelling, at: place)
+      let holder = try draft.holder(of: spelling, at: place)
+      if spelling.field.options.isRepeated {
+        try holder.append(value, to: spelling.field, at: place)
+      } else if parameters[..<index].contains(where: { $0.name == parameter.name }) {
+        throw place.failure("it comes twice")
+      } else {
+        try holder.set(spelling.field, to: value, at: place)
+      }
+    }
+  }
+
+  /// Sets a number that a header gives.
+  func add(_ value: UInt64, to field: Field, header: String) throws(Failure) {
+    var bytes = Bytes()
+    bytes.appendField(field.number, varint: value)
+    try draft.set(field, to: bytes, at: Place(name: header))
+  }
+
+  private var knownParameters: String {
+    if case .whole = route.body { return "the fields of this request belong in its body" }
+    let names = encoder.schema.parameters(of: route).map(\.name)
+    return "this request has " + (names.isEmpty ? "none" : names.joined(separator: ", "))
+  }
+}

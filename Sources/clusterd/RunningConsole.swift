@@ -1,0 +1,94 @@
+import Certificates
+import GRPC
+import Gateway
+import Logging
+import NIOPosix
+import Node
+import Sandbox
+import Units
+
+/// A node's gateway, with the tasks that keep its certificates current.
+struct RunningConsole: Sendable {
+  private let gateway: RunningGateway
+  private let watches: [Task<Void, Never>]
+
+  private static let interval = Duration.seconds(2)
+
+  static func start(
+    _ settings: ConsoleSettings, of node: RunningNode, _ nodeOptions: NodeOptions, logger: Logger
+  ) async throws -> RunningConsole {
+    let listen = try settings.address ?? ConsoleSettings.defaultAddress(beside: node.address)
+    var options = GatewayOptions(listen: listen, node: reachable(node.address))
+    options.hosts = settings.hosts
+    options.limits = settings.limits
+    let minimum = nodeOptions.tls?.minimum ?? .v13
+    var authorities: CertificateWatch?
+    if let tls = nodeOptions.tls {
+      // Without the node's certificate and key: with them, every caller would be the node.
+      let files = CertificateFiles(authority: tls.files.authority)
+      let credentials = try TLSCredentials(
+        CertificateSet(reading: files, at: HostFiles.wallClock(), node: nil), minimum: minimum)
+      options.authorities = credentials
+      authorities = CertificateWatch(files: files, credentials: credentials, logger: logger)
+    }
+    if let files = settings.files {
+      options.certificate = try ServerCertificate(
+        .files(certificate: files.certificate, key: files.key), minimum: minimum)
+    } else if !listen.isLoopback, let credentials = node.credentials {
+      options.certificate = try ServerCertificate(.node(credentials), minimum: minimum)
+    }
+    let gateway = try await listening(options, logger: logger)
+    let scheme = options.certificate == nil ? "http" : "https"
+    logger.notice(
+      "serving the REST API", metadata: ["url": "\(scheme)://\(gateway.address)/api/v1"])
+    let watches = [
+      authorities.map { watch in Task { await watch.run() } },
+      options.certificate.map { certificate in Task { await renew(certificate, logger: logger) } },
+    ]
+    return RunningConsole(gateway: gateway, watches: watches.compactMap { $0 })
+  }
+
+  func stop(within grace: Timeout) async {
+    for watch in watches { watch.cancel() }
+    await gateway.stop(within: grace)
+  }
+
+  private static func listening(
+    _ options: GatewayOptions, logger: Logger
+  ) async throws(NodeEnd) -> RunningGateway {
+    do {
+      return try await RunningGateway.start(options, logger: logger)
+    } catch {
+      switch error {
+      case .invalid(let why): throw NodeEnd(.configuration, "console: \(why)")
+      case .cannotListen(let why):
+        throw NodeEnd(
+          .unavailable,
+          "the console cannot listen on \(options.listen): \(why); choose another address with "
+            + "--console HOST:PORT")
+      }
+    }
+  }
+
+  private static func reachable(_ address: Address) -> Address {
+    let loopback = ["0.0.0.0": "127.0.0.1", "::": "::1"]
+    return Address(host: loopback[address.host] ?? address.host, port: address.port)
+  }
+
+  /// Looks for a renewed certificate until the task is cancelled.
+  private static func renew(_ certificate: ServerCertificate, logger: Logger) async {
+    var reported = ""
+    while (try? await Task.sleep(for: interval)) != nil {
+      do {
+        let isNew = try await NIOThreadPool.singleton.runIfActive { try certificate.refresh() }
+        if isNew { logger.notice("the console uses its changed certificate") }
+        reported = ""
+      } catch {
+        guard !Task.isCancelled, reported != "\(error)" else { continue }
+        reported = "\(error)"
+        logger.warning(
+          "the console's changed certificate is not used", metadata: ["reason": "\(error)"])
+      }
+    }
+  }
+}

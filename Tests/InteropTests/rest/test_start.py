@@ -1,0 +1,86 @@
+"""Where and how `clusterd --console` listens, and how it stops."""
+
+import json
+import shutil
+import socket
+import ssl
+import subprocess
+import tempfile
+import time
+import unittest
+from pathlib import Path
+
+from nodes import API, BIN, PORT, Node
+
+SERVING = "serving the REST API"
+ANYWHERE = f"0.0.0.0:{PORT + 81}"
+
+
+class Start(unittest.TestCase):
+    def setUp(self):
+        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def node(self, *flags, **more):
+        return self.enterContext(Node(self.directory, *flags, **more))
+
+    def certificates(self, name):
+        """The directory of a new certificate for n1, and a client that trusts it."""
+        pki = self.directory / name
+        command = [BIN / "clusterctl", "cert", "init", pki, "--node", "n1=127.0.0.1"]
+        subprocess.run(command, check=True, capture_output=True)
+        return pki / "n1", API(PORT + 81, ssl.create_default_context(cafile=pki / "authority.pem"))
+
+    def test_stop_answers_open_streams_and_polls(self):
+        node = self.node(environment={"CARILLON_CONSOLE": "true", "CARILLON_DRAIN_SECONDS": "1"})
+        node.wait_for(f"http://127.0.0.1:{PORT + 80}/api/v1")
+        api = API(PORT + 80)
+        streams = [api.events("/events:subscribe") for _ in range(20)]
+        api.ok("POST", "/jobs", {"name": "a", "handler": "h"})
+        execution = api.ok("POST", "/jobs/a/execute")["id"]
+        poll = self.enterContext(socket.create_connection(("127.0.0.1", PORT + 80)))
+        poll.sendall(
+            f"GET /api/v1/executions/{execution}:await HTTP/1.1\r\nHost: localhost\r\n\r\n".encode()
+        )
+        api.ok("GET", "/jobs/a")
+        start = time.monotonic()
+        node.process.terminate()
+        status, log = node.end()
+        self.assertEqual((status, log.splitlines()[-1].split()[2]), (0, "stopped"), log)
+        self.assertNotIn("ERROR", log)
+        self.assertLess(time.monotonic() - start, 8)
+        self.assertIn(b" 503 ", poll.recv(100))
+        for events in streams:
+            self.assertIn("SHUTTING_DOWN", json.dumps(list(events)[-1]))
+
+    def test_port_in_use(self):
+        with socket.create_server(("127.0.0.1", PORT + 80)):
+            status, log = self.node("--console").end()
+        self.assertEqual(status, 69)
+        self.assertIn(f"cannot listen on 127.0.0.1:{PORT + 80}: the port is in use", log)
+
+    def test_no_plain_text_beyond_loopback(self):
+        status, log = self.node("--console", ANYWHERE, "--allow-plaintext").end()
+        self.assertEqual(status, 78)
+        self.assertIn("needs TLS", log)
+
+    def test_node_certificate_beyond_loopback(self):
+        own, api = self.certificates("pki")
+        settings = self.directory / "clusterd.json"
+        settings.write_text(json.dumps({"console": ANYWHERE, "consoleHosts": ["jobs.example"]}))
+        self.node("--config", settings, "--tls-directory", own).wait_for(SERVING)
+        self.assertEqual(api.ok("GET", "/access:whoAmI")["principal"], "anonymous")
+        api.ok("GET", "/jobs", headers={"Host": "jobs.example"})
+        self.assertEqual(api.ask("GET", "/jobs", headers={"Host": "other.example"}).status, 403)
+
+    def test_own_certificate_is_checked_and_renewed(self):
+        (own, api), (renewed, later) = self.certificates("first"), self.certificates("second")
+        flags = ["--console", ANYWHERE, "--console-certificate", own / "certificate.pem"]
+        status, log = self.node(*flags, "--console-key", renewed / "key.pem").end()
+        self.assertEqual((status, "cannot be used with its key" in log), (78, True), log)
+        node = self.node(*flags, "--console-key", own / "key.pem")
+        node.wait_for(SERVING)
+        api.ok("GET", "/jobs")
+        for name in "key.pem", "certificate.pem":
+            shutil.copy(renewed / name, own / name)
+        node.wait_for("uses its changed certificate")
+        later.ok("GET", "/jobs")

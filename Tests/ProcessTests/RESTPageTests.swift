@@ -1,0 +1,30 @@
+import TestKit
+import Testing
+
+/// The REST API as its manual shows it: the commands of `docs/rest.md`.
+extension ProcessTests {
+  @Suite struct RESTPageTests {
+    @Test func commandsOfThePageSucceed() async throws {
+      let directory = try TemporaryDirectory()
+      let parts = try await ManualPage("rest").run(
+        in: directory.path, ports: 1, within: .seconds(90))
+      let expected = [
+        [#""leader":"n1""#],
+        [#""complete":true"#, "ENABLED"],
+        [#""moduleId":"datacenter","timeout":60000,"retries":1"#],
+        [#""status":"COMPLETED""#, "log lines: true"],
+        [#""name":"deploy.finished","source":"ci","payload":{"version":7}"#],
+        [#"rel="next""#],
+        ["unchanged: 304", "first write: 200", "second write: 412"],
+        ["executions: 1"],
+        ["\ndata: ", "event: end", #""position":"#],
+        [#""code":400"#, "retrys: Job has no such field"],
+        ["without a token: 401", #""principal":"alice""#],
+      ]
+      #expect(parts.count == expected.count + 1)
+      for (part, texts) in zip(parts, expected) {
+        for text in texts { #expect(part.contains(text), "\(part.suffix(2_000))") }
+      }
+    }
+  }
+}
