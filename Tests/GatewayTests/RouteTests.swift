@@ -61,6 +61,10 @@ import Units
     #expect(document.value(at: "/components/schemas/Secret/properties/value") == nil)
   }
 
+  @Test func dateHasTheFormOfHTTP() {
+    #expect(DateHeader.text(Instant(seconds: 1_798_761_605)) == "Fri, 01 Jan 2027 00:00:05 GMT")
+  }
+
   @Test func linkKeepsTheQueryAndEscapesIt() throws {
     let target = try RequestTarget("/api/v1/events/a>b?filter=a+%3D+%22%3E%22&page_token=old")
     #expect(

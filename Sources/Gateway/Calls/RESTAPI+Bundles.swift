@@ -45,11 +45,12 @@ extension RESTAPI {
     var isWanted = true
     for try await part in request.body {
       next.data.append(contentsOf: part.readableBytesView)
-      guard next.data.count >= RESTAPI.chunkBytes else { continue }
-      isWanted = await RESTAPI.flush(&next, to: stream)
+      if next.data.count >= RESTAPI.chunkBytes { RESTAPI.flush(&next, to: stream) }
+      // After each part, so that a refusal or the deadline also ends an upload that trickles.
+      isWanted = await stream.waitUntilWritable()
       if !isWanted { break }
     }
-    if isWanted, !next.data.isEmpty { _ = await RESTAPI.flush(&next, to: stream) }
+    if !next.data.isEmpty { RESTAPI.flush(&next, to: stream) }
     stream.halfClose()
     var answer = Bytes()
     for try await message in stream { answer = message }
@@ -58,15 +59,12 @@ extension RESTAPI {
       headers: isWanted ? [:] : [.connection: "close"])
   }
 
-  /// Sends the bytes that have gathered. Returns false if the call has ended.
-  private static func flush(_ next: inout UploadBundleRequest, to stream: MessageStream) async
-    -> Bool
-  {
+  /// Sends the bytes that have gathered.
+  private static func flush(_ next: inout UploadBundleRequest, to stream: MessageStream) {
     next.crc32c = CRC32C(next.data).value
     stream.send(next.encoded())
     next.offset &+= UInt64(next.data.count)
     next.data = []
-    return await stream.waitUntilWritable()
   }
 
   func download(_ message: Bytes, _ call: Call) async throws -> Response {

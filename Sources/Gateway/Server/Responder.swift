@@ -49,6 +49,7 @@ struct Responder: Sendable {
     on channel: any Channel
   ) async throws {
     BrowserGuard.protect(&response.headers)
+    response.headers.append(DateHeader.now)
     let closes = response.headers.contains(.connection)
     let head = response.head
     try await writer.write(response: head, body: request.method == .head ? .init() : response.body)
