@@ -35,7 +35,8 @@ import Units
       .appending(path: "../MessagesTests/Fixtures/foreign.txt")
     var compared = 0
     for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {
-      let parts = line.split(separator: "\t", maxSplits: 2).map(String.init)
+      let parts = line.split(separator: "\t", maxSplits: 2, omittingEmptySubsequences: false).map(
+        String.init)
       guard let type = Schema.api[parts[0]] else { continue }
       let digits = Array(parts[1])
       let bytes = stride(from: 0, to: digits.count, by: 2).compactMap {
