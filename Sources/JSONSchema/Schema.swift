@@ -1,2 +1,72 @@
-/// A compiled JSON Schema.
-public struct Schema: Sendable {}
+public import Messages
+public import Units
+
+/// A JSON Schema of the draft 2020-12, compiled to check values. docs/schemas.md lists its keywords.
+/// A schema with any other keyword is refused, so that no rule is silently ignored.
+public struct Schema: Sendable {
+  /// The root comes first.
+  let rules: [Rules]
+
+  /// The most schemas inside one, itself included.
+  public static let mostSubschemas = 10_000
+
+  public init(parsing bytes: Bytes) throws(SchemaError) {
+    let json: JSON
+    do throws(JSON.SyntaxError) {
+      json = try JSON(parsing: bytes)
+    } catch {
+      throw SchemaError(pointer: "", message: error.description)
+    }
+    try self.init(json)
+  }
+
+  public init(_ json: JSON) throws(SchemaError) {
+    var compiler = Compiler()
+    rules = try compiler.compile(json)
+  }
+
+  /// What is wrong with a value, at most `most` things; empty if it satisfies the schema.
+  public func mismatches(
+    of value: JSON, most: Int = 10, budget: inout WorkBudget
+  ) throws(WorkBudget.Exceeded) -> [Mismatch] {
+    var validator = Validator(rules: rules, most: max(1, most), budget: budget)
+    defer { budget = validator.budget }
+    _ = try validator.check(value, 0)
+    return validator.mismatches
+  }
+}
+
+/// Why a text is no schema that can be enforced.
+public struct SchemaError: Error, Hashable, Sendable {
+  /// The place in the schema, as a JSON pointer.
+  public var pointer: String
+  public var message: String
+}
+
+/// A place at which a value does not satisfy its schema.
+public struct Mismatch: Hashable, Sendable {
+  /// The place in the value, as a JSON pointer. Long names are shortened.
+  public var pointer: String
+  /// Quotes only the schema, because the value may be a secret.
+  public var message: String
+}
+
+extension String {
+  /// As a token of a JSON pointer (RFC 6901).
+  var pointerToken: String {
+    var bytes = Bytes()
+    for byte in utf8 {
+      switch byte {
+      case UInt8(ascii: "~"): bytes += "~0".utf8
+      case UInt8(ascii: "/"): bytes += "~1".utf8
+      default: bytes.append(byte)
+      }
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// Fit to stand in a message.
+  func shortened(to most: Int = 80) -> String {
+    (utf8.count > most ? prefix(bytes: most) + "…" : self).withoutNUL
+  }
+}

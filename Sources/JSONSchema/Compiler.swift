@@ -1,0 +1,286 @@
+import Messages
+import Units
+
+/// Turns the tree of a schema into `Rules`, and refuses what would not be enforced.
+struct Compiler {
+  var rules: [Rules] = []
+  /// Where each schema stands. Pointers are only put together for errors: long names would
+  /// otherwise be copied for every schema below them.
+  var sites: [Site] = []
+  /// The schemas inside each schema, by the rest of their pointers.
+  var children: [Child: Int] = [:]
+  var references: [(schema: Int, target: String)] = []
+  private var patterns: [Bytes: Pattern] = [:]
+  private var patternStates = 0
+
+  /// A place in the schema: a keyword of the schema `parent`, and perhaps a name or an index in it.
+  struct Site {
+    var parent: Int?
+    var keyword = ""
+    var name: String?
+
+    func at(_ name: String) -> Site { Site(parent: parent, keyword: keyword, name: name) }
+  }
+
+  struct Child: Hashable {
+    var parent: Int
+    var keyword: String
+    var name: Bytes?
+  }
+
+  /// Keywords that say nothing about which values are valid.
+  private static let annotations: Set<String> = [
+    "title", "description", "default", "examples", "format", "deprecated", "readOnly", "writeOnly",
+    "$comment", "contentEncoding", "contentMediaType", "contentSchema",
+  ]
+
+  /// Keywords that do nothing without another.
+  private static let companions = [
+    "then": "if", "else": "if", "minContains": "contains", "maxContains": "contains",
+  ]
+
+  /// What to write instead of keywords from other drafts and dialects.
+  private static let replacements = [
+    "unevaluatedProperties": "additionalProperties", "unevaluatedItems": "items",
+    "additionalItems": "prefixItems and items", "nullable": "\"null\" in the list of type",
+    "dependencies": "dependentRequired or dependentSchemas", "example": "examples",
+    "$anchor": "$ref with a pointer", "$dynamicRef": "$ref", "$dynamicAnchor": "$ref",
+  ]
+
+  mutating func compile(_ json: JSON) throws(SchemaError) -> [Rules] {
+    _ = try schema(json, Site())
+    try resolveReferences()
+    return rules
+  }
+
+  func error(_ site: Site, _ message: String) -> SchemaError {
+    var pointer = ""
+    var site = site
+    while let parent = site.parent {
+      let tokens = [site.keyword] + (site.name.map { [$0] } ?? [])
+      pointer = tokens.map { "/" + $0.shortened().pointerToken }.joined() + pointer
+      site = sites[parent]
+    }
+    return SchemaError(pointer: pointer, message: message)
+  }
+
+  private mutating func schema(_ json: JSON, _ site: Site) throws(SchemaError) -> Int {
+    guard rules.count < Schema.mostSubschemas else {
+      throw error(site, "a schema holds at most \(Schema.mostSubschemas) schemas")
+    }
+    let place = rules.count
+    rules.append(Rules())
+    sites.append(site)
+    if let parent = site.parent {
+      let name = site.name.map { Bytes($0.utf8) }
+      children[Child(parent: parent, keyword: site.keyword, name: name)] = place
+    }
+    switch json {
+    case .bool(let allows): rules[place].allowsNothing = !allows
+    case .object(let members):
+      var own = Rules()
+      for member in members {
+        let site = Site(parent: place, keyword: member.key)
+        if let needed = Compiler.companions[member.key], json[needed] == nil {
+          throw error(site, "it does nothing without \(needed) beside it")
+        }
+        if try readSubschemas(member.value, site, into: &own) { continue }
+        if try readAssertion(member.value, site, into: &own) { continue }
+        try readOther(member.value, site, of: place)
+      }
+      rules[place] = own
+    default: throw error(site, "a schema is an object, true or false")
+    }
+    return place
+  }
+
+  // MARK: Keywords
+
+  /// Returns whether the keyword is one that holds schemas.
+  private mutating func readSubschemas(
+    _ value: JSON, _ site: Site, into own: inout Rules
+  ) throws(SchemaError) -> Bool {
+    switch site.keyword {
+    case "items":
+      if case .array = value {
+        throw error(site, "it is one schema for all items: a list of schemas is prefixItems")
+      }
+      own.items = try schema(value, site)
+    case "prefixItems": own.prefixItems = try schemas(value, site)
+    case "contains": own.contains = try schema(value, site)
+    case "additionalProperties": own.additionalProperties = try schema(value, site)
+    case "propertyNames": own.propertyNames = try schema(value, site)
+    case "allOf": own.allOf = try schemas(value, site)
+    case "anyOf": own.anyOf = try schemas(value, site)
+    case "oneOf": own.oneOf = try schemas(value, site)
+    case "not": own.not = try schema(value, site)
+    case "if": own.condition = try schema(value, site)
+    case "then": own.then = try schema(value, site)
+    case "else": own.otherwise = try schema(value, site)
+    case "$defs", "definitions": _ = try namedSchemas(value, site)
+    case "properties":
+      let named = try namedSchemas(value, site)
+      for (name, schema) in named { own.properties[Bytes(name.utf8)] = schema }
+      own.propertyList = named.map(\.name).joined(separator: ", ").shortened(to: 120)
+    case "patternProperties":
+      for (name, schema) in try namedSchemas(value, site) {
+        own.patternProperties.append((try pattern(name, site.at(name)), schema))
+      }
+    case "dependentSchemas":
+      own.dependentSchemas = try namedSchemas(value, site).map { (Bytes($0.name.utf8), $0.schema) }
+    default: return false
+    }
+    return true
+  }
+
+  /// Returns whether the keyword is one that says something about the value itself.
+  private mutating func readAssertion(
+    _ value: JSON, _ site: Site, into own: inout Rules
+  ) throws(SchemaError) -> Bool {
+    switch site.keyword {
+    case "type": own.types = try types(value, site)
+    case "const": own.choices.append(choice([value]))
+    case "enum":
+      guard case .array(let values) = value, !values.isEmpty else {
+        throw error(site, "it is a list of one or more values")
+      }
+      own.choices.append(choice(values))
+    case "minimum": own.bounds.append(try bound(.minimum, value, site))
+    case "maximum": own.bounds.append(try bound(.maximum, value, site))
+    case "exclusiveMinimum": own.bounds.append(try bound(.exclusiveMinimum, value, site))
+    case "exclusiveMaximum": own.bounds.append(try bound(.exclusiveMaximum, value, site))
+    case "multipleOf": own.bounds.append(try bound(.multipleOf, value, site))
+    case "minLength": own.length.least = try count(value, site)
+    case "maxLength": own.length.most = try count(value, site)
+    case "pattern": own.pattern = try pattern(text(value, site), site)
+    case "minItems": own.itemCount.least = try count(value, site)
+    case "maxItems": own.itemCount.most = try count(value, site)
+    case "minContains": own.containsCount.least = try count(value, site)
+    case "maxContains": own.containsCount.most = try count(value, site)
+    case "uniqueItems":
+      guard case .bool(let flag) = value else { throw error(site, "it is true or false") }
+      own.hasUniqueItems = flag
+    case "minProperties": own.propertyCount.least = try count(value, site)
+    case "maxProperties": own.propertyCount.most = try count(value, site)
+    case "required": own.required = try names(value, site)
+    case "dependentRequired":
+      for member in try members(value, site) {
+        own.dependentRequired.append(
+          (Bytes(member.key.utf8), try names(member.value, site.at(member.key))))
+      }
+    default: return false
+    }
+    return true
+  }
+
+  private mutating func readOther(_ value: JSON, _ site: Site, of place: Int) throws(SchemaError) {
+    let keyword = site.keyword
+    switch keyword {
+    case "$ref": references.append((place, try text(value, site)))
+    case "$schema", "$id":
+      // Further down, they would change what keywords and references mean.
+      guard place == 0 else { throw error(site, "it may only stand at the top of the schema") }
+      _ = try text(value, site)
+    default:
+      if Compiler.annotations.contains(keyword) || keyword.hasPrefix("x-") { return }
+      let remedy =
+        Compiler.replacements[keyword].map { "use \($0)" }
+        ?? "check its spelling, or begin it with 'x-' if it is a note"
+      throw error(site, "'\(keyword.shortened())' is no keyword that is enforced: \(remedy)")
+    }
+  }
+
+  // MARK: Values of keywords
+
+  private mutating func schemas(_ value: JSON, _ site: Site) throws(SchemaError) -> [Int] {
+    guard case .array(let items) = value, !items.isEmpty else {
+      throw error(site, "it is a list of one or more schemas")
+    }
+    var places: [Int] = []
+    for (index, item) in items.enumerated() { places.append(try schema(item, site.at("\(index)"))) }
+    return places
+  }
+
+  private mutating func namedSchemas(
+    _ value: JSON, _ site: Site
+  ) throws(SchemaError) -> [(name: String, schema: Int)] {
+    var named: [(name: String, schema: Int)] = []
+    for member in try members(value, site) {
+      named.append((member.key, try schema(member.value, site.at(member.key))))
+    }
+    return named
+  }
+
+  private func members(_ value: JSON, _ site: Site) throws(SchemaError) -> [JSON.Member] {
+    guard case .object(let members) = value else { throw error(site, "it is an object") }
+    return members
+  }
+
+  private func text(_ value: JSON, _ site: Site) throws(SchemaError) -> String {
+    guard let text = value.text else { throw error(site, "it is a string") }
+    return text
+  }
+
+  private func names(_ value: JSON, _ site: Site) throws(SchemaError) -> [Bytes] {
+    guard case .array(let items) = value, items.allSatisfy({ $0.text != nil }) else {
+      throw error(site, "it is a list of the names of members")
+    }
+    var seen: Set<Bytes> = []
+    return items.compactMap(\.text).map { Bytes($0.utf8) }.filter { seen.insert($0).inserted }
+  }
+
+  private func count(_ value: JSON, _ site: Site) throws(SchemaError) -> Int {
+    guard case .number(let text) = value, let count = DecimalNumber(text).count else {
+      throw error(site, "it is a whole number from 0 up")
+    }
+    return count
+  }
+
+  private func types(_ value: JSON, _ site: Site) throws(SchemaError) -> Types {
+    var names = [value]
+    if case .array(let items) = value, !items.isEmpty { names = items }
+    var types: Types = []
+    for name in names {
+      guard let known = Types.table.first(where: { $0.name == name.text }) else {
+        let all = Types.table.map(\.name).joined(separator: ", ")
+        throw error(site, "it is one of \(all), or a list of these")
+      }
+      types.insert(known.type)
+    }
+    return types
+  }
+
+  private func choice(_ values: [JSON]) -> Rules.Choice {
+    let list = values.prefix(64).map(\.encoded).joined(separator: ", ").shortened(to: 160)
+    return Rules.Choice(
+      canonicalForms: Set(values.map(\.canonicalForm)),
+      message: values.count == 1 ? "must be \(list)" : "must be one of \(list)")
+  }
+
+  private func bound(
+    _ kind: Rules.Bound.Kind, _ value: JSON, _ site: Site
+  ) throws(SchemaError) -> Rules.Bound {
+    guard case .number(let text) = value else { throw error(site, "it is a number") }
+    let number = DecimalNumber(text)
+    guard number.digits.count <= 400, abs(number.exponent) <= 10_000 else {
+      throw error(site, "it has at most 400 digits, and an exponent of at most 10000")
+    }
+    let longest = DecimalNumber.longestDivisor
+    guard kind != .multipleOf || number.isPositive && number.digits.count <= longest else {
+      throw error(site, "it is a number above 0 with at most \(longest) significant digits")
+    }
+    return Rules.Bound(kind: kind, number: number, text: text.shortened())
+  }
+
+  private mutating func pattern(_ source: String, _ site: Site) throws(SchemaError) -> Pattern {
+    if let known = patterns[Bytes(source.utf8)] { return known }
+    do throws(PatternError) {
+      let pattern = try Pattern(source, mostStates: Pattern.mostStates - patternStates)
+      patternStates += pattern.size
+      patterns[Bytes(source.utf8)] = pattern
+      return pattern
+    } catch {
+      throw self.error(site, error.message)
+    }
+  }
+}

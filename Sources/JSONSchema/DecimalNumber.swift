@@ -1,0 +1,78 @@
+import Units
+
+/// A JSON number, exactly: `digits` × 10^`exponent`. In binary floating point 0.3 would be no
+/// multiple of 0.1.
+struct DecimalNumber: Hashable, Comparable, Sendable {
+  private(set) var isNegative = false
+  /// Values from 0 to 9, without zeros at either end. Zero has none.
+  private(set) var digits: Bytes = []
+  private(set) var exponent = 0
+
+  /// Larger exponents count as this one. It is far beyond every number that a schema may hold.
+  private static let largestExponent = 1 << 50
+  /// Ten times the remainder of a division by such a number fits into 64 bits.
+  static let longestDivisor = 18
+
+  /// - Precondition: the text is a number by the grammar of JSON.
+  init(_ text: String) {
+    var isFraction = false
+    var isExponent = false
+    var isExponentNegative = false
+    var written = 0
+    for byte in text.utf8 {
+      switch byte {
+      case UInt8(ascii: "-"): if isExponent { isExponentNegative = true } else { isNegative = true }
+      case UInt8(ascii: "+"): break
+      case UInt8(ascii: "."): isFraction = true
+      case UInt8(ascii: "e"), UInt8(ascii: "E"): isExponent = true
+      default:
+        let digit = byte - UInt8(ascii: "0")
+        if isExponent {
+          written = min(written * 10 + Int(digit), DecimalNumber.largestExponent)
+          continue
+        }
+        if digit != 0 || !digits.isEmpty { digits.append(digit) }
+        if isFraction { exponent -= 1 }
+      }
+    }
+    exponent += isExponentNegative ? -written : written
+    while digits.last == 0 {
+      digits.removeLast()
+      exponent += 1
+    }
+    if digits.isEmpty { (isNegative, exponent) = (false, 0) }
+  }
+
+  var isInteger: Bool { exponent >= 0 }
+  var isPositive: Bool { !isNegative && !digits.isEmpty }
+
+  /// The value if it is a whole number from 0 up; `Int.max` for a very large one.
+  var count: Int? {
+    guard isInteger, !isNegative else { return nil }
+    guard digits.count + exponent <= 18 else { return .max }
+    return (0..<exponent).reduce(digits.reduce(0) { $0 * 10 + Int($1) }) { value, _ in value * 10 }
+  }
+
+  static func < (left: DecimalNumber, right: DecimalNumber) -> Bool {
+    guard left.isNegative == right.isNegative else { return left.isNegative }
+    return left.isNegative ? right.isNearerToZero(than: left) : left.isNearerToZero(than: right)
+  }
+
+  private func isNearerToZero(than other: DecimalNumber) -> Bool {
+    if digits.isEmpty || other.digits.isEmpty { return !other.digits.isEmpty }
+    let (own, others) = (digits.count + exponent, other.digits.count + other.exponent)
+    return own == others ? digits.lexicographicallyPrecedes(other.digits) : own < others
+  }
+
+  /// - Precondition: the divisor is positive and has at most `longestDivisor` digits.
+  func isMultiple(of divisor: DecimalNumber) -> Bool {
+    if digits.isEmpty { return true }
+    // The last digit is not 0, so no division by ten leaves a whole number.
+    guard exponent >= divisor.exponent else { return false }
+    let modulus = divisor.digits.reduce(UInt64(0)) { $0 * 10 + UInt64($1) }
+    var rest = digits.reduce(UInt64(0)) { ($0 * 10 + UInt64($1)) % modulus }
+    // The modulus has fewer than 64 factors 2 or 5, so more zeros change nothing.
+    for _ in 0..<min(exponent - divisor.exponent, 64) where rest != 0 { rest = rest * 10 % modulus }
+    return rest == 0
+  }
+}

@@ -1,0 +1,130 @@
+/// A regular expression as a nondeterministic automaton. A search follows all its states at once
+/// (Thompson's method), so it reads each character once and never backtracks.
+struct Pattern: Sendable {
+  private enum State: Sendable {
+    /// Takes a character out of a set, and goes on to the next state.
+    case character(set: Int32)
+    case assertion(PatternNode.Assertion)
+    /// Goes on to the next state and to this one.
+    case fork(Int32)
+    case jump(Int32)
+    case match
+  }
+
+  let source: String
+  private var states: [State] = []
+  private let sets: [ScalarSet]
+  /// The nodes that were written out, which bounds both the states and the work to make them.
+  private(set) var size = 0
+
+  /// For all patterns of a schema together.
+  static let mostStates = 50_000
+
+  init(_ source: String, mostStates: Int = Pattern.mostStates) throws(PatternError) {
+    var parser = PatternParser(source)
+    let tree = try parser.parse()
+    self.source = source
+    sets = parser.sets
+    try append(tree, mostStates)
+    states.append(.match)
+  }
+
+  // MARK: Building
+
+  private var end: Int32 { Int32(states.count) }
+
+  /// Adds a state whose target is set later, and returns its place.
+  private mutating func reserve() -> Int {
+    states.append(.match)
+    return states.count - 1
+  }
+
+  private mutating func append(_ node: PatternNode, _ limit: Int) throws(PatternError) {
+    size += 1
+    guard size <= limit else {
+      throw PatternError(
+        message: "with their repetitions written out, the patterns of a schema have at most "
+          + "\(Pattern.mostStates) parts: limit lengths by minLength and maxLength")
+    }
+    switch node {
+    case .character(let set): states.append(.character(set: Int32(set)))
+    case .assertion(let assertion): states.append(.assertion(assertion))
+    case .sequence(let parts): for part in parts { try append(part, limit) }
+    case .alternatives(let options):
+      var exits: [Int] = []
+      for option in options.dropLast() {
+        let fork = reserve()
+        try append(option, limit)
+        exits.append(reserve())
+        states[fork] = .fork(end)
+      }
+      if let last = options.last { try append(last, limit) }
+      for exit in exits { states[exit] = .jump(end) }
+    case .repeated(let inner, let least, let most):
+      for _ in 0..<least { try append(inner, limit) }
+      var forks: [Int] = []
+      for _ in 0..<(most.map { $0 - least } ?? 1) {
+        forks.append(reserve())
+        try append(inner, limit)
+      }
+      if most == nil { states.append(.jump(Int32(forks[0]))) }
+      for fork in forks { states[fork] = .fork(end) }
+    }
+  }
+
+  // MARK: Searching
+
+  /// Whether the pattern matches anywhere in the text. O(characters × states).
+  func occurs(in text: String, _ budget: inout WorkBudget) throws(WorkBudget.Exceeded) -> Bool {
+    try budget.spend(2 * WorkBudget.step + states.count / 16)
+    // For each state, the last position at which it was reached.
+    var reached = [Int](repeating: -1, count: states.count)
+    var open: [Int32] = []
+    var advanced: [Int32] = []
+    var scalars = text.unicodeScalars.makeIterator()
+    var previous: Unicode.Scalar?
+    var position = 0
+    while true {
+      let scalar = scalars.next()
+      var work = 0
+      open.append(0)
+      while let place = open.popLast() {
+        work += 1
+        guard reached[Int(place)] != position else { continue }
+        reached[Int(place)] = position
+        switch states[Int(place)] {
+        case .match:
+          try budget.spend(work)
+          return true
+        case .jump(let target): open.append(target)
+        case .fork(let target):
+          open.append(target)
+          open.append(place + 1)
+        case .assertion(let assertion):
+          if Pattern.holds(assertion, previous, scalar) { open.append(place + 1) }
+        case .character(let set):
+          // Unicode's tables are slow.
+          if !sets[Int(set)].categories.isEmpty { work += 8 }
+          if let scalar, sets[Int(set)].contains(scalar) { advanced.append(place + 1) }
+        }
+      }
+      try budget.spend(work)
+      guard scalar != nil else { return false }
+      swap(&open, &advanced)
+      previous = scalar
+      position += 1
+    }
+  }
+
+  private static func holds(
+    _ assertion: PatternNode.Assertion, _ before: Unicode.Scalar?, _ after: Unicode.Scalar?
+  ) -> Bool {
+    func isWord(_ scalar: Unicode.Scalar?) -> Bool { scalar.map(ScalarSet.word.contains) ?? false }
+    return switch assertion {
+    case .start: before == nil
+    case .end: after == nil
+    case .wordBoundary: isWord(before) != isWord(after)
+    case .noWordBoundary: isWord(before) == isWord(after)
+    }
+  }
+}

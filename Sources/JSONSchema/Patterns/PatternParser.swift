@@ -1,0 +1,245 @@
+/// Why a pattern cannot be used.
+struct PatternError: Error, Hashable {
+  var message: String
+}
+
+/// The tree of a regular expression.
+indirect enum PatternNode {
+  enum Assertion: Sendable { case start, end, wordBoundary, noWordBoundary }
+
+  /// One character out of the set at this place of `PatternParser.sets`.
+  case character(Int)
+  case assertion(Assertion)
+  case sequence([PatternNode])
+  case alternatives([PatternNode])
+  /// Without `most`, any number of times.
+  case repeated(PatternNode, least: Int, most: Int?)
+}
+
+/// Reads the regular expressions of ECMA-262 by code points, without lookaround and
+/// backreferences, which no automaton can match.
+struct PatternParser {
+  private let text: [Unicode.Scalar]
+  private var position = 0
+  private var depth = 0
+  private(set) var sets: [ScalarSet] = []
+
+  static let mostDepth = 32
+
+  init(_ source: String) { text = Array(source.unicodeScalars) }
+
+  mutating func parse() throws(PatternError) -> PatternNode {
+    let node = try alternatives()
+    guard peek == nil else { throw fault("this ')' closes no group") }
+    return node
+  }
+
+  private var peek: Unicode.Scalar? { position < text.count ? text[position] : nil }
+
+  private mutating func next() -> Unicode.Scalar? {
+    defer { position += 1 }
+    return peek
+  }
+
+  private mutating func consume(_ expected: String) -> Bool {
+    guard position < text.count, text[position...].starts(with: expected.unicodeScalars) else {
+      return false
+    }
+    position += expected.unicodeScalars.count
+    return true
+  }
+
+  private mutating func take(while belongs: (Unicode.Scalar) -> Bool) -> String {
+    var taken = ""
+    while let scalar = peek, belongs(scalar) {
+      taken.unicodeScalars.append(scalar)
+      position += 1
+    }
+    return taken
+  }
+
+  private func fault(_ what: String) -> PatternError {
+    PatternError(message: "near character \(min(position + 1, text.count)) of the pattern: \(what)")
+  }
+
+  // MARK: Structure
+
+  private mutating func alternatives() throws(PatternError) -> PatternNode {
+    var options: [PatternNode] = []
+    repeat {
+      var parts: [PatternNode] = []
+      while let scalar = peek, scalar != "|", scalar != ")" { parts.append(try term()) }
+      options.append(parts.count == 1 ? parts[0] : .sequence(parts))
+    } while consume("|")
+    return options.count == 1 ? options[0] : .alternatives(options)
+  }
+
+  private mutating func term() throws(PatternError) -> PatternNode {
+    if consume("^") { return .assertion(.start) }
+    if consume("$") { return .assertion(.end) }
+    if consume("\\b") { return .assertion(.wordBoundary) }
+    if consume("\\B") { return .assertion(.noWordBoundary) }
+    let node = try atom()
+    guard let (least, most) = try quantifier() else { return node }
+    // A lazy repetition matches the same texts.
+    _ = consume("?")
+    return .repeated(node, least: least, most: most)
+  }
+
+  private mutating func quantifier() throws(PatternError) -> (Int, Int?)? {
+    if consume("*") { return (0, nil) }
+    if consume("+") { return (1, nil) }
+    if consume("?") { return (0, 1) }
+    guard consume("{") else { return nil }
+    let least = take(while: ScalarSet.digit.contains)
+    let most = consume(",") ? take(while: ScalarSet.digit.contains) : least
+    guard consume("}"), let from = Int(least), most.isEmpty || Int(most) ?? -1 >= from else {
+      throw fault("a repetition is {3}, {3,} or {3,5}; the character itself is \\{")
+    }
+    return (from, Int(most))
+  }
+
+  private mutating func atom() throws(PatternError) -> PatternNode {
+    let set: ScalarSet
+    switch next() {
+    case "(": return try group()
+    case "[": set = try characterClass()
+    case ".": set = ScalarSet.lineEnd.outsideOfRanges
+    case "\\":
+      if let named = try namedSet() {
+        set = named
+      } else {
+        let value = try escaped()
+        set = ScalarSet([value...value])
+      }
+    case "*", "+", "?", "{", nil:
+      position -= 1
+      throw fault("there is nothing to repeat; put \\ before the character to mean itself")
+    case let scalar?: set = ScalarSet([scalar.value...scalar.value])
+    }
+    sets.append(set)
+    return .character(sets.count - 1)
+  }
+
+  private mutating func group() throws(PatternError) -> PatternNode {
+    if consume("?=") || consume("?!") || consume("?<=") || consume("?<!") {
+      throw fault("lookahead and lookbehind are not supported: combine patterns by allOf and not")
+    }
+    if consume("?<") {
+      guard !take(while: ScalarSet.word.contains).isEmpty, consume(">") else {
+        throw fault("a named group begins with (?<name>")
+      }
+    } else if consume("?"), !consume(":") {
+      throw fault("flags are not supported: a group begins with (, (?: or (?<name>")
+    }
+    depth += 1
+    defer { depth -= 1 }
+    guard depth <= PatternParser.mostDepth else {
+      throw fault("groups are nested deeper than \(PatternParser.mostDepth)")
+    }
+    let node = try alternatives()
+    guard consume(")") else { throw fault("a group is not closed") }
+    return node
+  }
+
+  // MARK: Characters
+
+  private mutating func characterClass() throws(PatternError) -> ScalarSet {
+    let isInverted = consume("^")
+    var ranges: [ClosedRange<UInt32>] = []
+    var categories: Set<Unicode.GeneralCategory> = []
+    while !consume("]") {
+      if consume("[:") { throw fault("classes such as [:alpha:] are not supported: write a-zA-Z") }
+      if consume("\\") {
+        if let named = try namedSet() {
+          ranges += named.ranges
+          categories.formUnion(named.categories)
+          continue
+        }
+        position -= 1
+      }
+      let first = try classCharacter()
+      var last = first
+      if position + 1 < text.count, text[position + 1] != "]", consume("-") {
+        last = try classCharacter()
+      }
+      guard first <= last else { throw fault("a range ends before it begins") }
+      ranges.append(first...last)
+    }
+    return ScalarSet(ranges, categories: categories, isInverted: isInverted)
+  }
+
+  private mutating func classCharacter() throws(PatternError) -> UInt32 {
+    guard let scalar = next() else { throw fault("a class is not closed") }
+    guard scalar == "\\" else { return scalar.value }
+    return consume("b") ? 0x08 : try escaped()
+  }
+
+  /// After a backslash: a set such as `\d`; nil if one character follows.
+  private mutating func namedSet() throws(PatternError) -> ScalarSet? {
+    let letter = next()
+    switch letter {
+    case "d": return .digit
+    case "D": return ScalarSet.digit.outsideOfRanges
+    case "w": return .word
+    case "W": return ScalarSet.word.outsideOfRanges
+    case "s": return .space
+    case "S": return ScalarSet.space.outsideOfRanges
+    case "p", "P":
+      guard consume("{"),
+        let set = ScalarSet.category(take { $0 != "}" }, isInverted: letter == "P"), consume("}")
+      else { throw fault("\\p takes the short name of a general category, as \\p{L} or \\p{Lu}") }
+      return set
+    default:
+      position -= 1
+      return nil
+    }
+  }
+
+  /// After a backslash: one character.
+  private mutating func escaped() throws(PatternError) -> UInt32 {
+    guard let scalar = next() else { throw fault("nothing follows the backslash") }
+    switch scalar {
+    case "t": return 0x09
+    case "n": return 0x0A
+    case "v": return 0x0B
+    case "f": return 0x0C
+    case "r": return 0x0D
+    case "0" where !(peek.map(ScalarSet.digit.contains) ?? false): return 0
+    case "x": return try hex(digits: 2)
+    case "u": return try codePoint()
+    case "1"..."9", "k": throw fault("backreferences are not supported")
+    case "0", "a"..."z", "A"..."Z": throw fault("\\\(scalar) is not supported here")
+    default: return scalar.value
+    }
+  }
+
+  private mutating func codePoint() throws(PatternError) -> UInt32 {
+    if consume("{") {
+      guard let value = UInt32(take { $0.properties.isASCIIHexDigit }, radix: 16),
+        value <= 0x10FFFF, consume("}")
+      else { throw fault("a code point is written \\u{1F514}") }
+      return value
+    }
+    let first = try hex(digits: 4)
+    let start = position
+    if (0xD800..<0xDC00).contains(first), consume("\\u"), let second = try? hex(digits: 4),
+      (0xDC00..<0xE000).contains(second)
+    {
+      return 0x10000 + (first - 0xD800) << 10 + (second - 0xDC00)
+    }
+    position = start
+    return first
+  }
+
+  private mutating func hex(digits: Int) throws(PatternError) -> UInt32 {
+    var value: UInt32 = 0
+    for _ in 0..<digits {
+      guard let scalar = next(), scalar.isASCII, let digit = Character(scalar).hexDigitValue else {
+        throw fault("\(digits) hexadecimal digits are expected")
+      }
+      value = value << 4 | UInt32(digit)
+    }
+    return value
+  }
+}

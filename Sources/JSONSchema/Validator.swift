@@ -1,0 +1,192 @@
+import Messages
+import Units
+
+/// One check of a value. Each function returns whether the value satisfies its keywords.
+struct Validator {
+  typealias Exceeded = WorkBudget.Exceeded
+
+  enum Token {
+    case member(String)
+    case item(Int)
+  }
+
+  let rules: [Rules]
+  let most: Int
+  var budget: WorkBudget
+  var mismatches: [Mismatch] = []
+  var path: [Token] = []
+  /// Set while only the answer matters, as for the schema of `not`.
+  var isQuiet = false
+  var depth = 0
+
+  /// Four schemas for each level of the deepest JSON text.
+  static let mostDepth = 4 * JSON.depthLimit
+
+  /// Whether nothing more is to be learnt after a mismatch.
+  var isDone: Bool { isQuiet || mismatches.count >= most }
+
+  /// Records a mismatch at the current place, or at its member `name`. Returns false.
+  mutating func refuse(_ message: @autoclosure () -> String, member name: String? = nil) -> Bool {
+    guard !isDone else { return false }
+    let pointer = (path + (name.map { [.member($0)] } ?? [])).map { token in
+      switch token {
+      case .member(let name): "/" + name.shortened().pointerToken
+      case .item(let index): "/\(index)"
+      }
+    }
+    mismatches.append(Mismatch(pointer: pointer.joined(), message: message()))
+    return false
+  }
+
+  mutating func check(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
+    try budget.spend(WorkBudget.step)
+    guard depth < Validator.mostDepth else { throw .depth }
+    depth += 1
+    defer { depth -= 1 }
+    if rules[schema].allowsNothing { return refuse("is not allowed") }
+    guard try hasType(value, schema) else {
+      let (wanted, found) = (rules[schema].types, Types.of(value))
+      let isFraction = found == .number && wanted.contains(.integer)
+      return refuse("must be \(wanted.words), not \(isFraction ? "a fraction" : found.words)")
+    }
+    var isValid =
+      switch value {
+      case .null, .bool: true
+      case .number(let text): try check(number: text, schema)
+      case .string(let text): try check(text: text, schema)
+      case .array(let items): try check(items: items, schema)
+      case .object(let members): try check(members: members, schema)
+      }
+    if !isValid && isDone { return false }
+    for choice in rules[schema].choices {
+      if try !choice.canonicalForms.contains(canonicalForm(of: value)) {
+        isValid = refuse(choice.message)
+      }
+    }
+    if !isValid && isDone { return false }
+    return try checkInPlace(value, schema) && isValid
+  }
+
+  mutating func check(_ value: JSON, _ schema: Int, at token: Token) throws(Exceeded) -> Bool {
+    if isQuiet { return try check(value, schema) }
+    path.append(token)
+    defer { path.removeLast() }
+    return try check(value, schema)
+  }
+
+  /// Checks without recording mismatches.
+  mutating func satisfies(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
+    let wasQuiet = isQuiet
+    isQuiet = true
+    defer { isQuiet = wasQuiet }
+    return try check(value, schema)
+  }
+
+  mutating func canonicalForm(of value: JSON) throws(Exceeded) -> Bytes {
+    let form = value.canonicalForm
+    let isPlain = Types.of(value).isDisjoint(with: [.array, .object])
+    try budget.spend(WorkBudget.step + form.count * (isPlain ? 1 : 4))
+    return form
+  }
+
+  mutating func check(count: Int, _ size: Rules.Size, _ noun: String) -> Bool {
+    func words(_ count: Int) -> String { "\(count) \(noun)\(count == 1 ? "" : "s")" }
+    if count < size.least { return refuse("must have at least \(words(size.least))") }
+    return count <= size.most || refuse("must have at most \(words(size.most))")
+  }
+
+  // MARK: Numbers and texts
+
+  private mutating func hasType(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
+    let types = rules[schema].types
+    if types.contains(Types.of(value)) { return true }
+    guard case .number(let text) = value, types.contains(.integer) else { return false }
+    try budget.spend(text.utf8.count)
+    return DecimalNumber(text).isInteger
+  }
+
+  private mutating func check(number text: String, _ schema: Int) throws(Exceeded) -> Bool {
+    if rules[schema].bounds.isEmpty { return true }
+    try budget.spend(WorkBudget.step + 2 * text.utf8.count)
+    let number = DecimalNumber(text)
+    var isValid = true
+    for bound in rules[schema].bounds {
+      let (holds, words) =
+        switch bound.kind {
+        case .minimum: (number >= bound.number, "at least")
+        case .exclusiveMinimum: (number > bound.number, "above")
+        case .maximum: (number <= bound.number, "at most")
+        case .exclusiveMaximum: (number < bound.number, "below")
+        case .multipleOf: (number.isMultiple(of: bound.number), "a multiple of")
+        }
+      if !holds { isValid = refuse("must be \(words) \(bound.text)") }
+    }
+    return isValid
+  }
+
+  private mutating func check(text: String, _ schema: Int) throws(Exceeded) -> Bool {
+    var isValid = true
+    if rules[schema].length.isLimited {
+      try budget.spend(text.utf8.count / 2)
+      isValid = check(count: text.unicodeScalars.count, rules[schema].length, "character")
+    }
+    if let pattern = rules[schema].pattern, try !pattern.occurs(in: text, &budget) {
+      isValid = refuse("must match the pattern \(pattern.source.shortened())")
+    }
+    return isValid
+  }
+
+  // MARK: Other schemas for the same value
+
+  private mutating func checkInPlace(_ value: JSON, _ schema: Int) throws(Exceeded) -> Bool {
+    var isValid = true
+    for other in rules[schema].allOf {
+      if try !check(value, other) { isValid = false }
+      if !isValid && isDone { return false }
+    }
+    if !rules[schema].anyOf.isEmpty, try matches(value, rules[schema].anyOf, most: 1) == 0 {
+      isValid = try refuse(value, matchingNoneOf: rules[schema].anyOf, "anyOf")
+    }
+    if !rules[schema].oneOf.isEmpty {
+      switch try matches(value, rules[schema].oneOf, most: 2) {
+      case 0: isValid = try refuse(value, matchingNoneOf: rules[schema].oneOf, "oneOf")
+      case 1: break
+      default: isValid = refuse("must satisfy only one of the schemas of oneOf")
+      }
+    }
+    if let other = rules[schema].not, try satisfies(value, other) {
+      isValid = refuse("must not satisfy the schema of not")
+    }
+    if !isValid && isDone { return false }
+    guard let condition = rules[schema].condition,
+      let branch = try satisfies(value, condition) ? rules[schema].then : rules[schema].otherwise
+    else { return isValid }
+    return try check(value, branch) && isValid
+  }
+
+  private mutating func matches(_ value: JSON, _ schemas: [Int], most: Int) throws(Exceeded) -> Int
+  {
+    var count = 0
+    for schema in schemas where count < most {
+      if try satisfies(value, schema) { count += 1 }
+    }
+    return count
+  }
+
+  /// If only one alternative is for the value's type, as in "an address or null", its mismatches
+  /// say more than that none fits.
+  private mutating func refuse(
+    _ value: JSON, matchingNoneOf schemas: [Int], _ keyword: String
+  ) throws(Exceeded) -> Bool {
+    guard !isDone else { return false }
+    var fitting: [Int] = []
+    for schema in schemas {
+      try budget.spend(rules[schema].allOf.count)
+      var fits = true
+      for part in [schema] + rules[schema].allOf where fits { fits = try hasType(value, part) }
+      if fits { fitting.append(schema) }
+    }
+    if fitting.count == 1 { return try check(value, fitting[0]) }
+    return refuse("must satisfy one of the schemas of \(keyword)")
+  }
+}
