@@ -26,6 +26,8 @@ struct JobTable: Sendable {
   private var ids: [RecordID: Int32] = [:]
   /// Sorted by id: the order in which the scheduler and lists visit the jobs.
   private(set) var order: [Int32] = []
+  /// The number of jobs that are `isHidden`.
+  private(set) var hiddenCount = 0
   private(set) var ready = ReadyIndex()
   private(set) var directory = JobDirectory()
   /// Set up to machine version 2, whose answers count the items of `JobVersion.ready`, stale ones
@@ -54,8 +56,10 @@ struct JobTable: Sendable {
     // Every change of a job passes here, so the index is never out of date.
     @inline(__always) _modify {
       let before = ReadyInputs(jobs[Int(slot)])
+      if before.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount -= 1 }
       defer {
         let after = ReadyInputs(jobs[Int(slot)])
+        if after.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount += 1 }
         if after != before { updateReady(slot, isRenamed: after.current != before.current) }
         if after.current != before.current { updateDirectory(slot) }
       }
@@ -99,6 +103,7 @@ struct JobTable: Sendable {
     }
     names[job.name] = slot
     ids[job.id] = slot
+    if job.isHidden { hiddenCount += 1 }
     // New jobs have the highest id, and the loader reads jobs in the order of their ids.
     order.append(slot)
     return slot
@@ -108,6 +113,7 @@ struct JobTable: Sendable {
     let job = jobs[Int(slot)]
     names[job.name] = nil
     ids[job.id] = nil
+    if job.isHidden { hiddenCount -= 1 }
     directory.remove(job.id)
     let place = order.lowerBound(where: { jobs[Int($0)].id < job.id })
     if place < order.count && order[place] == slot { order.remove(at: place) }

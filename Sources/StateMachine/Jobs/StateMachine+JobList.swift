@@ -9,29 +9,27 @@ extension StateMachine {
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
         "labels.",
       ])
-    let shown = jobs.order.filter {
-      !jobs[job: $0].isHidden
-    }
     let selected = page.select(
-      shown, key: { self.jobs[job: $0].id.rawValue },
-      isShown: { visibility.shows(job: self.jobs[job: $0].id) }, { Rendering.job(self, $0) },
+      jobs.order, key: { self.jobs[job: $0].id.rawValue },
+      isShown: { !self.jobs[job: $0].isHidden && visibility.shows(job: self.jobs[job: $0].id) },
+      { Rendering.job(self, $0) },
       { slot, field in
-        let job = self.jobs[job: slot]
-        let definition = self.jobs[version: job.current].definition
+        let current = self.jobs[job: slot].current
         switch field {
-        case "name": return .text(job.name)
-        case "module": return .text(definition.module)
-        case "queue": return .text(definition.queue)
-        case "handler": return .text(definition.handler)
-        case "enabled": return .flag(definition.isEnabled)
-        case "create_time": return .time(job.created)
+        case "name": return .text(self.jobs[job: slot].name)
+        case "module": return .text(self.jobs[version: current].definition.module)
+        case "queue": return .text(self.jobs[version: current].definition.queue)
+        case "handler": return .text(self.jobs[version: current].definition.handler)
+        case "enabled": return .flag(self.jobs[version: current].definition.isEnabled)
+        case "create_time": return .time(self.jobs[job: slot].created)
         default: return label(field, Rendering.jobSource(self, slot).labels)
         }
       })
+    let count = Count(name: "JOBS", count: UInt64(jobs.count - jobs.hiddenCount))
     return .answer(
       ListJobsResponse(
         jobs: selected.messages, nextPageToken: selected.token,
-        counts: visibility.isLimited ? [] : [Count(name: "JOBS", count: UInt64(shown.count))],
+        counts: visibility.isLimited ? [] : [count],
         note: selected.note
       ).encoded())
   }

@@ -18,7 +18,7 @@ extension StateMachine {
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
       guard let place = schedules.place(of: id) else { continue }
-      schedules[place].isSuspended = true
+      schedules.setSuspended(true, at: place)
       schedules.refresh(place)
     }
   }
@@ -30,7 +30,7 @@ extension StateMachine {
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {
       guard let place = schedules.place(of: id) else { continue }
-      schedules[place].isSuspended = false
+      schedules.setSuspended(false, at: place)
       schedules[place].number += 1
       schedules[place].decided = max(schedules[place].decided, time)
       schedules[place].next = nil

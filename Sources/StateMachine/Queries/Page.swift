@@ -60,47 +60,49 @@ struct Page: Sendable {
     after == 0 || (isDescending ? key < after : key > after)
   }
 
-  /// Builds a page from `items`, which ascend by key. It examines at most `mostExamined` of them.
-  func select<Item, Message: WireMessage>(
-    _ items: some RandomAccessCollection<Item>, key: (Item) -> UInt64,
-    isShown: (Item) -> Bool = { _ in true },
-    _ render: (Item) -> Message, _ value: (Item, String) -> Filter.Value
-  ) -> (messages: [Message], token: String, note: ListNote?) {
+  /// Builds a page from `items`, which ascend by key. It seeks the end of the previous page, and
+  /// examines at most `mostExamined` items from there.
+  func select<Items: RandomAccessCollection, Message: WireMessage>(
+    _ items: Items, key: (Items.Element) -> UInt64,
+    isShown: (Items.Element) -> Bool = { _ in true },
+    _ render: (Items.Element) -> Message, _ value: (Items.Element, String) -> Filter.Value
+  ) -> (messages: [Message], token: String, note: ListNote?) where Items.Index == Int {
+    var place =
+      isDescending
+      ? items.lowerBound(where: { followsPreviousPage(key($0)) }) - 1
+      : items.lowerBound(where: { !followsPreviousPage(key($0)) })
     var messages: [Message] = []
     var examined: UInt64 = 0
+    var labelsRead = 0
     var last: UInt64 = 0
     var bytes = 0
-    func examine(_ item: Item) -> String? {
-      guard followsPreviousPage(key(item)) else { return nil }
-      if messages.count == size || examined == Page.mostExamined { return token(last) }
-      if isShown(item), filter.terms.isEmpty || filter.matches({ value(item, $0) }) {
+    while items.startIndex <= place, place < items.endIndex {
+      if messages.count == size { return (messages, token(last), nil) }
+      if examined == Page.mostExamined || labelsRead >= Page.mostLabelsRead {
+        return (messages, token(last), ListNote(stoppedEarly: true, scanned: examined))
+      }
+      let item = items[place]
+      let isSelected =
+        isShown(item)
+        && filter.matches { field in
+          if field.hasPrefix("labels.") { labelsRead += 1 }
+          return value(item, field)
+        }
+      if isSelected {
         let message = render(item)
         bytes += message.encoded().count
-        if bytes > Page.mostBytes, !messages.isEmpty { return token(last) }
+        if bytes > Page.mostBytes, !messages.isEmpty { return (messages, token(last), nil) }
         messages.append(message)
       }
       examined += 1
       last = key(item)
-      return nil
+      place += isDescending ? -1 : 1
     }
-    var next: String?
-    if isDescending {
-      for item in items.reversed() {
-        next = examine(item)
-        if next != nil { break }
-      }
-    } else {
-      for item in items {
-        next = examine(item)
-        if next != nil { break }
-      }
-    }
-    let stopped = next != nil && examined == Page.mostExamined && messages.count < size
-    return (
-      messages, next ?? "", stopped ? ListNote(stoppedEarly: true, scanned: examined) : nil
-    )
+    return (messages, "", nil)
   }
 
   /// The most records that are examined for one page.
   static let mostExamined: UInt64 = 20_000
+  /// Labels are in a record's stored message, which has to be decoded for each.
+  static let mostLabelsRead = 5_000
 }

@@ -11,6 +11,8 @@ struct ScheduleTable: Sendable {
   /// Schedules whose next due time the leader has to compute, first come first served. A schedule
   /// that does not need it any more is dropped when it reaches the front.
   private(set) var toCompute: Deque<RecordID> = []
+  /// The number of schedules whose job is out of service.
+  private(set) var suspendedCount = 0
 
   private struct Name: Sendable, Hashable {
     var job: RecordID
@@ -28,7 +30,8 @@ struct ScheduleTable: Sendable {
     return place < schedules.count && schedules[place].id == id ? place : nil
   }
 
-  private func lowerBound(_ id: RecordID) -> Int {
+  /// The place of the first schedule whose id is not below `id`.
+  func lowerBound(_ id: RecordID) -> Int {
     schedules.lowerBound(where: { $0.id < id })
   }
 
@@ -48,6 +51,7 @@ struct ScheduleTable: Sendable {
   mutating func append(_ schedule: ScheduleState) {
     schedules.append(schedule)
     names[Name(job: schedule.job, name: schedule.name)] = schedule.id
+    if schedule.isSuspended { suspendedCount += 1 }
     refresh(schedules.count - 1)
   }
 
@@ -55,6 +59,7 @@ struct ScheduleTable: Sendable {
   mutating func remove(at place: Int) {
     let schedule = schedules.remove(at: place)
     names[Name(job: schedule.job, name: schedule.name)] = nil
+    if schedule.isSuspended { suspendedCount -= 1 }
     removeStaleItems()
   }
 
@@ -70,6 +75,7 @@ struct ScheduleTable: Sendable {
       if schedules[place].job == job {
         removed.append(ScheduleRemoval.Item(schedules[place]))
         names[Name(job: job, name: schedules[place].name)] = nil
+        if schedules[place].isSuspended { suspendedCount -= 1 }
         continue
       }
       if kept < place { schedules.swapAt(kept, place) }
@@ -83,6 +89,13 @@ struct ScheduleTable: Sendable {
     if removed.count > max(1_024, schedules.count / 8) { rebuildTimers() }
     removeStaleItems()
     return removed
+  }
+
+  /// The caller refreshes the schedule.
+  mutating func setSuspended(_ isSuspended: Bool, at place: Int) {
+    guard schedules[place].isSuspended != isSuspended else { return }
+    schedules[place].isSuspended = isSuspended
+    suspendedCount += isSuspended ? 1 : -1
   }
 
   /// Updates the indexes after a schedule changed.

@@ -30,7 +30,7 @@ extension StateMachine {
   /// Whether `uncomputedSchedules` has any. O(1).
   public var hasUncomputedSchedules: Bool { !schedules.toCompute.isEmpty }
 
-  /// Every schedule, sorted by id: for forecasts, and to find what changes with new zone data.
+  /// Every schedule, sorted by id: to find what changes with new zone data.
   public var allSchedules: [ScheduleState] { schedules.schedules }
 }
 
@@ -82,7 +82,7 @@ extension Rendering {
     schedule.buffered = UInt32(clamping: state.buffered.count)
     schedule.liveExecutions = UInt32(clamping: state.live.count)
     schedule.skipNext = state.skipNext
-    schedule.skippedTimes = state.skipTimes
+    schedule.skippedTimes = state.skipTimes.filter { $0 > state.decided }
     return schedule
   }
 
@@ -103,60 +103,5 @@ extension Rendering {
     case .all: .each
     case .none: .nothing
     }
-  }
-}
-
-extension StateMachine {
-  func listSchedules(_ request: ListSchedulesRequest, _ visibility: Visibility) throws(Failure)
-    -> QueryStep
-  {
-    let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
-      fields: [
-        "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
-        .init("create_time", .time), .init("next_run_time", .time), "labels.",
-      ],
-      path: request.job)
-    let every = schedules.schedules
-    let places: [Int]
-    if request.job.isEmpty {
-      places = every.indices.filter {
-        !every[$0].isSuspended
-      }
-    } else {
-      guard shows(job: request.job, to: visibility) else {
-        return .refused(.notFound(.job, name: request.job))
-      }
-      let slot: Int32
-      do throws(Refusal) {
-        slot = try job(request.job, "job")
-      } catch {
-        return .refused(error)
-      }
-      places = jobs[job: slot].schedules.compactMap { schedules.place(of: $0) }
-    }
-    let selected = page.select(
-      places, key: { every[$0].id.rawValue }, isShown: { visibility.shows(job: every[$0].job) },
-      { Rendering.schedule(self, $0) },
-      { place, field in
-        let schedule = every[place]
-        switch field {
-        case "name": return .text(schedule.name)
-        case "job":
-          return .text(self.jobs.slot(of: schedule.job).map { self.jobs[job: $0].name } ?? "")
-        case "enabled": return .flag(schedule.isEnabled)
-        case "paused": return .flag(schedule.isPaused)
-        case "zone": return .text(schedule.zone)
-        case "create_time": return .time(schedule.created)
-        case "next_run_time": return schedule.next.map { .time($0) } ?? .none
-        default: return label(field, Rendering.schedule(self, place).labels)
-        }
-      })
-    return .answer(
-      ListSchedulesResponse(
-        schedules: selected.messages, nextPageToken: selected.token,
-        counts: visibility.isLimited ? [] : [Count(name: "SCHEDULES", count: UInt64(places.count))],
-        note: selected.note
-      ).encoded())
   }
 }

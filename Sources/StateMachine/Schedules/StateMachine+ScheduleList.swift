@@ -1,0 +1,61 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// What the filter of a list of schedules or of a forecast may name.
+  static let scheduleFields: [Filter.Field] = [
+    "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
+    .init("create_time", .time), .init("next_run_time", .time), "labels.",
+  ]
+
+  func value(ofSchedule place: Int, _ field: String) -> Filter.Value {
+    switch field {
+    case "name": .text(schedules[place].name)
+    case "job": .text(jobs.slot(of: schedules[place].job).map { jobs[job: $0].name } ?? "")
+    case "enabled": .flag(schedules[place].isEnabled)
+    case "paused": .flag(schedules[place].isPaused)
+    case "zone": .text(schedules[place].zone)
+    case "create_time": .time(schedules[place].created)
+    case "next_run_time": schedules[place].next.map { .time($0) } ?? .none
+    default: label(field, (try? Schedule(decoding: schedules[place].resource[...]))?.labels ?? [])
+    }
+  }
+
+  func listSchedules(
+    _ request: ListSchedulesRequest, _ visibility: Visibility
+  ) throws(Failure) -> QueryStep {
+    let page = try Page(
+      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: StateMachine.scheduleFields, path: request.job)
+    guard !request.job.isEmpty else {
+      let places = schedules.schedules.indices
+      return list(places, count: places.count - schedules.suspendedCount, page, visibility)
+    }
+    guard shows(job: request.job, to: visibility) else {
+      return .refused(.notFound(.job, name: request.job))
+    }
+    do throws(Refusal) {
+      let ids = jobs[job: try job(request.job, "job")].schedules
+      // The table has every schedule that a job lists.
+      let places = ids.lazy.map { self.schedules.lowerBound($0) }
+      return list(places, count: ids.count, page, visibility)
+    } catch {
+      return .refused(error)
+    }
+  }
+
+  private func list<Places: RandomAccessCollection<Int>>(
+    _ places: Places, count: Int, _ page: Page, _ visibility: Visibility
+  ) -> QueryStep where Places.Index == Int {
+    let selected = page.select(
+      places, key: { schedules[$0].id.rawValue },
+      isShown: { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) },
+      { Rendering.schedule(self, $0) }, { value(ofSchedule: $0, $1) })
+    return .answer(
+      ListSchedulesResponse(
+        schedules: selected.messages, nextPageToken: selected.token,
+        counts: visibility.isLimited ? [] : [Count(name: "SCHEDULES", count: UInt64(count))],
+        note: selected.note
+      ).encoded())
+  }
+}
