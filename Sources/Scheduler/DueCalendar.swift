@@ -22,6 +22,9 @@ struct DueCalendar: Sendable {
   /// This is only used for lookups, so its order does not matter.
   private var parsed: [RecordID: Parsed] = [:]
 
+  /// Expressions that mean the same for every schedule, and that many schedules have.
+  private var shared: [String: Recurrence] = [:]
+
   /// The cache is emptied at this size, which also removes deleted schedules.
   private static let mostParsed = 200_000
 
@@ -115,8 +118,7 @@ struct DueCalendar: Sendable {
       let anchor = schedule.anchor == .epoch ? start : schedule.anchor
       shift = DueCalendar.shift(of: schedule)
       do throws(CronError) {
-        recurrence = try Recurrence(
-          parsing: schedule.expression, spread: schedule.id.rawValue, anchor: anchor)
+        recurrence = try parse(schedule, anchor: anchor)
       } catch {
         return nil
       }
@@ -126,6 +128,32 @@ struct DueCalendar: Sendable {
       number: schedule.number, recurrence: recurrence, zone: zone, shift: shift)
     parsed[schedule.id] = known
     return known
+  }
+
+  private mutating func parse(
+    _ schedule: ScheduleState, anchor: Instant
+  ) throws(CronError) -> Recurrence {
+    let text = schedule.expression
+    if let known = shared[text] { return known }
+    let recurrence = try Recurrence(parsing: text, spread: schedule.id.rawValue, anchor: anchor)
+    // `H` stands for a value that depends on the schedule.
+    if case .cron = recurrence, shared.count < 1_024,
+      !text.utf8.contains(where: { $0 == UInt8(ascii: "H") || $0 == UInt8(ascii: "h") })
+    {
+      shared[text] = recurrence
+    }
+    return recurrence
+  }
+
+  /// Drops what is cached for single schedules.
+  mutating func forgetSchedules() { parsed.removeAll(keepingCapacity: true) }
+
+  /// What a transition of the zone did to a due time; empty if nothing.
+  mutating func transitionNote(of schedule: ScheduleState, at due: Instant) -> String {
+    guard let known = read(schedule), schedule.zone != "UTC" else { return "" }
+    let plain = due - known.shift
+    let before = known.recurrence.previous(before: plain, in: known.zone) ?? plain - .seconds(1)
+    return known.recurrence.preview(after: before, count: 1, in: known.zone).first?.note ?? ""
   }
 
   private mutating func zone(_ name: String) -> Zone? {

@@ -119,6 +119,15 @@ public struct Scheduler: Sendable {
       schedule: schedule.id, number: schedule.number, zones: zones, due: due, through: through,
       count: 1 + calendar.count(of: schedule, after: due, through: through),
       next: calendar.next(of: schedule, after: through))
+    let skipped = command.count > 1 ? calendar.requestedSkips(of: schedule, in: due...through) : []
+    let isSkipped = Set(skipped)
+    if !skipped.isEmpty {
+      var newest = UInt64(skipped.count) < command.count ? through : .epoch
+      while isSkipped.contains(newest) {
+        newest = calendar.last(of: schedule, before: newest) ?? .epoch
+      }
+      command.requested = FireCommand.RequestedSkips(times: skipped, newestOther: newest)
+    }
     guard schedule.catchUp == .all else { return command }
     // The stamped time may be a little later than `now`, and apply refuses times older than the
     // window.
@@ -132,7 +141,7 @@ public struct Scheduler: Sendable {
       time = calendar.next(of: schedule, after: (now - window) - .microseconds(1))
     }
     while time <= through, command.madeUp.count < limit {
-      command.madeUp.append(time)
+      if !isSkipped.contains(time) { command.madeUp.append(time) }
       time = calendar.next(of: schedule, after: time)
     }
     return command

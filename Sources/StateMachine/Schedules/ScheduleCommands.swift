@@ -22,6 +22,21 @@ public struct FireCommand: Hashable, Sendable {
   public var madeUp: [Instant]
   /// The first due time after `through`; `distantFuture` if there is none.
   public var next: Instant
+  /// Set for a range of several due times, if some of them are left out on request. Apply cannot
+  /// tell which due times a range has. From machine version 6.
+  public var requested: RequestedSkips?
+
+  public struct RequestedSkips: Hashable, Sendable {
+    /// The due times of the range that are left out, oldest first. None of them is in `madeUp`.
+    public var times: [Instant]
+    /// The newest of the other due times; the epoch if there is none.
+    public var newestOther: Instant
+
+    public init(times: [Instant], newestOther: Instant) {
+      self.times = times
+      self.newestOther = newestOther
+    }
+  }
 
   public init(
     schedule: RecordID, number: UInt64, zones: Hash128, due: Instant, through: Instant,
@@ -49,6 +64,11 @@ public struct FireCommand: Hashable, Sendable {
     record.number(madeUp.count)
     for time in madeUp { record.time(time) }
     record.time(next)
+    if let requested {
+      record.number(requested.times.count)
+      for time in requested.times { record.time(time) }
+      record.time(requested.newestOther)
+    }
     return record.bytes
   }
 
@@ -65,6 +85,11 @@ public struct FireCommand: Hashable, Sendable {
     madeUp = []
     for _ in 0..<record.items() { madeUp.append(record.time()) }
     next = record.time()
+    if !record.isAtEnd {
+      var times: [Instant] = []
+      for _ in 0..<record.items() { times.append(record.time()) }
+      requested = RequestedSkips(times: times, newestOther: record.time())
+    }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -32,10 +32,10 @@ extension StateMachine {
       guard command.through == command.due, command.count == 1 else { return .success([]) }
     }
     markDecided(command, place)
-    if isMissed {
-      catchUp(command, place, &output)
-    } else if useSkipRequest(for: command.due, place) {
+    if command.count == 1, useSkipRequest(for: command.due, place) {
       skip(place, command.due, .requested, &output)
+    } else if isMissed {
+      catchUp(command, place, &output)
     } else {
       decide(place, command.due, standsFor: 1, &output)
     }
@@ -68,6 +68,7 @@ extension StateMachine {
   private func isValidRange(_ command: FireCommand, _ place: Int) -> Bool {
     guard UInt64(command.madeUp.count) <= min(command.count, UInt64(schedules[place].catchUpLimit))
     else { return false }
+    guard UInt64(command.requested?.times.count ?? 0) <= command.count else { return false }
     var last = command.due - .microseconds(1)
     for due in command.madeUp {
       guard last < due, due <= command.through,
@@ -87,64 +88,25 @@ extension StateMachine {
     schedules[place].zoneHash = zones.hash
   }
 
-  /// Whether this due time is to be skipped on request. Uses up that request.
-  private mutating func useSkipRequest(for due: Instant, _ place: Int) -> Bool {
-    if !schedules[place].skipTimes.isEmpty {
-      schedules[place].skipTimes.removeAll { $0 < due }
-      if schedules[place].skipTimes.first == due {
-        schedules[place].skipTimes.removeFirst()
-        return true
-      }
-    }
-    guard schedules[place].skipNext > 0 else { return false }
-    schedules[place].skipNext -= 1
-    return true
-  }
-
-  /// Uses up the requests to skip due times of a missed range, and returns how many it had.
-  @discardableResult
-  private mutating func useSkipRequests(
-    in command: FireCommand, _ place: Int, most: UInt64 = .max
-  ) -> UInt64 {
-    let most = min(most, command.count)
-    let times = schedules[place].skipTimes
-    let named = min(most, UInt64(times.count { command.due <= $0 && $0 <= command.through }))
-    schedules[place].skipTimes.removeAll { $0 <= command.through }
-    let counted = min(UInt64(schedules[place].skipNext), most - named)
-    schedules[place].skipNext -= UInt32(counted)
-    return named + counted
-  }
-
   private mutating func catchUp(
     _ command: FireCommand, _ place: Int, _ output: inout ApplyOutput
   ) {
-    var left = command.count
+    var left = command.count - skipRequested(in: command, place, &output)
     switch schedules[place].catchUp {
     case .latest:
-      if time - command.through <= schedules[place].catchUpWindow {
-        let asked = useSkipRequests(in: command, place)
-        if asked == command.count {
-          schedules[place].skipped += asked - 1
-          return skip(place, command.through, .requested, &output)
-        }
-        schedules[place].skipped += asked
+      let newest = command.requested?.newestOther ?? command.through
+      if left > 0, time - newest <= schedules[place].catchUpWindow {
+        decide(place, newest, standsFor: left, &output)
         left = 0
-        decide(place, command.through, standsFor: command.count - asked, &output)
       }
     case .all:
-      for due in command.madeUp where schedules[place].isActive {
+      for due in command.madeUp where schedules[place].isActive && left > 0 {
         left -= 1
-        if useSkipRequest(for: due, place) {
-          skip(place, due, .requested, &output)
-        } else {
-          decide(place, due, standsFor: 1, &output)
-        }
+        decide(place, due, standsFor: 1, &output)
       }
     case .none: break
     }
     guard left > 0 else { return }
-    // Requests for what was missed must not hit later due times.
-    useSkipRequests(in: command, place, most: left)
     schedules[place].missed += left
     var text = scheduleText(place, "")
     text.member("first", command.due)

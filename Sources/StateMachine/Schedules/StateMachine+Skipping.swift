@@ -24,11 +24,13 @@ extension StateMachine {
     let isBare = request.count == 0 && request.dueTimes.isEmpty
     if isBare && !request.undo { throw .required("count") }
     let decided = schedules[place].decided
-    if let late = request.dueTimes.first(where: { $0 <= decided }) {
+    // No due time is decided during a pause, so `decided` may be long ago.
+    let past = schedules[place].isActive ? decided : max(decided, time)
+    if let late = request.dueTimes.first(where: { $0 <= past }) {
       throw .dueTimeDecided(late)
     }
 
-    var times = schedules[place].skipTimes.filter { $0 > decided }
+    var times = schedules[place].skipTimes.filter { $0 > past }
     var count = schedules[place].skipNext
     if request.undo {
       let wanted = Set(request.dueTimes)
@@ -44,11 +46,47 @@ extension StateMachine {
     if times != schedules[place].skipTimes || count != schedules[place].skipNext {
       schedules[place].skipTimes = times
       schedules[place].skipNext = count
+      // A `FireCommand` that was computed before this request is void.
+      schedules[place].number += 1
       schedules[place].updated = time
       schedules.refresh(place)
       putSchedule(place, &output)
       announceSchedule("schedule.updated", place, command.principal, &output)
     }
     return answer(output) { Rendering.schedule(self, place).encoded() }
+  }
+
+  /// Whether this due time is to be skipped on request. Uses up that request. A due time that is
+  /// named does not use up the count.
+  mutating func useSkipRequest(for due: Instant, _ place: Int) -> Bool {
+    if !schedules[place].skipTimes.isEmpty {
+      let isNamed = schedules[place].skipTimes.contains(due)
+      schedules[place].skipTimes.removeAll { $0 <= due }
+      if isNamed { return true }
+    }
+    guard schedules[place].skipNext > 0 else { return false }
+    schedules[place].skipNext -= 1
+    return true
+  }
+
+  /// Records the due times of a missed range that are skipped on request, with one event, and
+  /// returns how many they are. Named times that are no due times since an edit count as nothing.
+  mutating func skipRequested(
+    in command: FireCommand, _ place: Int, _ output: inout ApplyOutput
+  ) -> UInt64 {
+    let named = Set(schedules[place].skipTimes)
+    schedules[place].skipTimes.removeAll { $0 <= command.through }
+    guard let times = command.requested?.times, let first = times.first, let last = times.last
+    else { return 0 }
+    let counted = UInt32(clamping: times.count { !named.contains($0) })
+    schedules[place].skipNext -= min(counted, schedules[place].skipNext)
+    schedules[place].skipped += UInt64(times.count)
+    var text = scheduleText(place, "")
+    text.member("due", last)
+    text.member("reason", SkipReason.requested.rawValue)
+    text.member("first", first)
+    text.member("count", UInt64(times.count))
+    announce("schedule.skipped", key: scheduleKey(place), text, &output)
+    return UInt64(times.count)
   }
 }

@@ -1,0 +1,85 @@
+public import Messages
+public import Units
+
+/// A pass over the schedules that a forecast is about, in parts that are short enough for the event
+/// loop. It continues by id, so schedules may come and go between two parts.
+public struct ScheduleScan: Sendable {
+  private let filter: Filter
+  /// Paused and disabled schedules will not run, so only a filter that names these fields gets them.
+  private let includesInactive: Bool
+  /// Where the next part begins; nil at the end.
+  private var next: RecordID? = RecordID(0)
+
+  /// The bounds of one part: schedules that are looked at, copied, and fields that are compared.
+  private static let mostExamined = 16_384
+  private static let mostCopied = 2_048
+  private static let mostCompared = 4_096
+
+  public init(filter text: String) throws(Failure) {
+    let fields = StateMachine.scheduleFields
+    filter = try Filter(parsing: text, fields: fields)
+    let others = fields.filter { $0.name != "paused" && $0.name != "enabled" }
+    includesInactive = (try? Filter(parsing: text, fields: others)) == nil
+  }
+
+  public var isAtEnd: Bool { next == nil }
+
+  /// The next of the schedules that the principal sees and that may be due by `horizon`.
+  public mutating func part(
+    of machine: borrowing StateMachine, dueBy horizon: Instant, for principal: String?
+  ) -> [ScheduleState] {
+    guard let from = next else { return [] }
+    let visibility = machine.visibility(for: principal)
+    let start = machine.schedules.lowerBound(from)
+    var found: [ScheduleState] = []
+    var compared = 0
+    for place in start..<machine.schedules.schedules.count {
+      guard place - start < ScheduleScan.mostExamined, found.count < ScheduleScan.mostCopied,
+        compared < ScheduleScan.mostCompared
+      else {
+        next = machine.schedules[place].id
+        return found
+      }
+      // The pending due time is never later than the first one of the forecast.
+      if let due = machine.schedules[place].next, due > horizon { continue }
+      guard !machine.schedules[place].isSuspended,
+        includesInactive || machine.schedules[place].isActive
+      else { continue }
+      if visibility.isLimited { compared += 1 }
+      guard visibility.shows(job: machine.schedules[place].job) else { continue }
+      let matches = filter.matches { field in
+        compared += 1
+        return machine.value(ofSchedule: place, field)
+      }
+      if matches { found.append(machine.schedules[place]) }
+    }
+    next = nil
+    return found
+  }
+}
+
+/// What a forecast says about the job of a due time.
+public struct JobOutlook: Hashable, Sendable {
+  public var name: String
+  public var isEnabled: Bool
+  /// The name of its queue, if that is paused.
+  public var pausedQueue: String?
+  public var usualDuration: Timeout?
+}
+
+extension StateMachine {
+  public func outlook(ofJob id: RecordID) -> JobOutlook? {
+    guard let slot = jobs.slot(of: id) else { return nil }
+    let current = jobs[job: slot].current
+    let queue = jobs[version: current].queue
+    return JobOutlook(
+      name: jobs[job: slot].name, isEnabled: jobs[version: current].definition.isEnabled,
+      pausedQueue: queues[queue].isPaused ? queues[queue].name : nil,
+      usualDuration: nil)
+  }
+
+  /// The schedule that a request names.
+  public func schedule(named text: String) -> ScheduleState? {
+    (try? schedulePlace(text)).map { schedules[$0] }
+  }
+}
