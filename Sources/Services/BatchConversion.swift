@@ -20,14 +20,24 @@ enum BatchConversion {
     }
     // Decode them one by one: thousands of decoded requests take many times their encoded size.
     var decoder = BatchItemDecoder()
+    var jobs: Set<String> = []
+    var lastJob = ""
     for (place, bytes) in items.enumerated() {
       guard let request = try? decoder.decode(bytes) else { throw fault(of: body) }
       try check(request, place)
+      if request.job != lastJob {
+        lastJob = request.job
+        jobs.insert(request.job)
+      }
       try convertingRefusals { () throws(Refusal) in
         try writer.add(request, repeatsLabels: decoder.repeatsLabels)
       }
     }
-    return ServiceContext.ConvertedRequest(kind: .enqueueItems, body: writer.finished())
+    let payloads = Payloads(jobs: jobs.map { .nameOrID($0) }, size: body.count + 64 * items.count) {
+      Payloads.items((try? EnqueueBatchRequest(decoding: body))?.requests ?? [], at: "requests")
+    }
+    return ServiceContext.ConvertedRequest(
+      kind: .enqueueItems, body: writer.finished(), payloads: payloads)
   }
 
   private static func check(_ request: EnqueueRequest, _ place: Int) throws(Failure) {

@@ -70,9 +70,12 @@ struct ExecutionService {
   /// The most frequent method. It decodes a request once for the check and once in apply.
   private func enqueue(_ router: inout Router) {
     context.registerWrite(&router, Methods.ExecutionService.enqueue, .enqueue) {
-      (body) throws(Failure) in
+      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       let request = try EnqueueRequest(decoding: body)
       try Checks.json(request.payload, request.contentType, at: "payload")
+      let payload = Payload(bytes: request.payload, contentType: request.contentType)
+      return ServiceContext.ConvertedRequest(
+        kind: .enqueue, body: body, payloads: Payloads(payload, for: [.nameOrID(request.job)]))
     }
   }
 
@@ -165,7 +168,12 @@ struct ExecutionService {
   ) {
     guard let id = ids.first else {
       let command = ExecutionService.command(found, request, version: context.node.machineVersion)
-      return context.submit(Command(header, body: command.encoded()), call)
+      // A payload that is not edited runs again as it was accepted.
+      let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
+      let payload = Payload(bytes: request.payload, contentType: request.contentType)
+      return context.submit(
+        Command(header, body: command.encoded()), call, Payloads(payload, for: jobs.map { .id($0) })
+      )
     }
     let get = GetExecutionRequest(execution: id)
     context.node.query(Query(.requeueSource, get.encoded()), for: call) { answer in

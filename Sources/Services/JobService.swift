@@ -37,8 +37,11 @@ struct JobService {
         let request = try ExecuteJobRequest(decoding: call.request)
         try Checks.json(request.payload, request.contentType, at: "payload")
         let command = Command(try context.header(.executeJob, call, method), body: call.request)
-        guard request.wait else { return context.submit(command, call) }
-        node.submit(command, for: call) { answer in
+        let payloads = Payloads(
+          Payload(bytes: request.payload, contentType: request.contentType),
+          for: [.nameOrID(request.job)])
+        guard request.wait else { return context.submit(command, call, payloads) }
+        context.submit(command, after: context.stateCheck(of: payloads), for: call) { answer in
           guard case .success(let bytes) = answer.result,
             let made = try? Execution(decoding: bytes)
           else { return call.finish(answer) }

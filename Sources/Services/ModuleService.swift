@@ -38,8 +38,13 @@ struct ModuleService {
     node.serve(into: &router, Method.validateManifest, .read) { call in
       do throws(Failure) {
         let request = try ValidateManifestRequest(decoding: call.request)
-        call.respond(
-          Checks(node).problems(of: request.manifest).encoded(), at: node.appliedPosition)
+        let checks = Checks(node)
+        let isAccepted = node.runOffLoop(bytes: max(call.request.count, 16 << 10)) {
+          checks.problems(of: request.manifest).encoded()
+        } then: {
+          call.respond($0, at: node.appliedPosition)
+        }
+        if !isAccepted { throw ServiceContext.busy }
       } catch {
         call.fail(error, at: node.appliedPosition)
       }
@@ -57,7 +62,8 @@ struct ModuleService {
           guard case .success(let body) = answer.result else {
             return context.finish(call, answer, header) { ModuleService.module(of: $0) }
           }
-          node.submit(Command(header, body: body), for: call) {
+          let command = Command(header, body: body)
+          context.submit(command, after: context.stateCheck(of: command), for: call) {
             call.finish(ModuleService.module(of: $0))
           }
         }
@@ -111,15 +117,15 @@ extension Checks {
   static let nulMessage = "holds a NUL character; text must not"
 
   /// Finds texts with a NUL character, as JSON pointers. A manifest's texts become fields of
-  /// messages, and one with a NUL character could never be read again. A handler's config stays
-  /// JSON, where NUL is allowed.
+  /// messages, and one with a NUL character could never be read again. A handler's config and
+  /// schema stay JSON, where NUL is allowed.
   static func pointersToNUL(in json: JSON, at path: String = "") -> [String] {
     switch json {
     case .string(let text): text.containsNUL ? [path] : []
     case .array(let elements):
       elements.enumerated().flatMap { pointersToNUL(in: $1, at: "\(path)/\($0)") }
     case .object(let members):
-      members.filter { $0.key != "config" }.flatMap { member in
+      members.filter { $0.key != "config" && $0.key != "payloadSchema" }.flatMap { member in
         member.key.containsNUL
           ? [path] : pointersToNUL(in: member.value, at: "\(path)/\(member.key)")
       }

@@ -28,6 +28,14 @@ struct ScheduleService {
       let request = try TriggerScheduleRequest(decoding: body)
       try Checks.json(request.payload, request.contentType, at: "payload")
     }
+    context.registerWrite(&router, Method.skipDueTimes, .skipDueTimes)
+    context.node.serve(into: &router, Method.forecast, .read) { [context] call in
+      do throws(Failure) {
+        try ForecastCall.start(call, context)
+      } catch {
+        call.fail(error, at: context.node.appliedPosition)
+      }
+    }
     context.registerRead(&router, Method.getSchedule, .getSchedule)
     context.registerRead(&router, Method.listSchedules, .listSchedules)
     preview(&router, Method.previewSchedule)

@@ -9,19 +9,22 @@ internal import Units
 /// its event loop.
 struct ServiceContext {
   let node: Node
+  let schemas = SchemaCache()
 
   /// Checks a request's bytes, on any thread.
   typealias Check = @Sendable (Bytes) throws(Failure) -> Void
   typealias DefinitionCheck = @Sendable (Bytes, Checks) throws(Failure) -> Void
 
-  /// The command that a request becomes, if its body is not the request itself.
+  /// The command that a request becomes.
   struct ConvertedRequest: Sendable {
     var kind: CommandKind
     var body: Bytes
+    /// Those that are to be checked against their jobs' schemas.
+    var payloads: Payloads?
   }
 
   /// Makes a command from a request's bytes for the machine version in force, on any thread. Nil if
-  /// the request itself is the body.
+  /// the request itself is the body, and has no payloads to check.
   typealias RequestConverter = @Sendable (Bytes, UInt32) throws(Failure) -> ConvertedRequest?
 
   // MARK: Methods that are one command or one query
@@ -72,7 +75,7 @@ struct ServiceContext {
     do throws(Failure) {
       let converted = try convert(call.request, node.machineVersion)
       let header = try header(converted?.kind ?? kind, call, method)
-      submit(Command(header, body: converted?.body ?? call.request), call)
+      submit(Command(header, body: converted?.body ?? call.request), call, converted?.payloads)
     } catch {
       call.fail(error, at: node.appliedPosition)
     }
@@ -99,17 +102,14 @@ struct ServiceContext {
         let versionCheck = version == node.machineVersion ? result.versionCheck : nil
         let header = try header(
           result.converted?.kind ?? kind, call, method, versionCheck: versionCheck)
-        submit(Command(header, body: result.converted?.body ?? request), call)
+        submit(
+          Command(header, body: result.converted?.body ?? request), call, result.converted?.payloads
+        )
       } catch {
         call.fail(error, at: node.appliedPosition)
       }
     }
-    if isAccepted { return }
-    let failure = Failure(
-      .resourceExhausted, .quotaExceeded,
-      "this node is busy with other large requests: ask again, or send less in one",
-      retryAfter: .milliseconds(200))
-    call.fail(failure, at: node.appliedPosition)
+    if !isAccepted { call.fail(ServiceContext.busy, at: node.appliedPosition) }
   }
 
   private struct LargeRequestResult: Sendable {
@@ -170,11 +170,12 @@ struct ServiceContext {
     }
   }
 
-  func submit(_ command: Command, _ call: NodeCall) {
+  func submit(_ command: Command, _ call: NodeCall, _ payloads: Payloads? = nil) {
+    let check = if let payloads { stateCheck(of: payloads) } else { stateCheck(of: command) }
     switch command.header.kind {
     case .executeJob, .cancelExecution:
-      node.submit(command, for: call) { call.finish(withWaitingDetail($0)) }
-    default: node.submit(command, for: call) { call.finish($0) }
+      submit(command, after: check, for: call) { call.finish(withWaitingDetail($0)) }
+    default: submit(command, after: check, for: call) { call.finish($0) }
     }
   }
 

@@ -37,8 +37,12 @@ extension Checks {
     }
     if case .array(let handlers) = tree["capabilities"]?["jobs"]?["handlers"] {
       for (place, handler) in handlers.prefix(ManifestCheck.most).enumerated() {
-        guard let text = handler["schedule"]?.text, !text.isEmpty else { continue }
         let path = "/capabilities/jobs/handlers/\(place)"
+        if let failure = schemaRefusal(of: handler, at: path), let found = failure.violations.first
+        {
+          add(found.field, failure.reason, found.description)
+        }
+        guard let text = handler["schedule"]?.text, !text.isEmpty else { continue }
         do throws(Failure) {
           _ = try recurrence(text, anchor: .epoch, at: "schedule")
         } catch {
@@ -53,5 +57,15 @@ extension Checks {
     }
     if response.problems.isEmpty { response.module = check.module }
     return response
+  }
+
+  /// A schema does not suit the manifest's schedule unless it takes an empty payload. That is left to
+  /// the apply, because an operator may have given the schedule a payload.
+  private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
+    guard version >= StateMachine.listsVersion, let schema = handler["payloadSchema"] else {
+      return nil
+    }
+    return JobSchema(job: "", source: Bytes(schema.encoded.utf8))
+      .definitionRefusal(at: "\(path)/payloadSchema")
   }
 }

@@ -110,8 +110,9 @@ final class WorkStream {
     case .complete(let complete):
       try Checks.complete(complete, at: "complete")
       submit(
-        .complete, CompleteExecutionRequest(complete: complete).encoded(), request.sequence, session
-      )
+        .complete, CompleteExecutionRequest(complete: complete).encoded(), request.sequence,
+        session,
+        after: Payloads(followUpsOf: complete).flatMap { context.stateCheck(of: $0) })
     case .fail(let fail):
       submit(.fail, FailExecutionRequest(fail: fail).encoded(), request.sequence, session)
     case .log(let chunk):
@@ -133,11 +134,14 @@ final class WorkStream {
     }
   }
 
-  private func submit(_ kind: CommandKind, _ body: Bytes, _ sequence: UInt64, _ session: RecordID) {
+  private func submit(
+    _ kind: CommandKind, _ body: Bytes, _ sequence: UInt64, _ session: RecordID,
+    after check: ServiceContext.StateCheck? = nil
+  ) {
     unanswered += 1
     if unanswered >= WorkStream.unansweredLimit { call.pause() }
     let header = context.header(kind, of: call, session: session)
-    node.submit(Command(header, body: body), for: nil) { [self] answer in
+    context.submit(Command(header, body: body), after: check, for: nil) { [self] answer in
       unanswered -= 1
       // Messages that were held back arrive at once, and may reach the limit again.
       if unanswered == WorkStream.unansweredLimit - 1 { call.resume() }

@@ -27,9 +27,12 @@ struct WorkerService {
   /// Reports of a session, which apply finds in the request.
   private func sessionWrites(_ router: inout Router) {
     typealias Method = Methods.WorkerService
-    context.registerWrite(&router, Method.completeExecution, .complete) { (body) throws(Failure) in
-      guard let complete = try CompleteExecutionRequest(decoding: body).complete else { return }
+    context.registerWrite(&router, Method.completeExecution, .complete) {
+      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+      guard let complete = try CompleteExecutionRequest(decoding: body).complete else { return nil }
       try Checks.complete(complete, at: "complete")
+      return ServiceContext.ConvertedRequest(
+        kind: .complete, body: body, payloads: Payloads(followUpsOf: complete))
     }
     context.registerWrite(&router, Method.failExecution, .fail)
     context.registerWrite(&router, Method.appendLogs) { (call) throws(Failure) in

@@ -1,0 +1,84 @@
+internal import Messages
+internal import Node
+internal import Scheduler
+internal import StateMachine
+internal import Units
+
+/// One call of `Forecast`. The event loop copies a part of the schedules, another thread computes
+/// their due times, and so on in turn: no step grows with the number of schedules.
+struct ForecastCall {
+  private let call: NodeCall
+  private let node: Node
+  private let page: ForecastPage
+
+  /// What a call counts as while it works off the loop, which bounds how many do.
+  private static let weight = 1 << 20
+
+  static func start(_ call: NodeCall, _ context: ServiceContext) throws(Failure) {
+    let node = context.node
+    let request = try ForecastRequest(decoding: call.request)
+    let now = node.wallClock
+    let page = try ForecastPage(request, now: now)
+    let scan = try ScheduleScan(filter: request.filter)
+    node.query(Query(.barrier, []), try context.freshness(call), for: call) { answer in
+      guard case .success = answer.result else { return call.finish(answer) }
+      let forecast = Forecast(
+        after: page.after, end: page.end, size: page.size, now: now,
+        zones: node.readMachine { $0.zones } ?? ZoneState())
+      ForecastCall(call: call, node: node, page: page).step(scan, forecast)
+    }
+  }
+
+  private func step(_ scan: ScheduleScan, _ forecast: Forecast) {
+    guard !call.isEnded else { return call.release() }
+    var scan = scan
+    let principal = call.requester.principal.name
+    let part = node.readMachine { scan.part(of: $0, dueBy: forecast.horizon, for: principal) }
+    guard let part else { return call.fail(ServiceContext.busy) }
+    let isLast = scan.isAtEnd
+    let isAccepted = node.runOffLoop(bytes: ForecastCall.weight) {
+      var forecast = forecast
+      forecast.add(part)
+      let result = isLast ? forecast.page() : nil
+      return (forecast, result)
+    } then: { [scan] forecast, result in
+      if let result { respond(result.items, hasMore: result.hasMore) } else { step(scan, forecast) }
+    }
+    if !isAccepted { call.fail(ServiceContext.busy, at: node.appliedPosition) }
+  }
+
+  private func respond(_ items: [Forecast.Item], hasMore: Bool) {
+    if let refusal = call.refusal { return call.fail(refusal) }
+    var response = ForecastResponse()
+    let isHeld = node.heldSince != nil
+    for item in items {
+      // The job may have been deleted since.
+      guard let job = node.readMachine({ $0.outlook(ofJob: item.schedule.job) }) else { continue }
+      response.items.append(
+        ForecastResponse.Item(
+          schedule: "\(job.name)/\(item.schedule.name)", job: job.name, dueTime: item.due,
+          usualDuration: job.usualDuration, note: ForecastCall.note(item, job, isHeld: isHeld),
+          skipped: item.isSkipped, zone: item.schedule.zone))
+    }
+    if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
+    call.respond(response.encoded(), at: node.appliedPosition)
+  }
+
+  private static func note(_ item: Forecast.Item, _ job: JobOutlook, isHeld: Bool) -> String {
+    var notes: [String] = []
+    if item.isSkipped { notes.append("skipped on request") }
+    if item.schedule.isPaused { notes.append("will not run: the schedule is paused") }
+    if !item.schedule.isEnabled { notes.append("will not run: the schedule is disabled") }
+    if !job.isEnabled { notes.append("will not run: the job is disabled") }
+    if notes.isEmpty {
+      if isHeld { notes.append("may not run: the cluster is held after a restore") }
+      if let queue = job.pausedQueue { notes.append("will wait: the queue \(queue) is paused") }
+      if item.due == item.schedule.next, item.schedule.overlap == .skip, !item.schedule.live.isEmpty
+      {
+        notes.append("may not run: an earlier execution has not ended")
+      }
+    }
+    if !item.transition.isEmpty { notes.append(item.transition) }
+    return notes.joined(separator: "; ")
+  }
+}

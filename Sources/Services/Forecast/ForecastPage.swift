@@ -1,0 +1,75 @@
+internal import Messages
+internal import Scheduler
+internal import Units
+
+/// The part of a forecast that a request asks for.
+struct ForecastPage: Hashable, Sendable {
+  /// The last position before the page.
+  let after: Forecast.Position
+  /// Exclusive. It is in the token, so that a range that begins now ends alike on all pages.
+  let end: Instant
+  let size: Int
+  /// A hash of what the request selects. A token is only valid for the same.
+  private let list: UInt64
+
+  static let defaultSize = 50
+  static let mostItems = 1_000
+  /// Counting the runs of a schedule up to a time takes a step for each day.
+  static let furthestDays: Int64 = 1_100
+
+  init(_ request: ForecastRequest, now: Instant) throws(Failure) {
+    guard request.pageSize <= ForecastPage.mostItems else {
+      throw .field(
+        "page_size", .fieldInvalid,
+        "at most \(ForecastPage.mostItems) records are in a page, not \(request.pageSize)")
+    }
+    size = request.pageSize == 0 ? ForecastPage.defaultSize : Int(request.pageSize)
+    let selection = ForecastRequest(range: request.range ?? TimeRange(), filter: request.filter)
+    list = Hash128(of: selection.encoded()).low
+    if request.pageToken.isEmpty {
+      let start = request.range?.startTime ?? now
+      after = Forecast.Position(due: start, schedule: .none)
+      end = request.range?.endTime ?? max(start, now) + .hours(24)
+      guard start <= end else {
+        throw .field("range.end_time", .fieldInvalid, "it lies before the start, \(start)")
+      }
+    } else {
+      (after, end) = try ForecastPage.read(request.pageToken, of: list)
+    }
+    guard end <= now + .hours(24 * ForecastPage.furthestDays) else {
+      throw .field(
+        "range.end_time", .fieldInvalid,
+        "a forecast ends at most \(ForecastPage.furthestDays) days from now")
+    }
+  }
+
+  /// The token of the page after the one that ends at `last`.
+  func token(after last: Forecast.Position) -> String {
+    let words = [
+      UInt64(bitPattern: last.due.microseconds), last.schedule.rawValue,
+      UInt64(bitPattern: end.microseconds),
+    ]
+    let text = words.map { RecordID($0).text }.joined()
+    return text + RecordID(Hash128(of: Bytes(text.utf8), seed: list).low).text
+  }
+
+  private static func read(
+    _ token: String, of list: UInt64
+  ) throws(Failure) -> (Forecast.Position, Instant) {
+    let bytes = token.utf8.count == 52 ? Bytes(token.utf8) : []
+    let words = stride(from: 0, to: bytes.count, by: 13).compactMap {
+      RecordID(text: String(decoding: bytes[$0..<$0 + 13], as: UTF8.self))?.rawValue
+    }
+    guard words.count == 4, words[3] == Hash128(of: bytes[..<39], seed: list).low,
+      let due = Int64(exactly: words[0]), let end = Int64(exactly: words[2]), due <= end
+    else {
+      throw .field(
+        "page_token", .pageTokenInvalid,
+        "it is not of this forecast, or filter and range are not as they were: begin anew")
+    }
+    return (
+      Forecast.Position(due: Instant(microseconds: due), schedule: RecordID(words[1])),
+      Instant(microseconds: end)
+    )
+  }
+}

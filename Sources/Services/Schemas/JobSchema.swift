@@ -1,0 +1,114 @@
+internal import JSONSchema
+internal import Messages
+internal import Synchronization
+internal import Units
+
+/// A payload in a request.
+struct Payload: Sendable {
+  var bytes: Bytes
+  var contentType: String
+  /// The path of the message that holds it, with its dot; empty for the request itself.
+  var path = ""
+}
+
+/// The payload schema of a job. Usable on any thread; the first one that needs it compiles it.
+final class JobSchema: Sendable {
+  let job: String
+  let source: Bytes
+  private let compiled = Mutex<Result<Schema, SchemaError>?>(nil)
+
+  /// The work of all checks for one request: on the event loop, and on another thread.
+  static let budgetOnLoop = WorkBudget(units: 100_000)
+  static let budget = WorkBudget(units: 100_000_000)
+  /// Of parsing one byte.
+  private static let unitsPerByte = 4
+
+  init(job: String, source: Bytes) {
+    self.job = job
+    self.source = source
+  }
+
+  var isCompiled: Bool { compiled.withLock { $0 != nil } }
+
+  func schema() throws(SchemaError) -> Schema {
+    if let known = compiled.withLock({ $0 }) { return try known.get() }
+    // Outside of the lock, for which the event loop must not wait.
+    let result = Result<Schema, SchemaError> { () throws(SchemaError) in
+      try Schema(parsing: source)
+    }
+    compiled.withLock { $0 = result }
+    return try result.get()
+  }
+
+  /// Why the payload is refused; nil if it satisfies the schema. An empty one counts as `{}`.
+  func refusal(
+    of payload: Payload, _ budget: inout WorkBudget
+  ) throws(WorkBudget.Exceeded) -> Failure? {
+    let schema: Schema
+    do throws(SchemaError) {
+      schema = try self.schema()
+    } catch {
+      return Failure(
+        .failedPrecondition, .schemaMismatch,
+        "this build cannot enforce the payload schema of job '\(job)', so change that first: "
+          + "\(error.pointer): \(error.message)")
+    }
+    var value = JSON.object([])
+    if !payload.bytes.isEmpty {
+      guard payload.contentType.isEmpty || payload.contentType == "application/json" else {
+        return .field(
+          "\(payload.path)content_type", .schemaMismatch,
+          "job '\(job)' has a payload schema, so its payloads are application/json")
+      }
+      try budget.spend(payload.bytes.count * JobSchema.unitsPerByte)
+      do throws(JSON.SyntaxError) {
+        // Also refuses a repeated key, of which the handler might read the unchecked value.
+        value = try JSON(parsing: payload.bytes)
+      } catch {
+        return .field(
+          "\(payload.path)payload", .jsonSyntax, error.description.withoutNUL.prefix(bytes: 200))
+      }
+    }
+    let mismatches = try schema.mismatches(of: value, most: 10, budget: &budget)
+    return mismatches.isEmpty ? nil : failure(mismatches, in: payload)
+  }
+
+  /// The same, where the budget is all that the request gets.
+  func finalRefusal(of payload: Payload, _ budget: inout WorkBudget) -> Failure? {
+    do throws(WorkBudget.Exceeded) {
+      return try refusal(of: payload, &budget)
+    } catch {
+      let why =
+        switch error {
+        case .work: "takes too long: send less in one request, or simplify the schema"
+        case .depth: "goes through too many schemas inside each other: nest the payload less deeply"
+        }
+      return .field(
+        "\(payload.path)payload", .schemaMismatch,
+        "its check against the schema of job '\(job)' \(why)")
+    }
+  }
+
+  /// Stays within the 8 KiB of metadata that stock gRPC clients accept.
+  private func failure(_ mismatches: [Mismatch], in payload: Payload) -> Failure {
+    let field = "\(payload.path)payload"
+    var violations: [FieldViolation] = []
+    var sentences: [String] = []
+    var size = 0
+    for mismatch in mismatches where size < 1_600 {
+      let pointer = mismatch.pointer.prefix(bytes: 240)
+      violations.append(FieldViolation(field: field + pointer, description: mismatch.message))
+      size += field.utf8.count + pointer.utf8.count + mismatch.message.utf8.count
+      if size < 600 || sentences.isEmpty {
+        sentences.append("\(pointer.isEmpty ? "it" : pointer) \(mismatch.message)")
+      }
+    }
+    if sentences.count < mismatches.count { sentences.append("and more") }
+    let subject = payload.bytes.isEmpty ? "an empty payload counts as {}, which does" : "it does"
+    return Failure(
+      .invalidArgument, .schemaMismatch,
+      "\(field): \(subject) not satisfy the schema of job '\(job)': "
+        + sentences.joined(separator: "; "),
+      violations: violations, metadata: [Failure.Entry("job", job)])
+  }
+}

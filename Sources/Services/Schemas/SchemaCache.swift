@@ -1,0 +1,33 @@
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// The schemas of jobs by their version, and which jobs have none. On the node's event loop.
+final class SchemaCache {
+  private struct Entry {
+    var number: UInt64
+    var schema: JobSchema?
+  }
+
+  private var entries: [RecordID: Entry] = [:]
+  /// An estimate of the bytes that were added since the cache was last emptied.
+  private var weight = 0
+
+  /// The cache is emptied at this weight, which also removes deleted jobs.
+  private static let mostWeight = 128 << 20
+
+  /// Nil if the job has no schema, or does not exist.
+  func schema(of job: JobReference, at node: Node) -> JobSchema? {
+    guard let stamp = node.stamp(of: job) else { return nil }
+    let known = entries[stamp.job]
+    if let known, known.number == stamp.number { return known.schema }
+    let schema = node.readMachine { $0.payloadSchema(ofJob: stamp.job) }.map { found in
+      known?.schema.flatMap { $0.source == found.schema ? $0 : nil }
+        ?? JobSchema(job: found.job, source: found.schema)
+    }
+    if weight > SchemaCache.mostWeight { (entries, weight) = ([:], 0) }
+    weight += 256 + (schema.map { 8_192 + 16 * $0.source.count } ?? 0)
+    entries[stamp.job] = Entry(number: stamp.number, schema: schema)
+    return schema
+  }
+}

@@ -1,0 +1,97 @@
+internal import JSONSchema
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Checks the schemas that a command defines: that each can be enforced, and that the payloads of its
+/// job's schedules satisfy it. Nobody would be there to be told when such a schedule is due.
+struct SchemaChangeCheck {
+  let context: ServiceContext
+  let done: (Failure?) -> Void
+
+  /// The most schedules that one turn of the event loop reads.
+  private static let partSize = 1_024
+
+  /// Continues with the schedules of the first change from the id `from` on.
+  func run(_ changes: ArraySlice<SchemaChange>, _ known: JobSchema? = nil, from: RecordID = .none) {
+    guard let change = changes.first else { return done(nil) }
+    let schema = known ?? JobSchema(job: change.name, source: change.schema)
+    let part = change.changedJob.flatMap { job in
+      context.node.readMachine {
+        $0.schedulePayloads(ofJob: job, from: from, limit: SchemaChangeCheck.partSize)
+      }
+    }
+    let payloads = (part?.payloads ?? []).filter { !change.removesSchedule || $0.name != "default" }
+    let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
+    context.checkOffLoop(bytes: size) { failure in
+      if let failure { return done(failure) }
+      if let next = part?.next {
+        run(changes, schema, from: next)
+      } else {
+        run(changes.dropFirst())
+      }
+    } work: {
+      SchemaChangeCheck.refusal(of: change, schema, payloads)
+    }
+  }
+
+  private static func refusal(
+    of change: SchemaChange, _ schema: JobSchema, _ payloads: [SchedulePayload]
+  ) -> Failure? {
+    let isManifest = change.path.hasPrefix("manifest")
+    let field = change.path + (isManifest ? "/payloadSchema" : ".payload_schema")
+    if let failure = schema.definitionRefusal(at: field) { return failure }
+    if change.addsSchedule,
+      let failure = schema.scheduleRefusal(at: change.path + (isManifest ? "/" : ".") + "schedule")
+    {
+      return failure
+    }
+    var budget = JobSchema.budget
+    for schedule in payloads {
+      let payload = Payload(bytes: schedule.payload, contentType: schedule.contentType)
+      guard let refusal = schema.finalRefusal(of: payload, &budget) else { continue }
+      let name = "\(change.name)/\(schedule.name)"
+      var failure = Failure.field(
+        field, .schemaMismatch, "change or delete the schedule '\(name)' first: \(refusal.message)")
+      failure.metadata = [Failure.Entry("job", change.name), Failure.Entry("schedule", name)]
+      return failure
+    }
+    return nil
+  }
+}
+
+extension JobSchema {
+  /// Why the schema cannot be enforced; nil if it can.
+  func definitionRefusal(at field: String) -> Failure? {
+    do throws(SchemaError) {
+      _ = try schema()
+      return nil
+    } catch {
+      return .field(field + error.pointer.prefix(bytes: 400), .fieldInvalid, error.message)
+    }
+  }
+
+  /// Why the job cannot have a `schedule` of its own, which has no payload; nil if it can.
+  func scheduleRefusal(at field: String) -> Failure? {
+    var budget = JobSchema.budget
+    guard let refusal = finalRefusal(of: Payload(bytes: [], contentType: ""), &budget) else {
+      return nil
+    }
+    var failure = Failure.field(
+      field, .schemaMismatch,
+      "this schedule has no payload, so create one with a payload instead: \(refusal.message)")
+    failure.metadata = [Failure.Entry("job", job), Failure.Entry("schedule", "\(job)/default")]
+    return failure
+  }
+}
+
+extension ServiceContext {
+  /// Nil if the command defines no schema.
+  func schemaChangeCheck(of command: Command) -> StateCheck? {
+    guard let changes = node.readMachine({ $0.schemaChanges(of: command) }), !changes.isEmpty else {
+      return nil
+    }
+    return { SchemaChangeCheck(context: self, done: $0).run(changes[...]) }
+  }
+}

@@ -1,0 +1,210 @@
+public import Messages
+public import Units
+
+/// A job as a request or a record names it.
+public enum JobReference: Hashable, Sendable {
+  case nameOrID(String)
+  case id(RecordID)
+}
+
+/// The version of a job's definition, under which a compiled schema stays valid.
+public struct JobStamp: Hashable, Sendable {
+  public var job: RecordID
+  public var number: UInt64
+}
+
+/// A command gives a job a payload schema, or a schedule to a job that has one.
+public struct SchemaChange: Hashable, Sendable {
+  public var name: String
+  /// The path of the job in the request.
+  public var path: String
+  /// The schema after the command.
+  public var schema: Bytes
+  /// The job whose schedules have to satisfy the schema; nil if the job is new or keeps its schema.
+  public var changedJob: RecordID?
+  /// Whether the command creates the schedule named `default`, which has no payload then.
+  public var addsSchedule: Bool
+  /// Whether it deletes that schedule.
+  public var removesSchedule: Bool
+}
+
+/// The payload of a schedule.
+public struct SchedulePayload: Hashable, Sendable {
+  public var job: RecordID
+  public var name: String
+  public var payload: Bytes
+  public var contentType: String
+}
+
+/// What `Services` needs to check payloads before the log. Apply does not check them: which payloads
+/// satisfy a schema could then never be corrected.
+extension StateMachine {
+  @inline(__always)
+  public func stamp(of job: JobReference) -> JobStamp? {
+    let slot: Int32? =
+      switch job {
+      case .nameOrID(let text): jobs.slot(nameOrID: text)
+      case .id(let id): jobs.slot(of: id)
+      }
+    guard let slot, jobs[job: slot].deletion == .none || jobs[job: slot].live > 0 else {
+      return nil
+    }
+    return JobStamp(job: jobs[job: slot].id, number: jobs[job: slot].number)
+  }
+
+  /// The job's name and its schema; nil if it has none.
+  public func payloadSchema(ofJob id: RecordID) -> (job: String, schema: Bytes)? {
+    guard let slot = jobs.slot(of: id) else { return nil }
+    let schema = StateMachine.schema(in: jobs[version: jobs[job: slot].current].definition)
+    return schema.isEmpty ? nil : (jobs[job: slot].name, schema)
+  }
+
+  private static func schema(in definition: JobDefinition) -> Bytes {
+    (try? Job(decoding: definition.resource[...]))?.payloadSchema ?? []
+  }
+
+  /// Whether a report is about an attempt that runs. Any other creates no follow-ups.
+  public func isRunning(_ report: Complete) -> Bool {
+    RecordID(text: report.execution).flatMap { lease($0, RecordID(report.token), .none) } != nil
+  }
+
+  /// Why apply would now refuse the command to its principal. A check before the log must tell such
+  /// a principal nothing else.
+  public func denial(of command: Command) -> Refusal? {
+    guard access.isOn else { return nil }
+    let invocation = Invocation(
+      kind: command.header.kind,
+      item: CommandBatchReader.Item(
+        kind: command.header.kind.rawValue, principal: Bytes(command.header.principal.utf8)[...],
+        session: command.header.session, trace: [], body: command.body[...]))
+    do throws(Refusal) {
+      _ = try authorize(invocation)
+      guard invocation.kind == .complete else { return nil }
+      let request: CompleteExecutionRequest = try invocation.request()
+      let followUps = (request.complete?.enqueues ?? []).map {
+        FollowUp(job: $0.job, payload: [], contentType: "", dedupKey: "")
+      }
+      try checkJobs(of: followUps, invocation)
+      _ = try sessionID(invocation, request.session)
+      return nil
+    } catch {
+      return error
+    }
+  }
+
+  // MARK: Schedules
+
+  /// The payload that a command gives to a schedule or to its trigger; nil if it gives none.
+  public func schedulePayload(of command: Command) -> SchedulePayload? {
+    var given: Schedule?
+    var job: RecordID?
+    switch command.header.kind {
+    case .createSchedule:
+      given = (try? CreateScheduleRequest(decoding: command.body))?.schedule
+      job = given.flatMap { stamp(of: .nameOrID($0.job)) }?.job
+    case .updateSchedule:
+      guard let request = try? UpdateScheduleRequest(decoding: command.body),
+        let new = request.schedule, let old = schedule(named: new.reference)
+      else { return nil }
+      var base = Schedule()
+      (base.payload, base.contentType) = (old.payload, old.contentType)
+      given = try? ScheduleReading.merge(base, new, request.updateMask)
+      if given?.payload != old.payload || given?.contentType != old.contentType { job = old.job }
+    case .triggerSchedule:
+      guard let request = try? TriggerScheduleRequest(decoding: command.body),
+        !request.payload.isEmpty, let old = schedule(named: request.schedule)
+      else { return nil }
+      return SchedulePayload(
+        job: old.job, name: old.name, payload: request.payload, contentType: request.contentType)
+    default: break
+    }
+    guard let given, let job else { return nil }
+    return SchedulePayload(
+      job: job, name: given.name, payload: given.payload, contentType: given.contentType)
+  }
+
+  /// The payloads of at most `limit` schedules of a job from the id `from` on, and the id of the next.
+  public func schedulePayloads(
+    ofJob id: RecordID, from: RecordID, limit: Int
+  ) -> (payloads: [SchedulePayload], next: RecordID?) {
+    guard let slot = jobs.slot(of: id) else { return ([], nil) }
+    let ids = jobs[job: slot].schedules
+    let rest = ids[ids.lowerBound(where: { $0 < from })...]
+    let payloads = rest.prefix(limit).compactMap { schedules.place(of: $0) }.map {
+      SchedulePayload(
+        job: id, name: schedules[$0].name, payload: schedules[$0].payload,
+        contentType: schedules[$0].contentType)
+    }
+    return (payloads, rest.dropFirst(limit).first)
+  }
+
+  // MARK: Definitions
+
+  /// The changes that a command would make now. Empty also if apply will refuse its form.
+  public func schemaChanges(of command: Command) -> [SchemaChange] {
+    guard version >= StateMachine.listsVersion else { return [] }
+    switch command.header.kind {
+    case .createJob:
+      let job = (try? CreateJobRequest(decoding: command.body))?.job
+      return job.flatMap { change(to: $0, "job", replacing: nil) }.map { [$0] } ?? []
+    case .updateJob:
+      guard let request = try? UpdateJobRequest(decoding: command.body), let new = request.job
+      else { return [] }
+      // Without the job the schema is still checked: an earlier command in the log may create it.
+      let slot = jobs.slot(nameOrID: new.name.isEmpty ? new.id : new.name)
+      let before = slot.map { Rendering.jobSource(self, $0) } ?? Job()
+      let merged = try? JobReading.merge(before, new, request.updateMask)
+      return merged.flatMap { change(to: $0, "job", replacing: slot) }.map { [$0] } ?? []
+    case .applyJobs:
+      let all = (try? ApplyJobsRequest(decoding: command.body))?.jobs ?? []
+      guard all.count <= StateMachine.mostJobs else { return [] }
+      return all.enumerated().compactMap { place, job in
+        let slot = jobs.slot(named: job.name).flatMap { jobs[job: $0].isHidden ? nil : $0 }
+        return change(to: job, "jobs[\(place)]", replacing: slot)
+      }
+    case .applyModule:
+      let request = try? ApplyModuleRequest(decoding: command.body)
+      return request.flatMap { try? manifest(of: $0) }.map { changes(by: $0) } ?? []
+    default: return []
+    }
+  }
+
+  private func change(to job: Job, _ path: String, replacing slot: Int32?) -> SchemaChange? {
+    guard !job.payloadSchema.isEmpty else { return nil }
+    // A job's `schedule` does not show a one-shot schedule named `default`, and so cannot clear it.
+    let shown = slot.flatMap { schedulePlace(of: $0, "default") }.map { schedules[$0].expression }
+    return change(
+      job.name, path, job.payloadSchema, replacing: slot, setsSchedule: !job.schedule.isEmpty,
+      removesSchedule: job.schedule.isEmpty && shown?.isEmpty == false)
+  }
+
+  private func changes(by manifest: Manifest) -> [SchemaChange] {
+    let old = modules.place(ofName: manifest.name).map { modules.modules[$0] } ?? ModuleState()
+    var module = old
+    module.apply(manifest, bundle: old.bundle, bytes: [])
+    let items = planRegistration(of: module, since: old).items.prefix(manifest.handlers.count)
+    return items.enumerated().compactMap { place, item in
+      var (sets, removes) = (false, false)
+      if case .set = item.scheduleChange { sets = true }
+      if case .remove = item.scheduleChange { removes = true }
+      return change(
+        item.definition.name, "manifest/capabilities/jobs/handlers/\(place)",
+        StateMachine.schema(in: item.definition), replacing: item.slot, setsSchedule: sets,
+        removesSchedule: removes)
+    }
+  }
+
+  private func change(
+    _ name: String, _ path: String, _ schema: Bytes, replacing slot: Int32?, setsSchedule: Bool,
+    removesSchedule: Bool
+  ) -> SchemaChange? {
+    guard !schema.isEmpty, schema.count <= JobReading.mostSchemaBytes else { return nil }
+    let isNew = slot.flatMap { payloadSchema(ofJob: jobs[job: $0].id) }?.schema != schema
+    let adds = setsSchedule && slot.flatMap { schedulePlace(of: $0, "default") } == nil
+    guard isNew || adds else { return nil }
+    return SchemaChange(
+      name: slot.map { jobs[job: $0].name } ?? name, path: path, schema: schema,
+      changedJob: isNew ? slot.map { jobs[job: $0].id } : nil, addsSchedule: adds,
+      removesSchedule: removesSchedule)
+  }
+}
