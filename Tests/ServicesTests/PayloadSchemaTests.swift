@@ -1,6 +1,7 @@
 import GRPC
 import Messages
 import Node
+import StateMachine
 import Testing
 import Units
 
@@ -141,6 +142,9 @@ import Units
     try await cluster.accepts(Jobs.updateJob, UpdateJobRequest(job: job("false")))
     try await cluster.refuses(Executions.enqueue, request, "it is not allowed")
     #expect(try await cluster.ask(0, Executions.enqueue, request, key: "k") == first)
+    let other = EnqueueRequest(job: "boot", payload: bad)
+    let reused = try await cluster.call(0, Executions.enqueue, other, key: "k")
+    #expect(reused.text == Refusal.idempotencyKeyReused.sentence)
     try await stream.send(WorkRequest(sequence: 12, message: .complete(report)))
     #expect(try await ReportTests.result(stream, 12).error == nil)
     try await cluster.stop()

@@ -75,7 +75,7 @@ extension StateMachine {
     return JobOutlook(
       name: jobs[job: slot].name, isEnabled: jobs[version: current].definition.isEnabled,
       pausedQueue: queues[queue].isPaused ? queues[queue].name : nil,
-      usualDuration: nil)
+      usualDuration: usualDuration(ofJob: id))
   }
 
   /// The schedule that a request names.
