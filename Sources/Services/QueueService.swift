@@ -3,7 +3,7 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.QueueService`: queues; pools and freezes are not served yet.
+/// `carillon.v1.QueueService`: queues. `OperationService` has purges and changes of priority.
 struct QueueService {
   let context: ServiceContext
 
