@@ -31,11 +31,13 @@ struct LiveSearch {
     let queueBits = LiveSearch.bits(of: queues)
     for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
       let briefs = table.summary(of: chunk.number).briefs
+      // Rules most executions out by one comparison, if the search is for one label.
+      let shared = chunk.ids.least < labelsSince ? 0 : labelBits?.reduce(UInt32.max, &) ?? 0
       for step in briefs.indices {
         // Ids mostly grow with the place, so the first hits are the best.
         let place = isDescending ? briefs.count - 1 - step : step
         let brief = briefs[place]
-        guard brief.state & states != 0, ids.contains(brief.id.rawValue),
+        guard brief.labels & shared == shared, brief.state & states != 0, ids.contains(brief.id.rawValue),
           jobBits >> UInt64(brief.job & 63) & 1 != 0,
           queueBits >> UInt64(brief.queue & 63) & 1 != 0,
           jobs?.contains(where: { UInt16(truncatingIfNeeded: $0) == brief.job }) ?? true,
