@@ -54,7 +54,7 @@ extension StateMachine {
     if version >= StateMachine.listsVersion {
       ended.priority = before.priority
       ended.labelHashes = before.labelHashes
-      ExecutionIndex.insert(before.id, ended, &output)
+      searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
       jobs.addFigures(before.id, ended, to: before.job, &output)
     }

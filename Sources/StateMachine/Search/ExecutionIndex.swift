@@ -13,6 +13,8 @@ struct ExecutionIndex: Sendable {
   /// By the hash of a label's key. A key that one job declares is indexed for all jobs, or a search
   /// through the index would miss executions.
   private(set) var labelKeys: [UInt64: RecordID] = [:]
+  /// The next execution mostly has the same value, and shares its memory.
+  private var lastEntry = (job: RecordID.none, state: ExecutionState.pending, value: Bytes())
 
   static let mostLabelKeys = 1_024
 
@@ -69,14 +71,19 @@ struct ExecutionIndex: Sendable {
   }
 
   /// Each entry has job and state, so that a search checks both without another read.
-  static func insert(
+  mutating func insert(
     _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
   ) {
-    var record = RecordWriter(capacity: 12)
-    record.id(ended.job)
-    record.byte(ended.state.rawValue)
-    output.insert(key(ended.state, id), record.bytes)
-    for label in ended.labelHashes { output.put(key(label: label, id), record.bytes) }
+    if lastEntry.job != ended.job || lastEntry.state != ended.state {
+      var record = RecordWriter(capacity: 12)
+      record.id(ended.job)
+      record.byte(ended.state.rawValue)
+      lastEntry = (ended.job, ended.state, record.bytes)
+    }
+    output.insert(ExecutionIndex.key(ended.state, id), lastEntry.value)
+    for label in ended.labelHashes {
+      output.put(ExecutionIndex.key(label: label, id), lastEntry.value)
+    }
   }
 
   static func entry(_ value: Bytes) -> (job: RecordID, state: ExecutionState)? {

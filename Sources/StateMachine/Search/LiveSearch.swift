@@ -37,7 +37,8 @@ struct LiveSearch {
         // Ids mostly grow with the place, so the first hits are the best.
         let place = isDescending ? briefs.count - 1 - step : step
         let brief = briefs[place]
-        guard brief.labels & shared == shared, brief.state & states != 0, ids.contains(brief.id.rawValue),
+        guard brief.labels & shared == shared, brief.state & states != 0,
+          ids.contains(brief.id.rawValue),
           jobBits >> UInt64(brief.job & 63) & 1 != 0,
           queueBits >> UInt64(brief.queue & 63) & 1 != 0,
           jobs?.contains(where: { UInt16(truncatingIfNeeded: $0) == brief.job }) ?? true,
