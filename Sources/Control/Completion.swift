@@ -29,6 +29,18 @@ enum Completion {
     }
   }
 
+  static let queues = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let page: ListQueuesResponse = try await cluster.read(
+        Methods.QueueService.listQueues, ListQueuesRequest(pageSize: 1_000))
+      return page.queues.map(\.name)
+    }
+  }
+
+  static let operations = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { try await OperationID.list(limit: 100, on: $0).items.map(\.id) }
+  }
+
   private static func names(
     _ words: [String], _ prefix: String, _ ask: (Cluster) async throws -> [String]
   ) async -> [String] {

@@ -9,13 +9,15 @@ struct Clusterctl: AsyncParsableCommand {
     discussion: """
       The cluster's addresses come from --endpoint, else from CARILLON_ENDPOINTS, else from the
       nearest context file, else from your last login. Exit status: 0 done; 1 the awaited execution or
-      the check failed; 2 no leader, or no node answers; 64 usage; 65 invalid data; 66 not found; 69
-      unavailable, or TLS failed; 74 a disk failed; 75 try again; 77 not permitted.
+      operation, or the check, failed; 2 no leader, or no node answers; 64 usage; 65 invalid data; 66
+      not found; 69 unavailable, or TLS failed; 74 a disk failed; 75 try again; 77 not
+      permitted.
       """,
     version: Control.version,
     subcommands: [
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
-      QueueCommand.self, EventCommand.self, ModuleCommand.self, WorkerCommand.self,
+      QueueCommand.self, OperationCommand.self, EventCommand.self, ModuleCommand.self,
+      WorkerCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
@@ -34,7 +36,7 @@ public enum Control {
     Terminal.ignoreBrokenPipes()
     let arguments = movingGlobalOptionsLast(arguments)
     do {
-      var command = try Clusterctl.parseAsRoot(arguments)
+      var command = try await Clusterctl.asyncParseAsRoot(arguments)
       if var command = command as? any AsyncParsableCommand {
         try await command.run()
       } else {

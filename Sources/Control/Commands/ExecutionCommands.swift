@@ -7,63 +7,8 @@ struct ExecutionCommand: AsyncParsableCommand {
     commandName: "execution", abstract: "Run, list, cancel and requeue executions.",
     subcommands: [
       ExecutionList.self, ExecutionGet.self, ExecutionRun.self, ExecutionLogs.self,
-      ExecutionCancel.self, ExecutionRequeue.self, ExecutionDelete.self,
+      ExecutionCancel.self, ExecutionRequeue.self, ExecutionDiscard.self, ExecutionDelete.self,
     ], defaultSubcommand: ExecutionList.self, aliases: ["executions", "exec"])
-}
-
-struct ExecutionList: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "list", abstract: "List executions, newest first, and why each one waits.",
-    discussion: """
-      Examples:
-        clusterctl execution list --state pending
-        clusterctl execution list --job report --state failed --since 24h
-      """, aliases: ["ls"])
-
-  @OptionGroup var global: GlobalOptions
-  @Option(help: "Only executions of this job.") var job = ""
-  @Option(help: "pending, running, completed, failed, timeout, cancelled, delayed or expired.")
-  var state: String?
-  @Option(
-    help: "Created since: a span before now, or a time (local unless it has Z or an offset).")
-  var since: String?
-  @Option(help: "Only executions that match (AIP-160).") var filter = ""
-  @Option(name: [.customShort("n"), .long], help: "The most executions to list, from 1.")
-  var limit = 50
-
-  func run(on cluster: Cluster) async throws {
-    try Problem.check(rows: limit)
-    var request = ListExecutionsRequest(filter: filter, job: job)
-    if let state {
-      guard let wanted = Execution.State(protoName: state.uppercased()), wanted != .unspecified
-      else {
-        let all = Execution.State.allCases.dropFirst().compactMap { $0.protoName?.lowercased() }
-        throw Problem(
-          "there is no state '\(state)'",
-          hint: Suggestion.nearest(to: state, in: all).map { "did you mean \($0)?" }
-            ?? "one of \(all.joined(separator: ", "))", status: .usage)
-      }
-      request.state = wanted
-    }
-    if let since {
-      guard let time = SpanText.moment(since, now: TimeText.now()) else {
-        throw Problem("'\(since)' is no span or moment", hint: "as in 24h", status: .usage)
-      }
-      let clause = "create_time >= \"\(time.local)\""
-      request.filter = filter.isEmpty ? clause : "\(filter) AND \(clause)"
-    }
-    let executions = try await Listing<Execution>(limit: limit) { size, token in
-      request.pageSize = size
-      request.pageToken = token
-      let page: ListExecutionsResponse = try await cluster.read(
-        Methods.ExecutionService.listExecutions, request)
-      return (page.executions, page.nextPageToken)
-    }
-    Printer(format: cluster.output).list(executions.items, names: \.id) {
-      ExecutionText.table($0, wide: $1)
-    }
-    executions.reportTruncation("-n")
-  }
 }
 
 enum ExecutionText {
@@ -143,6 +88,13 @@ struct ExecutionGet: ClusterCommand {
     Printer(format: cluster.output).object(found, name: found.id) {
       let now = TimeText.now()
       var lines = ExecutionText.table([found], wide: true).lines
+      if !found.labels.isEmpty {
+        lines.append(
+          "labels   " + found.labels.map { "\($0.key)=\($0.value)" }.joined(separator: " "))
+      }
+      if let due = found.due, let time = due.dueTime, !due.backfill.isEmpty {
+        lines.append("backfill of \(TimeText.utc(time)) by operation \(due.backfill)")
+      }
       if !found.payload.isEmpty {
         lines.append("payload  \(JSONLine.payload(found.payload))")
       }
@@ -178,13 +130,16 @@ struct ExecutionRun: ClusterCommand {
   @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
   @Option(help: "JSON, or @file.") var payload = ""
   @Option(help: "1 (highest) to 9.") var priority: UInt32 = 0
+  @Option(help: ArgumentHelp("A label to find it by; may be repeated.", valueName: "key=value"))
+  var label: [String] = []
   @Flag(help: "Print its log until it ends, and exit with 1 unless it completes.") var wait = false
   @Flag(help: "With --wait: also print the events and executions that it led to.")
   var events = false
 
   func run(on cluster: Cluster) async throws {
     let request = ExecuteJobRequest(
-      job: job, payload: try Payload.read(payload), priority: priority)
+      job: job, payload: try Payload.read(payload), priority: priority,
+      labels: try label.map { try Label(flag: $0) })
     let made: Execution = try await cluster.write(Methods.JobService.executeJob, request)
     guard wait else {
       Printer(format: cluster.output).object(made, name: made.id) { ["execution \(made.id)"] }
@@ -355,79 +310,6 @@ struct ExecutionLogs: ClusterCommand {
     let lines = printer.joined(pages.reversed().flatMap(\.self))
     for line in lines.suffix(count) { printer.show(line) }
     printer.finish()
-  }
-}
-
-struct ExecutionCancel: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "cancel",
-    abstract: "Cancel an execution: at once if it waits, through its worker if it runs.",
-    discussion: """
-      Examples:
-        clusterctl execution cancel 0000000D80001
-        clusterctl execution cancel report --reason 'wrong month'
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var execution: String
-  @Option var reason = ""
-
-  func run(on cluster: Cluster) async throws {
-    let id = try await ExecutionID.resolve(execution, on: cluster)
-    let state: Execution = try await cluster.write(
-      Methods.ExecutionService.cancelExecution,
-      CancelExecutionRequest(execution: id, reason: reason))
-    Printer(format: cluster.output).object(state, name: state.id) {
-      state.cancelling
-        ? ["execution \(state.id) is being cancelled by \(state.worker)"]
-        : ["execution \(state.id) \(state.state.protoName ?? "")"]
-    }
-  }
-}
-
-struct ExecutionRequeue: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "requeue",
-    abstract: "Run ended executions again, as new ones that are linked to the old.",
-    discussion: """
-      Examples:
-        clusterctl execution requeue 0000000D80001
-        clusterctl execution requeue D80001 D80002 --failed-only --dry-run
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: ExecutionID.help) var executions: [String]
-  @Flag(help: "Requeue only those that failed.") var failedOnly = false
-  @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
-  @Flag(help: "Print what would be requeued, and requeue nothing.") var dryRun = false
-
-  func run(on cluster: Cluster) async throws {
-    var ids: [String] = []
-    for text in executions { ids.append(try await ExecutionID.resolve(text, on: cluster)) }
-    let answer: RequeueExecutionsResponse = try await cluster.write(
-      Methods.ExecutionService.requeueExecutions,
-      RequeueExecutionsRequest(
-        selection: Selection(ids: ids), keepDefinition: keepDefinition, failedOnly: failedOnly,
-        validateOnly: dryRun))
-    var failed: Problem?
-    Printer(format: cluster.output).list(answer.items, names: \.requeuedAs) { items, _ in
-      var table = Table([.init("OLD"), .init("NEW"), .init("NOTE")])
-      for item in items {
-        var note = item.error?.message ?? ""
-        if !item.requeuedBefore.isEmpty {
-          note = "was requeued before, as \(item.requeuedBefore)"
-        }
-        let new = item.requeuedAs.isEmpty && item.error == nil ? "(dry run)" : item.requeuedAs
-        table.add([item.execution, new, note])
-      }
-      return table
-    }
-    for item in answer.items {
-      if let error = item.error, !failedOnly {
-        failed = Problem("\(item.execution): \(error.message)", code: error.reason, status: .data)
-      }
-    }
-    if let failed { throw failed }
   }
 }
 

@@ -6,7 +6,8 @@ struct JobCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "job", abstract: "Manage jobs: the definitions of what can be run.",
     subcommands: [
-      JobList.self, JobGet.self, JobCreate.self, JobEnable.self, JobDisable.self, JobDelete.self,
+      JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobEnable.self, JobDisable.self,
+      JobOutcomes.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
@@ -30,24 +31,8 @@ struct JobList: ClusterCommand {
         ListJobsRequest(pageSize: size, pageToken: token, filter: filter))
       return (page.jobs, page.nextPageToken)
     }
-    Printer(format: cluster.output).list(jobs.items, names: \.name) { jobs, wide in
-      let now = TimeText.now()
-      var table = Table(
-        [
-          .init("JOB"), .init("MODULE"), .init("HANDLER"), .init("SCHEDULE"), .init("NEXT"),
-          .init("LAST"), .init("STATE"),
-        ] + (wide ? [.init("QUEUE"), .init("ID")] : []), width: Terminal.width)
-      for job in jobs {
-        let isEnabled = job.enabled ?? true
-        table.add(
-          [
-            job.name, job.module, job.handler, job.schedule,
-            job.nextRunTime.map { TimeText.moment($0, now: now) } ?? "–",
-            job.lastRunTime.map { TimeText.moment($0, now: now) } ?? "–",
-            isEnabled ? ExecutionText.state(job.lastState) : "disabled",
-          ] + (wide ? [job.queue, job.id] : []))
-      }
-      return table
+    Printer(format: cluster.output).list(jobs.items, names: \.name) {
+      JobText.table($0, wide: $1, now: TimeText.now())
     }
     jobs.reportTruncation("--limit")
   }
@@ -72,11 +57,38 @@ struct JobGet: ClusterCommand {
 }
 
 enum JobText {
+  static func table(_ jobs: [Job], wide: Bool, now: Instant) -> Table {
+    func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
+    let hasNotes = jobs.contains { $0.disabled != nil }
+    var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE", "NEXT", "LAST", "STATE"]
+    titles += (wide ? ["QUEUE", "ID"] : []) + ["SUCCESS", "FAILURE", "USUALLY"]
+    titles += hasNotes ? ["DISABLED"] : []
+    var table = Table(titles.map { .init($0) }, width: Terminal.width)
+    for job in jobs {
+      var cells = [
+        job.name, job.module, job.handler, job.schedule, moment(job.nextRunTime),
+        moment(job.lastRunTime),
+        job.enabled ?? true ? ExecutionText.state(job.lastState) : "disabled",
+      ]
+      if wide { cells += [job.queue, job.id] }
+      cells += [moment(job.lastSuccess?.endTime), moment(job.lastFailure?.endTime)]
+      cells.append(job.usualDuration.map(TimeText.span) ?? "–")
+      if hasNotes { cells.append(job.disabled.map(who) ?? "") }
+      table.add(cells)
+    }
+    return table
+  }
+
+  private static func who(_ off: Pause) -> String {
+    [off.author.isEmpty ? "" : "by \(off.author)", off.note].filter { !$0.isEmpty }
+      .joined(separator: ": ")
+  }
+
   static func lines(_ job: Job) -> [String] {
     var lines = ["\(job.name)   version \(job.version)   id \(job.id)"]
     func add(_ key: String, _ value: String) {
       guard !value.isEmpty else { return }
-      lines.append("  " + key + String(repeating: " ", count: max(1, 12 - key.count)) + value)
+      lines.append(FieldLine.text(key, value))
     }
     add("about", job.description)
     add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
@@ -89,6 +101,16 @@ enum JobText {
     let now = TimeText.now()
     add("next", job.nextRunTime.map { TimeText.moment($0, now: now) } ?? "")
     add("last", job.lastRunTime.map { TimeText.moment($0, now: now) } ?? "")
+    for case (let key, let ended?) in [("success", job.lastSuccess), ("failure", job.lastFailure)] {
+      add(
+        key, "\(TimeText.moment(ended.endTime ?? .epoch, now: now))  execution \(ended.execution)")
+    }
+    add("usually", job.usualDuration.map(TimeText.span) ?? "")
+    add(
+      "schema",
+      job.payloadSchema.isEmpty ? "" : Table.cut(JSONLine.payload(job.payloadSchema), to: 400))
+    let labels = job.indexedLabels.map { $0.pointer.isEmpty ? $0.key : "\($0.key)=\($0.pointer)" }
+    add("indexed", labels.joined(separator: ", "))
     add("config", job.config.isEmpty ? "" : JSONLine.payload(job.config))
     for count in job.counts where count.count > 0 {
       add(count.name.lowercased(), NumberText.grouped(count.count))
@@ -110,56 +132,18 @@ struct JobCreate: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument var name: String
   @Option(help: "The handler that runs it.") var handler: String
-  @Option var module = ""
-  @Option var description = ""
-  @Option var queue = ""
-  @Option(help: "1 (highest) to 9.") var priority: UInt32 = 0
-  @Option(help: "The longest time for one attempt, as in 5m.") var attemptTimeout: String?
-  @Option(help: "The most attempts after the first one.") var retries: UInt32?
-  @Option(help: "The most executions at a time; 0 is no limit.") var concurrency: UInt32 = 0
-  @Option(help: "A cron expression, for a schedule named 'default'.") var schedule = ""
-  @Option(help: "The IANA zone of that schedule (default UTC).") var zone = ""
-  @Option(help: "JSON, or @file.") var config = ""
-  @Option(help: "The most memory of an attempt, in bytes; above it the attempt is killed.")
-  var memory: UInt64 = 0
-  @Option(help: "The most CPU time of an attempt, as in 90s.") var cpuTime: String?
-  @Option(help: "The most processes of an attempt.") var processes: UInt32 = 0
-  @Option(help: "The most open files of each of its processes.") var openFiles: UInt32 = 0
-  @Option(help: "The largest file that it may write, in bytes (default 1 GiB).")
-  var fileSize: UInt64 = 0
+  @OptionGroup var settings: JobOptions
   @Flag(help: "Check the definition, and create nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
-    var job = Job(name: name, module: module, handler: handler)
-    job.description = description
-    job.queue = queue
-    job.priority = priority
-    job.schedule = schedule
-    job.zone = zone
-    if concurrency > 0 { job.concurrency = Concurrency(limit: concurrency) }
-    if let retries { job.retry = RetryPolicy(retries: retries) }
-    if let text = attemptTimeout {
-      guard let span = SpanText.parse(text) else {
-        throw Problem("'\(text)' is no time span", hint: "as in 90s or 5m", status: .usage)
-      }
-      job.timeouts = Timeouts(attempt: span)
-    }
-    job.config = try Payload.read(config)
-    var limits = ResourceLimits(
-      memoryBytes: memory, processes: processes, openFiles: openFiles, fileBytes: fileSize)
-    if let text = cpuTime {
-      guard let span = SpanText.parse(text), span > .zero else {
-        throw Problem("'\(text)' is no time span", hint: "as in 90s or 5m", status: .usage)
-      }
-      limits.cpuTime = span
-    }
-    if limits != ResourceLimits() { job.resources = limits }
+    var job = Job(name: name, handler: handler)
+    try settings.apply(to: &job)
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))
     var meaning: [String] = []
-    if !schedule.isEmpty {
-      var timing = Schedule(zone: zone)
-      timing.timing = .cron(schedule)
+    if !job.schedule.isEmpty {
+      var timing = Schedule(zone: job.zone)
+      timing.timing = .cron(job.schedule)
       if let text = await ScheduleMeaning.text(timing, on: cluster) { meaning = ["runs \(text)"] }
     }
     Printer(format: cluster.output).object(made, name: made.name) {

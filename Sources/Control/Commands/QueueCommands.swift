@@ -4,8 +4,10 @@ internal import Units
 
 struct QueueCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "queue", abstract: "List, pause and resume queues.",
-    subcommands: [QueueList.self, QueuePause.self, QueueResume.self],
+    commandName: "queue", abstract: "List, pause, resume and purge queues.",
+    subcommands: [
+      QueueList.self, QueuePause.self, QueueResume.self, QueuePurge.self, QueueReprioritize.self,
+    ],
     defaultSubcommand: QueueList.self, aliases: ["queues"])
 }
 
@@ -54,7 +56,7 @@ struct QueuePause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument var queue: String
+  @Argument(completion: Completion.queues) var queue: String
   @Option var note = ""
 
   func run(on cluster: Cluster) async throws {
@@ -76,7 +78,7 @@ struct QueueResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument var queue: String
+  @Argument(completion: Completion.queues) var queue: String
 
   func run(on cluster: Cluster) async throws {
     let resumed: Queue = try await cluster.write(

@@ -7,7 +7,8 @@ struct ScheduleCommand: AsyncParsableCommand {
     commandName: "schedule", abstract: "Manage schedules: when jobs run.",
     subcommands: [
       ScheduleList.self, ScheduleGet.self, ScheduleCreate.self, SchedulePreview.self,
-      SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self, ScheduleDelete.self,
+      SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self, ScheduleForecast.self,
+      ScheduleSkip.self, ScheduleBackfill.self, ScheduleDelete.self,
     ], defaultSubcommand: ScheduleList.self, aliases: ["schedules"])
 }
 
@@ -101,9 +102,10 @@ struct ScheduleGet: ClusterCommand {
     let found: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
     Printer(format: cluster.output).object(found, name: found.id) {
-      ScheduleText.table([found], wide: true).lines
-        + (found.words.isEmpty ? [] : ["\"\(found.words)\""])
-        + found.warnings.map { "warning: \($0)" }
+      var lines = ScheduleText.table([found], wide: true).lines
+      if !found.words.isEmpty { lines.append("\"\(found.words)\"") }
+      if let text = ScheduleSkip.text(found, now: TimeText.now()) { lines.append("skips \(text)") }
+      return lines + found.warnings.map { "warning: \($0)" }
     }
   }
 }

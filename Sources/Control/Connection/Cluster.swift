@@ -145,6 +145,10 @@ extension Problem {
           + String(repeating: "^", count: min(max(1, length), 512)),
       ]
     }
+    if failure.reason == .schemaMismatch {
+      excerpt = failure.violations.filter { !message.contains($0.description) }
+        .map { "\($0.field): \($0.description)" }
+    }
     hint = entry("hint")
     if error.status.code == .unauthenticated,
       let login = try? Logins.ofUser?.read().first(where: { $0.overlaps(context.addresses) }),

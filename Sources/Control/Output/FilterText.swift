@@ -9,4 +9,39 @@ enum FilterText {
     }
     return "\(field) \(comparison) \"\(quoted)\""
   }
+
+  /// A term that holds for any of the values; empty without values.
+  static func any(_ field: String, _ values: [String]) -> String {
+    let terms = values.map { term(field, $0) }.joined(separator: " OR ")
+    return values.count > 1 ? "(\(terms))" : terms
+  }
+
+  /// Joins the terms that are not blank. OR binds tighter than AND, so none needs parentheses.
+  static func all(_ terms: [String]) -> String {
+    terms.filter { !$0.allSatisfy(\.isWhitespace) }.joined(separator: " AND ")
+  }
+
+  /// Whether the text can be a part of a field's name, which has no quotes around it.
+  static func isPlain(_ text: String) -> Bool {
+    !text.utf8.contains { $0 <= 0x20 || "=!<>:\"'()\\".utf8.contains($0) }
+  }
+}
+
+extension Problem {
+  /// Shows the filter that the cluster refused, since flags have written a part of it.
+  func showing(filter: String) -> Problem {
+    guard code.hasSuffix("FILTER_SYNTAX"), excerpt.isEmpty, filter.utf8.count <= 512 else {
+      return self
+    }
+    var problem = self
+    problem.excerpt = [filter]
+    problem.hint = hint ?? #"a filter reads like: state = FAILED AND job = "report""#
+    // The cluster counts Unicode scalars, from 1.
+    let rest = message.split(separator: "at character ", maxSplits: 1).dropFirst().first
+    if let place = rest.flatMap({ Int($0.prefix(while: \.isNumber)) }), place > 0 {
+      let before = String(filter.unicodeScalars.prefix(place - 1))
+      problem.excerpt.append(String(repeating: " ", count: before.count) + "^")
+    }
+    return problem
+  }
 }

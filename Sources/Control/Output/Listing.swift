@@ -25,9 +25,13 @@ struct Listing<Item> {
   /// for the whole list.
   /// - Parameter flag: the flag that raises the limit; nil if there is none.
   func truncationNotice(_ flag: String?) -> String? {
-    if isWhole { return nil }
-    let hint = flag.map { "; \($0) \(max(items.count, 1) * 20) lists up to that" } ?? ""
-    return "the newest \(items.count) of more\(hint)"
+    isWhole ? nil : Listing.notice(items.count, "newest", flag)
+  }
+
+  /// - Parameter end: which end of the list is shown.
+  static func notice(_ count: Int, _ end: String, _ flag: String?) -> String {
+    let hint = flag.map { "; \($0) \(max(count, 1) * 20) lists up to that" } ?? ""
+    return "the \(end) \(count) of more\(hint)"
   }
 
   func reportTruncation(_ flag: String? = nil) {

@@ -10,6 +10,9 @@ struct Problem: Error, Hashable {
   /// Whether a retry may succeed, at another node or a moment later.
   var isTransient = false
 
+  /// Whether the call may have had its effect, and only the answer is missing.
+  var isUnanswered: Bool { isTransient || code.hasPrefix("DEADLINE_EXCEEDED") }
+
   init(
     _ message: String, excerpt: [String] = [], hint: String? = nil, code: String = "",
     status: ExitStatus

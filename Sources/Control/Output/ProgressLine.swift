@@ -14,24 +14,38 @@ struct ProgressLine {
 
   init(_ label: String) { self.label = label }
 
+  /// Shows bytes.
   mutating func show(_ done: UInt64, of all: UInt64) {
-    guard isShown else { return }
+    guard isDue() else { return }
+    Terminal.replaceErrorLine(ProgressLine.text(label, done, all, shown - start))
+  }
+
+  mutating func show(_ text: String) {
+    guard isDue() else { return }
+    // A line that wraps cannot be written over.
+    Terminal.replaceErrorLine(Table.cut("\(label)  \(text)", to: (Terminal.width ?? 80) - 1))
+  }
+
+  private mutating func isDue() -> Bool {
     let now = TimeText.now()
-    guard now - shown >= ProgressLine.pause else { return }
+    guard isShown, now - shown >= ProgressLine.pause else { return false }
     shown = now
     hasLine = true
-    Terminal.replaceErrorLine(ProgressLine.text(label, done, all, now - start))
+    return true
   }
 
   func clear() { if hasLine { Terminal.replaceErrorLine("") } }
 
   static func text(_ label: String, _ done: UInt64, _ all: UInt64, _ span: Timeout) -> String {
+    "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar(done, all))  \(rate(done, span))"
+  }
+
+  /// `██████████░░░░░░░░░░  50 %`
+  static func bar(_ done: UInt64, _ all: UInt64) -> String {
     let part = all == 0 ? 1 : min(1, Double(done) / Double(all))
     let filled = Int(part * 20)
-    let bar =
-      String(repeating: "█", count: filled) + String(repeating: "░", count: 20 - filled)
-    return "\(label)  \(ByteCount(done)) of \(ByteCount(all))  \(bar)  \(Int(part * 100)) %  "
-      + rate(done, span)
+    return String(repeating: "█", count: filled) + String(repeating: "░", count: 20 - filled)
+      + "  \(Int(part * 100)) %"
   }
 
   /// `36 MiB/s`

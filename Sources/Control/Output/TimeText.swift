@@ -33,6 +33,23 @@ enum TimeText {
     return then.year == today.year ? "\(day) \(clock)" : "\(then.year) \(day) \(clock)"
   }
 
+  /// RFC 3339, with a fraction only where there is one.
+  static func utc(_ time: Instant) -> String { time.description.replacing(".000000Z", with: "Z") }
+
+  /// `Mar 27 02:30`, local.
+  static func minute(_ time: Instant) -> String {
+    let then = local(time)
+    return "\(months[then.month - 1]) \(pad(then.day)) \(pad(then.hour)):\(pad(then.minute))"
+  }
+
+  /// What this machine's wall clock shows at a moment, to the second, stored as if it were UTC.
+  static func wall(_ time: Instant) -> Instant {
+    let then = local(time)
+    let days = CivilDate(year: Int64(then.year), month: then.month, day: then.day).daysSinceEpoch
+    return Instant(
+      seconds: days * 86_400 + Int64(then.hour * 3_600 + then.minute * 60 + then.second))
+  }
+
   /// `10:41:07.120`, local.
   static func precise(_ time: Instant) -> String {
     let then = local(time)
@@ -97,6 +114,11 @@ enum NumberText {
       place -= 3
     }
     return String(digits)
+  }
+
+  /// `1 execution`, `1,200 executions`.
+  static func count(_ value: UInt64, _ noun: String) -> String {
+    "\(grouped(value)) \(noun)\(value == 1 ? "" : "s")"
   }
 
   /// `…7KF4`: the end of an id, which is the part that differs.

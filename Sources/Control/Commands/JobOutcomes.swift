@@ -1,0 +1,82 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct JobOutcomes: ClusterCommand {
+  typealias Counts = ListOutcomesResponse.Minute
+
+  enum Step: String, ExpressibleByArgument, CaseIterable { case hour, minute }
+
+  static let configuration = CommandConfiguration(
+    commandName: "outcomes", abstract: "Show how executions ended in the last day, hour by hour.",
+    discussion: """
+      Examples:
+        clusterctl job outcomes
+        clusterctl job outcomes report --by minute --since 1h
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Name or id (default: all jobs).", completion: Completion.jobs) var job: String?
+  @Option(help: "A row for each hour or minute in which something ended.") var by = Step.hour
+  @Option(help: "A span before now, or a time (local unless it has Z or an offset).")
+  var since: String?
+
+  func run(on cluster: Cluster) async throws {
+    let now = TimeText.now()
+    let start = try since.map { try MomentText.local(.past, now: now).read($0, "--since").local }
+    if let start, now - start > .hours(24) {
+      Terminal.printError("warning: outcomes are kept for 24 hours")
+    }
+    let answer: ListOutcomesResponse = try await cluster.read(
+      Methods.ExecutionService.listOutcomes, ListOutcomesRequest(job: job ?? "", startTime: start))
+    let rows = by == .minute ? answer.minutes : JobOutcomes.hours(answer.minutes, TimeText.wall)
+    Printer(format: cluster.output).list(rows, names: { "\($0.startTime ?? .epoch)" }) { rows, _ in
+      JobOutcomes.table(rows, by)
+    }
+  }
+
+  /// Sums minutes by the hours of the wall clock, which in some zones begin at half past in UTC.
+  static func hours(_ minutes: [Counts], _ wall: (Instant) -> Instant) -> [Counts] {
+    var hours: [Counts] = []
+    for minute in minutes {
+      guard let time = minute.startTime else { continue }
+      let start = time - .seconds(wall(time).seconds % 3_600)
+      if hours.last?.startTime != start { hours.append(Counts(startTime: start)) }
+      hours[hours.count - 1].add(minute)
+    }
+    return hours
+  }
+
+  static func table(_ rows: [Counts], _ step: Step) -> Table {
+    let titles = ["COMPLETED", "FAILED", "TIMEOUT", "CANCELLED", "EXPIRED"]
+    var table = Table(
+      [.init(step.rawValue.uppercased())] + titles.map { .init($0, .right) } + [.init("")])
+    let most = max(1, rows.map(\.all).max() ?? 0)
+    var total = Counts()
+    for row in rows {
+      total.add(row)
+      // Rounded up, so that a single failure shows.
+      func bar(_ mark: String, _ count: UInt64) -> String {
+        String(repeating: mark, count: Int((Double(count) * 16 / Double(most)).rounded(.up)))
+      }
+      table.add(
+        [TimeText.minute(row.startTime ?? .epoch)] + row.counts.map(NumberText.grouped)
+          + [bar("█", row.completed) + bar("░", row.all - row.completed)])
+    }
+    table.add(["total"] + total.counts.map(NumberText.grouped) + [""])
+    return table
+  }
+}
+
+extension ListOutcomesResponse.Minute {
+  fileprivate var counts: [UInt64] { [completed, failed, timeout, cancelled, expired] }
+  fileprivate var all: UInt64 { counts.reduce(0, +) }
+
+  fileprivate mutating func add(_ other: Self) {
+    completed += other.completed
+    failed += other.failed
+    timeout += other.timeout
+    cancelled += other.cancelled
+    expired += other.expired
+  }
+}

@@ -1,0 +1,153 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+/// The executions that a command works on: named ones, or those that flags select.
+struct ExecutionTargets: ParsableArguments {
+  @Argument(help: ExecutionID.help) var executions: [String] = []
+  @OptionGroup(title: "Selection") var flags: ExecutionSelection
+
+  func selection(on cluster: Cluster) async throws -> Selection {
+    guard executions.isEmpty != flags.isEmpty else {
+      throw Problem(
+        executions.isEmpty
+          ? "no execution is named or selected" : "executions are both named and selected",
+        hint: "give either ids, or flags such as --job, --state and --since", status: .usage)
+    }
+    if executions.isEmpty {
+      return Selection(filter: try await flags.operationFilter(on: cluster))
+    }
+    var ids: [String] = []
+    for text in executions { ids.append(try await ExecutionID.resolve(text, on: cluster)) }
+    return Selection(ids: ids)
+  }
+}
+
+struct ExecutionCancel: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "cancel",
+    abstract: "Cancel executions: at once if they wait, through their workers if they run.",
+    discussion: """
+      Examples:
+        clusterctl execution cancel 0000000D80001
+        clusterctl execution cancel report --reason 'wrong month'
+        clusterctl execution cancel --job report --state pending --since 1h --yes
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var targets: ExecutionTargets
+  @OptionGroup var options: OperationOptions
+  @Option var reason = ""
+
+  func run(on cluster: Cluster) async throws {
+    let selection = try await targets.selection(on: cluster)
+    if selection.ids.count == 1 && !options.dryRun {
+      return try await cancel(selection.ids[0], on: cluster)
+    }
+    try await options.perform(on: cluster, selection) {
+      "cancel \($0)"
+    } start: { selection, validateOnly in
+      try await cluster.write(
+        Methods.ExecutionService.cancelExecutions,
+        CancelExecutionsRequest(selection: selection, reason: reason, validateOnly: validateOnly))
+    }
+  }
+
+  private func cancel(_ id: String, on cluster: Cluster) async throws {
+    let state: Execution = try await cluster.write(
+      Methods.ExecutionService.cancelExecution,
+      CancelExecutionRequest(execution: id, reason: reason))
+    Printer(format: cluster.output).object(state, name: state.id) {
+      state.cancelling
+        ? ["execution \(state.id) is being cancelled by \(state.worker)"]
+        : ["execution \(state.id) \(state.state.protoName ?? "")"]
+    }
+  }
+}
+
+struct ExecutionRequeue: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "requeue",
+    abstract: "Run ended executions again, as new ones that are linked to the old.",
+    discussion: """
+      Examples:
+        clusterctl execution requeue 0000000D80001
+        clusterctl execution requeue D80001 D80002 --failed-only --dry-run
+        clusterctl execution requeue --dead-letters --job report --error 'disk quota'
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var targets: ExecutionTargets
+  @OptionGroup var options: OperationOptions
+  @Flag(help: "Requeue only those that failed.") var failedOnly = false
+  @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
+
+  func run(on cluster: Cluster) async throws {
+    let selection = try await targets.selection(on: cluster)
+    guard selection.ids.isEmpty else {
+      return try report(await requeue(selection, options.dryRun, on: cluster), on: cluster)
+    }
+    try await options.perform(on: cluster, selection) {
+      "requeue \($0)"
+    } start: { selection, validateOnly in
+      guard let operation = try await requeue(selection, validateOnly, on: cluster).operation else {
+        throw Problem("the cluster's answer has no operation", status: .software)
+      }
+      return operation
+    }
+  }
+
+  private func requeue(
+    _ selection: Selection?, _ validateOnly: Bool, on cluster: Cluster
+  ) async throws -> RequeueExecutionsResponse {
+    try await cluster.write(
+      Methods.ExecutionService.requeueExecutions,
+      RequeueExecutionsRequest(
+        selection: selection, keepDefinition: keepDefinition, failedOnly: failedOnly,
+        validateOnly: validateOnly))
+  }
+
+  private func report(_ answer: RequeueExecutionsResponse, on cluster: Cluster) throws {
+    Printer(format: cluster.output).list(answer.items, names: \.requeuedAs) { items, _ in
+      var table = Table([.init("OLD"), .init("NEW"), .init("NOTE")])
+      for item in items {
+        var note = item.error?.message ?? ""
+        if !item.requeuedBefore.isEmpty {
+          note = "was requeued before, as \(item.requeuedBefore)"
+        }
+        let new = item.requeuedAs.isEmpty && item.error == nil ? "(dry run)" : item.requeuedAs
+        table.add([item.execution, new, note])
+      }
+      return table
+    }
+    if !failedOnly, let item = answer.items.last(where: { $0.error != nil }), let error = item.error
+    {
+      throw Problem("\(item.execution): \(error.message)", code: error.reason, status: .data)
+    }
+  }
+}
+
+struct ExecutionDiscard: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "discard",
+    abstract: "Take executions off the list of dead letters; they and their logs stay.",
+    discussion: """
+      Examples:
+        clusterctl execution discard 0000000D80001
+        clusterctl execution discard --job report --until 7d --yes
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var targets: ExecutionTargets
+  @OptionGroup var options: OperationOptions
+
+  func run(on cluster: Cluster) async throws {
+    try await options.perform(on: cluster, targets.selection(on: cluster)) {
+      "discard \($0)"
+    } start: { selection, validateOnly in
+      try await cluster.write(
+        Methods.ExecutionService.discardExecutions,
+        DiscardExecutionsRequest(selection: selection, validateOnly: validateOnly))
+    }
+  }
+}

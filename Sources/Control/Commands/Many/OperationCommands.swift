@@ -1,0 +1,149 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct OperationCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "operation", abstract: "Follow and stop work on many executions at once.",
+    subcommands: [OperationList.self, OperationGet.self, OperationWait.self, OperationCancel.self],
+    defaultSubcommand: OperationList.self, aliases: ["operations", "op"])
+}
+
+struct OperationList: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "list", abstract: "List operations, newest first, with their progress.",
+    discussion: """
+      Examples:
+        clusterctl operation list --state running
+        clusterctl operation list --kind backfill --filter 'creator = "alice"'
+      """, aliases: ["ls"])
+
+  @OptionGroup var global: GlobalOptions
+  @Option(help: "running, succeeded, failed or cancelled; may be repeated.") var state: [String] =
+    []
+  @Option(help: "requeue, discard, cancel, purge, reprioritize or backfill; may be repeated.")
+  var kind: [String] = []
+  @Option(help: "Only operations that match (AIP-160).") var filter = ""
+  @Option(name: [.customShort("n"), .long], help: "The most operations to list, from 1.")
+  var limit = 50
+
+  func run(on cluster: Cluster) async throws {
+    try Problem.check(rows: limit)
+    let states: [Operation.State] = try ChoiceText.split(state).map {
+      try ChoiceText.read($0, "state", among: [.running, .succeeded, .failed, .cancelled])
+    }
+    let kinds: [Operation.Kind] = try ChoiceText.split(kind).map {
+      try ChoiceText.read(
+        $0, "kind", among: [.requeue, .discard, .cancel, .purge, .reprioritize, .backfill])
+    }
+    let filter = FilterText.all([
+      filter, FilterText.any("state", states.compactMap(\.protoName)),
+      FilterText.any("kind", kinds.compactMap(\.protoName)),
+    ])
+    let operations = try await OperationID.list(filter: filter, limit: limit, on: cluster)
+    Printer(format: cluster.output).list(operations.items, names: \.id) {
+      OperationText.table($0, wide: $1)
+    }
+    operations.reportTruncation("-n")
+  }
+}
+
+struct OperationGet: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "get", abstract: "Show one operation with its first errors.",
+    discussion: """
+      Examples:
+        clusterctl operation get 0000000D80001
+        clusterctl operation get D80001 -o json
+      """, aliases: ["show"])
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: OperationID.help, completion: Completion.operations) var operation: String
+
+  func run(on cluster: Cluster) async throws {
+    let found = try await OperationID.find(operation, on: cluster)
+    Printer(format: cluster.output).object(found, name: found.id) {
+      OperationText.lines(found, now: TimeText.now())
+    }
+  }
+}
+
+struct OperationWait: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "wait",
+    abstract: "Show an operation's progress until it ends; exit with 1 unless all went well.",
+    discussion: """
+      Examples:
+        clusterctl operation wait 0000000D80001
+        clusterctl operation wait D80001 --timeout 10m -o json
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: OperationID.help, completion: Completion.operations) var operation: String
+
+  func run(on cluster: Cluster) async throws {
+    try await OperationWaiter.finish(OperationID.find(operation, on: cluster), on: cluster)
+  }
+}
+
+struct OperationCancel: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "cancel", abstract: "Stop an operation; what it has done stays done.",
+    discussion: """
+      Examples:
+        clusterctl operation cancel 0000000D80001
+        clusterctl operation cancel D80001 -o json
+      """, aliases: ["stop"])
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: OperationID.help, completion: Completion.operations) var operation: String
+
+  func run(on cluster: Cluster) async throws {
+    let id = try await OperationID.find(operation, on: cluster).id
+    let stopped: Operation = try await cluster.write(
+      Methods.OperationService.cancelOperation, CancelOperationRequest(operation: id))
+    Printer(format: cluster.output).object(stopped, name: id) { OperationText.summary(stopped) }
+  }
+}
+
+/// An operation as people name it.
+enum OperationID {
+  static let help = ArgumentHelp("An id, or the end of one.")
+
+  static func find(_ text: String, on cluster: Cluster) async throws -> Operation {
+    // Operations have no names, which the mark tells the reading.
+    let reading = ExecutionID.Reading(
+      text.hasPrefix("…") || text.hasPrefix("...") ? text : "…" + text)
+    if let id = reading.id {
+      return try await cluster.read(
+        Methods.OperationService.getOperation, GetOperationRequest(operation: id))
+    }
+    guard let end = reading.end else {
+      throw Problem(
+        "'\(text)' is no id", hint: "13 characters, or at least the last 3 of them", status: .usage)
+    }
+    let matches = try await list(limit: 10_000, on: cluster).items.filter { $0.id.hasSuffix(end) }
+    guard let first = matches.first else {
+      throw Problem(
+        "no operation ends with '\(end)'", hint: "clusterctl operation list", status: .missing)
+    }
+    guard matches.count == 1 else {
+      throw Problem(
+        "'\(end)' is the end of \(matches.count) ids",
+        hint: "give more of it: \(matches.prefix(3).map(\.id).joined(separator: ", "))",
+        status: .usage)
+    }
+    return first
+  }
+
+  static func list(
+    filter: String = "", limit: Int, on cluster: Cluster
+  ) async throws -> Listing<Operation> {
+    try await Listing<Operation>(limit: limit) { size, token in
+      let page: ListOperationsResponse = try await cluster.read(
+        Methods.OperationService.listOperations,
+        ListOperationsRequest(pageSize: size, pageToken: token, filter: filter))
+      return (page.operations, page.nextPageToken)
+    }
+  }
+}

@@ -1,0 +1,64 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct ScheduleBackfill: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "backfill", abstract: "Run a schedule's job for each due time of a past range.",
+    discussion: """
+      Times are in the schedule's zone, unless they have Z or an offset.
+
+      Examples:
+        clusterctl schedule backfill nightly --from 2027-03-01 --until 2027-03-08
+        clusterctl schedule backfill report/hourly --from 7d --overlap allow --rate 10/m --yes
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
+  var schedule: String
+  @Option(help: "The start, which is included: a time, or a span before now.") var from: String
+  @Option(help: "The end, which is not included.") var until = "now"
+  @Option(
+    help: """
+      buffer-all runs one after the other; allow does not wait; skip leaves out what is due while \
+      an execution of the schedule is live.
+      """, completion: .list(["buffer-all", "allow", "skip"]))
+  var overlap = "buffer-all"
+  @Option(help: "The most due times in a span, as in 10/s or 100/5m.") var rate: String?
+  @OptionGroup var options: OperationOptions
+
+  func run(on cluster: Cluster) async throws {
+    let policy: Schedule.Overlap = try ChoiceText.read(
+      overlap, "overlap policy for a backfill", among: [.bufferAll, .allow, .skip])
+    let limit = try rate.map(ScheduleBackfill.rate)
+    let stored: Schedule = try await cluster.read(
+      Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
+    let moments = try await MomentText.inZone(stored.zone, .past, on: cluster)
+    let start = try await moments.read(from, "--from").resolved(in: stored.zone, on: cluster)
+    let end = try await moments.read(until, "--until").resolved(in: stored.zone, on: cluster)
+    try Problem.check(from: start, "--from", until: end)
+    let last = min(end, moments.now)
+    try await options.perform(on: cluster, nil) {
+      "run \(stored.job) for \($0) of schedule \(stored.name), "
+        + "from \(TimeText.utc(start)) until \(TimeText.utc(last))"
+    } start: { _, validateOnly in
+      try await cluster.write(
+        Methods.ScheduleService.backfillSchedule,
+        BackfillScheduleRequest(
+          schedule: stored.id, range: TimeRange(startTime: start, endTime: end), overlap: policy,
+          rate: limit, validateOnly: validateOnly))
+    }
+  }
+
+  /// Reads `10/s`, `1/m`, `100/5m`.
+  static func rate(_ text: String) throws -> RateLimit {
+    let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    guard parts.count == 2, let permits = UInt32(parts[0]), permits > 0,
+      let period = SpanText.parse(parts[1]) ?? SpanText.parse("1" + parts[1]),
+      period > .zero, parts[1].first != "."
+    else {
+      throw Problem("--rate: '\(text)' is no rate", hint: "as in 10/s or 100/5m", status: .usage)
+    }
+    return RateLimit(permits: permits, period: period)
+  }
+}

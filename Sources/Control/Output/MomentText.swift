@@ -1,0 +1,87 @@
+internal import Messages
+internal import Units
+
+/// Reads the ends of a range of time: what `SpanText.moment` reads, and `now`, `yesterday`, `today`,
+/// `tomorrow` and a time of day such as `06:00`.
+struct MomentText {
+  /// Where spans and times of day lie, seen from now.
+  enum Direction { case past, future }
+
+  let direction: Direction
+  let now: Instant
+  /// What the wall clock shows now, stored as if it were UTC.
+  let wall: Instant
+
+  /// For this machine's zone.
+  static func local(_ direction: Direction, now: Instant = TimeText.now()) -> MomentText {
+    MomentText(direction: direction, now: now, wall: TimeText.wall(now))
+  }
+
+  /// For a schedule's zone, by the cluster's zone data.
+  static func inZone(
+    _ zone: String, _ direction: Direction, on cluster: Cluster
+  ) async throws -> MomentText {
+    var everySecond = Schedule(zone: zone)
+    everySecond.timing = .cron("* * * * * *")
+    let preview: PreviewScheduleResponse = try await cluster.read(
+      Methods.ScheduleService.previewSchedule,
+      PreviewScheduleRequest(definition: everySecond, count: 1))
+    let now = TimeText.now()
+    return MomentText(
+      direction: direction, now: now, wall: now + (preview.items.first?.utcOffset ?? .zero))
+  }
+
+  /// - Parameter isEnd: whether it ends a look ahead, where `tomorrow` includes that day. Otherwise
+  ///   the name of a day is the midnight at which it begins.
+  func read(_ text: String, _ flag: String, isEnd: Bool = false) throws(Problem) -> Moment {
+    guard let moment = moment(text, isEnd: isEnd), MomentText.years.contains(moment.local) else {
+      let span = direction == .past ? "24h (before now), yesterday" : "12h (from now), tomorrow"
+      throw Problem(
+        "\(flag): '\(text)' is no span or moment",
+        hint: "as in \(span), 06:00, 2027-03-27, 2027-03-27T02:30 or 2027-03-27T02:30+01:00",
+        status: .usage)
+    }
+    return moment
+  }
+
+  /// What a timestamp of the API can hold: the years 1 to 9999.
+  private static let years = Instant(seconds: -62_135_596_800)..<Instant(seconds: 253_402_300_800)
+  private static let day = Timeout.hours(24)
+
+  private func moment(_ text: String, isEnd: Bool) -> Moment? {
+    let midnight = Instant(seconds: wall.seconds.flooredQuotient(dividingBy: 86_400) * 86_400)
+    let word = text.lowercased()
+    if word == "now" { return .instant(now) }
+    if let days = ["yesterday": -1, "today": 0, "tomorrow": 1][word] {
+      return .wall(midnight + MomentText.day * Int64(days + (isEnd ? 1 : 0)))
+    }
+    if let span = SpanText.parse(text) {
+      return .instant(direction == .past ? now - span : now + span)
+    }
+    let clock = text.dropFirst().first == ":" ? "0" + text : text
+    switch SpanText.moment("1970-01-01T" + clock, now: now) {
+    case .wall(let time): return .wall(nearest(time, to: wall))
+    case .instant(let time): return .instant(nearest(time, to: now))
+    case nil: return SpanText.moment(text, now: now)
+    }
+  }
+
+  /// The last or the next time that is a whole number of days from `time`.
+  private func nearest(_ time: Instant, to reference: Instant) -> Instant {
+    let days = (reference - time).microseconds.flooredQuotient(
+      dividingBy: MomentText.day.microseconds)
+    return time + MomentText.day * (direction == .past ? days : days + 1)
+  }
+}
+
+extension Problem {
+  /// Refuses a range that holds no moment.
+  static func check(
+    from start: Instant, _ startFlag: String, until end: Instant
+  ) throws(Problem) {
+    guard start >= end else { return }
+    throw Problem(
+      "\(startFlag) (\(TimeText.utc(start))) is not before --until (\(TimeText.utc(end)))",
+      hint: "a range includes its start, and not its end", status: .usage)
+  }
+}

@@ -1,0 +1,122 @@
+internal import Messages
+internal import Units
+
+/// Operations as people read them.
+enum OperationText {
+  /// `412 executions`, `at least 20,000 due times`.
+  static func count(_ operation: Operation) -> String {
+    let noun =
+      switch operation.kind {
+      case .backfill: "due time"
+      case .discard: "dead letter"
+      default: "execution"
+      }
+    return (operation.counting ? "at least " : "") + NumberText.count(operation.total, noun)
+  }
+
+  private static func handled(_ operation: Operation) -> UInt64 {
+    operation.done + operation.failed + operation.skipped
+  }
+
+  private static func leftOut(_ operation: Operation) -> String {
+    (operation.failed > 0 ? ", \(NumberText.grouped(operation.failed)) failed" : "")
+      + (operation.skipped > 0 ? ", \(NumberText.grouped(operation.skipped)) skipped" : "")
+  }
+
+  /// The line that is redrawn while it runs.
+  static func progress(_ operation: Operation) -> String {
+    if operation.counting { return "counting: \(NumberText.grouped(operation.total)) so far" }
+    let handled = handled(operation)
+    return "\(NumberText.grouped(handled)) of \(NumberText.grouped(operation.total))  "
+      + ProgressLine.bar(handled, operation.total) + leftOut(operation)
+      + (operation.estimate.map { ", about \(TimeText.span($0)) left" } ?? "")
+  }
+
+  /// `operation … SUCCEEDED in 0.31 s: 410 of 412 executions requeued, 2 skipped`, and its errors.
+  static func summary(_ operation: Operation) -> [String] {
+    let verb =
+      switch operation.kind {
+      case .requeue: "requeued"
+      case .discard: "discarded"
+      case .cancel, .purge: "cancelled"
+      case .reprioritize: "set to priority \(operation.priority)"
+      case .backfill: "made up"
+      default: "done"
+      }
+    var line = "operation \(operation.id) \(operation.state.protoName ?? "")"
+    if !operation.cancelledBy.isEmpty { line += " by \(operation.cancelledBy)" }
+    if let start = operation.createTime, let end = operation.endTime {
+      line += " \(operation.state == .succeeded ? "in" : "after") \(TimeText.span(end - start))"
+    }
+    line += ": \(NumberText.grouped(operation.done)) of \(count(operation)) \(verb)"
+    var lines = [line + leftOut(operation)]
+    lines += operation.itemErrors.map { "  " + text($0) }
+    let shown = UInt64(operation.itemErrors.count)
+    if shown > 0, operation.failed > shown {
+      lines.append("  … and \(NumberText.grouped(operation.failed - shown)) more")
+    }
+    return lines
+  }
+
+  private static func text(_ error: ItemError) -> String {
+    let place = error.field.isEmpty || error.message.contains(error.field) ? "" : "\(error.field): "
+    return "\(place)\(error.message)  (\(error.reason))"
+  }
+
+  /// The summary, and what it was asked to do.
+  static func lines(_ operation: Operation, now: Instant) -> [String] {
+    var lines = summary(operation)
+    func add(_ key: String, _ value: String?) {
+      if let value, !value.isEmpty { lines.append(FieldLine.text(key, value)) }
+    }
+    add("what", operation.description)
+    add("subject", operation.subject)
+    add("filter", operation.selection?.filter)
+    if let start = operation.range?.startTime, let end = operation.range?.endTime {
+      add("range", "\(TimeText.utc(start)) until \(TimeText.utc(end))")
+    }
+    let creator = operation.creator.isEmpty ? "" : " by \(operation.creator)"
+    add("began", operation.createTime.map { TimeText.moment($0, now: now) + creator })
+    add("ended", operation.endTime.map { TimeText.moment($0, now: now) })
+    if operation.state == .running { add("progress", progress(operation)) }
+    add("error", operation.error.map(text))
+    return lines
+  }
+
+  static func table(_ operations: [Operation], wide: Bool) -> Table {
+    let now = TimeText.now()
+    var table = Table(
+      [
+        .init("ID"), .init("KIND"), .init("STATE"), .init("DONE", .right), .init("TOTAL", .right),
+        .init("FAILED", .right), .init("SKIPPED", .right), .init("BEGAN"),
+      ] + (wide ? [.init("BY")] : []) + [.init("WHAT")], width: wide ? nil : Terminal.width)
+    for operation in operations {
+      let cells = [
+        operation.id, operation.kind.protoName ?? "", operation.state.protoName ?? "",
+        NumberText.grouped(operation.done),
+        NumberText.grouped(operation.total) + (operation.counting ? "+" : ""),
+        NumberText.grouped(operation.failed), NumberText.grouped(operation.skipped),
+        operation.createTime.map { TimeText.moment($0, now: now) } ?? "–",
+      ]
+      table.add(cells + (wide ? [operation.creator] : []) + [operation.description])
+    }
+    return table
+  }
+
+  /// Why an operation that has ended gives exit status 1; nil if it has done all it could.
+  static func problem(_ ended: Operation) -> Problem? {
+    switch ended.state {
+    case .succeeded where ended.failed == 0: nil
+    case .succeeded:
+      Problem(
+        "\(NumberText.grouped(ended.failed)) of \(count(ended)) failed",
+        hint: "clusterctl operation get \(ended.id)", status: .failed)
+    case .cancelled:
+      Problem("operation \(ended.id) was cancelled; what is done stays done", status: .failed)
+    default:
+      Problem(
+        "operation \(ended.id) failed" + (ended.error.map { ": \($0.message)" } ?? ""),
+        code: ended.error?.reason ?? "", status: .failed)
+    }
+  }
+}

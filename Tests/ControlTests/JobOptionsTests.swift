@@ -1,0 +1,60 @@
+import ArgumentParser
+import Foundation
+import Messages
+import TestKit
+import Testing
+import Units
+
+@testable import Control
+
+/// The settings of `job create` and `job update`.
+@Suite struct JobOptionsTests {
+  private func request(_ flags: [String]) async throws -> UpdateJobRequest {
+    var stored = Job(name: "report", version: 7)
+    stored.retry = RetryPolicy(retries: 1)
+    stored.retry?.backoff = .fixed
+    stored.resources = ResourceLimits(memoryBytes: 9)
+    return try await JobUpdate.asyncParse(["report"] + flags).request(for: stored)
+  }
+
+  @Test func updateChangesOnlyWhatIsGiven() async throws {
+    let request = try await request([
+      "--retries", "0", "--processes", "3", "--schedule", "", "--no-payload-schema",
+      "--index-label", "rack", "--index-label", "who=/a=b/0",
+    ])
+    #expect(
+      Set(request.updateMask) == [
+        "retry", "resources", "schedule", "payload_schema", "indexed_labels",
+      ])
+    let job = try #require(request.job)
+    #expect(job.retry?.retries == 0 && job.retry?.backoff == .fixed)
+    #expect(job.resources == ResourceLimits(memoryBytes: 9, processes: 3))
+    #expect(
+      job.indexedLabels == [IndexedLabel(key: "rack"), IndexedLabel(key: "who", pointer: "/a=b/0")])
+    #expect(request.expectedVersion == 7)
+  }
+
+  @Test(arguments: [
+    [], ["--dry-run"], ["--index-label", "a", "--no-index-labels"], ["--index-label", ""],
+    ["--index-label", "a=b"], ["--index-label", "=/b"], ["--payload-schema", "{}"],
+  ])
+  func updateRefuses(_ flags: [String]) async {
+    let problem = await #expect(throws: Problem.self) { try await request(flags) }
+    #expect(problem?.status == .usage)
+  }
+
+  @Test func schemaFilesAreReadAsPeopleSaveThem() throws {
+    let directory = try TemporaryDirectory()
+    let path = directory.path + "/schema.json"
+    let text = "{\r\n  \"title\": \"Größe\"\r\n}\r\n"
+    let utf16: [UInt8] = [0xFF, 0xFE] + text.utf16.flatMap { [UInt8($0 & 255), UInt8($0 >> 8)] }
+    for bytes in [Array(text.utf8), [0xEF, 0xBB, 0xBF] + text.utf8, utf16] {
+      try Data(bytes).write(to: URL(filePath: path))
+      #expect(try JSON(parsing: JobOptions.schema(path))["title"]?.text == "Größe")
+    }
+    for wrong in ["", "{\"type\": }"] {
+      try Data(wrong.utf8).write(to: URL(filePath: path))
+      #expect(#expect(throws: Problem.self) { try JobOptions.schema(path) }?.status == .data)
+    }
+  }
+}
