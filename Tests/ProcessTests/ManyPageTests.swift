@@ -1,0 +1,37 @@
+import TestKit
+import Testing
+
+/// Lists, operations, forecasts and figures as operators use them: the commands of `docs/many.md`.
+extension ProcessTests {
+  @Suite struct ManyPageTests {
+    @Test func commandsOfThePageSucceed() async throws {
+      let directory = try TemporaryDirectory()
+      let parts = try await ManualPage("many").run(
+        in: directory.path, ports: 3, within: .seconds(90))
+      let expected = [
+        ["COMPLETED", "FAILED"],
+        ["Disk quota exceeded"],
+        ["/pages", "SCHEMA_MISMATCH", "team=/team, ticket", "payload_schema, indexed_labels"],
+        [
+          "this would requeue 2 executions", "2 of 2 executions requeued",
+          "2 of 2 executions set to priority 1", "2 of 2 executions cancelled",
+          "1 of 1 dead letter discarded", "REPRIORITIZE",
+        ],
+        [
+          "from 2025-02-28T23:00:00Z until 2025-03-03T23:00:00Z", "3 of 3 due times made up",
+          "RUNNING", "was cancelled",
+        ],
+        ["skips the next due time", "skipped on request", "2037 Dec 2", "skips nothing"],
+        ["until the disk is replaced", "USUALLY", "HOUR", "MINUTE"],
+      ]
+      #expect(parts.count == expected.count + 1)
+      for (part, texts) in zip(parts, expected) {
+        for text in texts { #expect(part.contains(text)) }
+      }
+      // The first and the third list have the two that failed, the second the two others.
+      #expect(parts[1].matches(of: /invoice +FAILED/).count == 4)
+      #expect(parts[1].matches(of: /invoice +COMPLETED/).count == 2)
+      #expect(parts[1].matches(of: /\n[0-9A-Z]{13}(?=\n|$)/).count == 2)
+    }
+  }
+}

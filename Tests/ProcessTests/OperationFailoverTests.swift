@@ -1,0 +1,149 @@
+import GRPC
+import Glibc
+import Messages
+import TestKit
+import Testing
+import Units
+
+/// Operations that `clusterctl` starts and follows, while the leader or `clusterctl` itself dies.
+extension ProcessTests {
+  @Suite struct OperationFailoverTests {
+    @Test func requeueAndBackfillMakeEachExecutionOnceThoughTheLeaderIsKilled() async throws {
+      try await LiveCluster.run { cluster in
+        // A requeue has no rate, and may end between the look at its progress and the kill.
+        var wasInterrupted = false
+        for round in 1...4 where !wasInterrupted {
+          wasInterrupted = try await requeue(round * 4_000, of: "job\(round)", cluster)
+        }
+        #expect(wasInterrupted, "every requeue ended before its leader did")
+        try await backfill(cluster)
+        try await interrupt(cluster)
+      }
+    }
+
+    private func requeue(_ count: Int, of job: String, _ cluster: LiveCluster) async throws -> Bool
+    {
+      try await cluster.makeJob(job, queue: job)
+      for _ in 0..<count / 200 {
+        let _: EnqueueBatchResponse = try await cluster.write(
+          Methods.ExecutionService.enqueueBatch,
+          EnqueueBatchRequest(requests: Array(repeating: EnqueueRequest(job: job), count: 200)))
+      }
+      let purge = try await cluster.ctl("queue", "purge", job, "--yes")
+      try #require(purge.status == 0, "\(purge.text)")
+
+      let leader = try await cluster.leader()
+      async let command = cluster.ctl(
+        "execution", "requeue", "--job", job, "--state", "cancelled", "--yes")
+      let wasInterrupted = try await kill(leader, during: "REQUEUE", of: job, cluster)
+      let (status, text) = try await command
+      let all = "\(count / 1_000),000"
+      #expect(status == 0 && text.contains("\(all) of \(all) executions requeued"), "\(text)")
+
+      let executions = try await list(job, cluster)
+      let old = executions.filter { $0.state == .cancelled }.map(\.id)
+      let sources = executions.filter { $0.state != .cancelled }.map(\.requeuedFrom)
+      #expect(old.count == count && sources.count == count)
+      #expect(Set(old).symmetricDifference(sources).count == 0)
+      // Who names executions that cannot be cancelled is told so.
+      let late = try await cluster.ctl("execution", "cancel", old[0], old[1])
+      #expect(late.status == 1 && late.text.contains("2 of 2 executions failed"), "\(late.text)")
+      return wasInterrupted
+    }
+
+    private func backfill(_ cluster: LiveCluster) async throws {
+      try await cluster.makeJob("daily", queue: "daily")
+      let made = try await cluster.ctl(
+        "schedule", "create", "noon", "--job", "daily", "--cron", "0 12 * * *")
+      try #require(made.status == 0, "\(made.text)")
+      let leader = try await cluster.leader()
+      // 2,192 days, which take four seconds at this rate.
+      async let command = cluster.ctl(
+        "schedule", "backfill", "noon", "--from", "2018-01-01", "--until", "2024-01-02",
+        "--overlap", "allow", "--rate", "50/100ms", "--yes")
+      #expect(try await kill(leader, during: "BACKFILL", cluster))
+      let (status, text) = try await command
+      #expect(status == 0 && text.contains("2,192 of 2,192 due times made up"), "\(text)")
+      let times = try await list("daily", cluster).filter { $0.origin == .backfill }
+        .compactMap { $0.due?.dueTime }.sorted()
+      let first = CivilDate(year: 2018, month: 1, day: 1).daysSinceEpoch
+      #expect(times.count == 2_192)
+      #expect(zip(times, first...).allSatisfy { $0.seconds == $1 * 86_400 + 43_200 })
+    }
+
+    /// A signal ends `clusterctl`, and not the operation.
+    private func interrupt(_ cluster: LiveCluster) async throws {
+      let command = try Program(
+        Products.clusterctl,
+        ["schedule", "backfill", "noon", "--from", "9d", "--overlap", "allow", "--rate", "1/h"]
+          + ["--yes", "--endpoint", cluster.addresses.map(\.description).joined(separator: ",")],
+        log: cluster.directory.path + "/interrupted.log")
+      try await eventually("an operation", within: .seconds(10)) {
+        command.output.contains("Ctrl-C")
+      }
+      command.kill(SIGTERM)
+      #expect(try await command.exitStatus(within: .seconds(5)) == 128 + SIGTERM)
+      let id = String(try #require(command.output.firstMatch(of: /operation cancel (\w+)/)).1)
+      // As a shell asks for the completions of a word.
+      let endpoint = cluster.addresses[0].description
+      let offered = try Program(
+        Products.clusterctl,
+        ["---completion", "operation", "wait", "--", "positional@0", "5", "0"]
+          + ["clusterctl", "operation", "wait", "--endpoint", endpoint, ""],
+        log: cluster.directory.path + "/completion.log")
+      #expect(try await offered.exitStatus(within: .seconds(5)) == 0, "\(offered.output)")
+      #expect(try await cluster.ctl("operation", "wait", id, "--timeout", "1s").status == 75)
+      #expect(try await cluster.ctl("operation", "cancel", String(id.suffix(8))).status == 0)
+      #expect(try await cluster.ctl("operation", "wait", id).status == 1)
+    }
+
+    /// Kills the leader once the newest operation of a kind has done something, and starts it again
+    /// after that operation. Returns whether another leader had to end it.
+    private func kill(
+      _ leader: Int, during kind: String, of job: String = "", _ cluster: LiveCluster
+    ) async throws -> Bool {
+      var id = ""
+      try await eventually("a first step", within: .seconds(20)) {
+        let page: ListOperationsResponse = try await cluster.read(
+          Methods.OperationService.listOperations,
+          ListOperationsRequest(pageSize: 1, filter: "kind = \(kind)"))
+        guard let newest = page.operations.first,
+          job.isEmpty || newest.selection?.filter.contains(job) == true
+        else { return false }
+        id = newest.id
+        return newest.done > 0
+      }
+      cluster.kill(leader)
+      try await cluster.waitForExit(of: leader)
+      let killed = now()
+      var ended: Instant?
+      try await eventually("the operation's end", within: .seconds(30)) {
+        let operation: Operation? = try? await cluster.read(
+          Methods.OperationService.waitOperation, WaitOperationRequest(operation: id))
+        ended = operation?.endTime
+        return ended != nil
+      }
+      try cluster.start(leader)
+      try await cluster.waitForAllVoters()
+      return try #require(ended) > killed
+    }
+
+    private func now() -> Instant {
+      var time = timespec()
+      _ = unsafe clock_gettime(CLOCK_REALTIME, &time)
+      return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
+    }
+
+    private func list(_ job: String, _ cluster: LiveCluster) async throws -> [Execution] {
+      var executions: [Execution] = []
+      var request = ListExecutionsRequest(pageSize: 1_000, job: job)
+      repeat {
+        let page: ListExecutionsResponse = try await cluster.read(
+          Methods.ExecutionService.listExecutions, request)
+        executions += page.executions
+        request.pageToken = page.nextPageToken
+      } while !request.pageToken.isEmpty
+      return executions
+    }
+  }
+}
