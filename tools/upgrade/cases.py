@@ -511,6 +511,39 @@ ACCESS: list[Case] = [
     ("AccessService.DisableAccess", "|UNIMPLEMENTED", {}),
 ]
 
+MANY = {"filter": 'job = "many-~"'}
+DAYS = {"start_time": "2020-01-01T00:00:00Z", "end_time": "2020-01-04T00:00:00Z"}
+
+# Served from machine version 6 on, which may come into force between any two lines.
+OPERATIONS: list[Case] = [
+    ("JobService.CreateJob", "", {"job": {"name": "many-~", "handler": "h", "queue": "many-~", "schedule": "@daily"}}),
+    ("ExecutionService.EnqueueBatch", "", {"requests": [{"job": "many-~", "payload": Json(n=n)} for n in range(5)]}),
+    ("JobService.UpdateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"update_mask": "payloadSchema,indexedLabels", "job": {
+        "name": "many-~", "payload_schema": Json(required=["n"]), "indexed_labels": [{"key": "n", "pointer": "/n"}]}}),
+    ("ExecutionService.Enqueue", "|SCHEMA_MISMATCH", {"job": "many-~", "payload": Json(m=1)}),
+    ("ExecutionService.Enqueue", "", {"job": "many-~", "payload": Json(n=7)}),
+    ("QueueService.ReprioritizeQueue", "|UNIMPLEMENTED", {"queue": "many-~", "priority": 1}),
+    ("QueueService.ReprioritizeQueue", "FIELD_INVALID|UNIMPLEMENTED", {"queue": "many-~", "priority": 10}),
+    ("ExecutionService.CancelExecutions", "|UNIMPLEMENTED", {"selection": MANY, "validate_only": True}),
+    ("ExecutionService.CancelExecutions", "|UNIMPLEMENTED", {"selection": MANY, "reason": "no need"}),
+    ("ExecutionService.CancelExecutions", "FILTER_SYNTAX|UNIMPLEMENTED", {"selection": {"filter": "job ="}}),
+    ("ExecutionService.CancelExecutions", "FIELD_INVALID|UNIMPLEMENTED", {}),
+    ("ExecutionService.RequeueExecutions", "|UNIMPLEMENTED", {"selection": MANY}),
+    ("QueueService.PurgeQueue", "|UNIMPLEMENTED", {"queue": "many-~", "filter": 'labels.n = "7"'}),
+    ("QueueService.PurgeQueue", "NOT_FOUND|UNIMPLEMENTED", {"queue": "none-~"}),
+    ("ScheduleService.SkipDueTimes", "|UNIMPLEMENTED", {"schedule": "many-~", "count": 2}),
+    ("ScheduleService.SkipDueTimes", "|UNIMPLEMENTED", {"schedule": "many-~", "due_times": [NEVER]}),
+    ("ScheduleService.SkipDueTimes", "|UNIMPLEMENTED", {"schedule": "many-~", "count": 1, "undo": True}),
+    ("ScheduleService.SkipDueTimes", "FIELD_INVALID|UNIMPLEMENTED", {"schedule": "many-~"}),
+    ("ScheduleService.SkipDueTimes", "NOT_FOUND|UNIMPLEMENTED", {"schedule": "none-~", "count": 1}),
+    ("ScheduleService.BackfillSchedule", "|UNIMPLEMENTED|SCHEMA_MISMATCH", {"schedule": "many-~", "range": DAYS, "overlap": "ALLOW"}),
+    ("ScheduleService.BackfillSchedule", "FIELD_INVALID|UNIMPLEMENTED", {"schedule": "many-~"}),
+    ("ScheduleService.BackfillSchedule", "NOT_FOUND|UNIMPLEMENTED", {"schedule": "none-~", "range": DAYS}),
+    ("OperationService.CancelOperation", "NOT_FOUND|UNIMPLEMENTED", {"operation": NO_ID}),
+    ("OperationService.CancelOperation", "ID_INVALID|UNIMPLEMENTED", {"operation": "!"}),
+    ("JobService.DeleteJob", "", {"job": "many-~", "live_executions": "CANCEL"}),
+]
+
 # Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
@@ -526,9 +559,11 @@ NOT_KEPT = {
     ("AccessService.EnableAccess", "QUORUM_AT_RISK"),
     # Release 0.1.0 gives no reason for a method that it has never heard of.
     *((case[0], reason) for case in ACCESS for reason in ("UNIMPLEMENTED", "")),
+    *((case[0], "UNIMPLEMENTED") for case in OPERATIONS if case[1].endswith("UNIMPLEMENTED")),
 }
 
 BLOCKS = {
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
+    "operations": OPERATIONS,
 }
