@@ -14,8 +14,8 @@ import Units
     MomentText(direction: direction, now: now, wall: now + .hours(2))
   }
 
-  private func filter(_ flags: [String]) throws -> String {
-    let selection = try ExecutionSelection.parse(flags)
+  private func filter(_ flags: [String]) async throws -> String {
+    let selection = try await ExecutionList.asyncParse(flags).selection
     try selection.refuseEmptyValues()
     return FilterText.all(
       try selection.terms(states: selection.states(), moments: SelectionTests.moments(.past)))
@@ -43,8 +43,8 @@ import Units
         #"create_time >= "2027-03-27T01:30:00Z" AND create_time < "2027-03-27T22:00:00Z""#
       ),
     ] as [([String], String)])
-  func flagsBecomeAFilter(_ flags: [String], _ expected: String) throws {
-    #expect(try filter(flags) == expected)
+  func flagsBecomeAFilter(_ flags: [String], _ expected: String) async throws {
+    #expect(try await filter(flags) == expected)
   }
 
   @Test(arguments: [
@@ -54,8 +54,9 @@ import Units
     ["--until", "soon"],
     ["--since", "1h", "--until", "2h"], ["--since", "9999999w"],
   ])
-  func anOperationRefusesFlagsThatSelectOtherwiseThanMeant(_ flags: [String]) {
-    #expect(#expect(throws: Problem.self) { try filter(flags) }?.status == .usage)
+  func anOperationRefusesFlagsThatSelectOtherwiseThanMeant(_ flags: [String]) async {
+    let problem = await #expect(throws: Problem.self) { try await filter(flags) }
+    #expect(problem?.status == .usage)
   }
 
   @Test(
