@@ -57,17 +57,18 @@ extension ProcessTests {
         "schedule", "create", "noon", "--job", "daily", "--cron", "0 12 * * *")
       try #require(made.status == 0, "\(made.text)")
       let leader = try await cluster.leader()
-      // 2,192 days, which take four seconds at this rate.
+      // 900 days, which take three seconds at this rate. No worker runs them, and a backfill waits
+      // while 1,000 are live.
       async let command = cluster.ctl(
-        "schedule", "backfill", "noon", "--from", "2018-01-01", "--until", "2024-01-02",
-        "--overlap", "allow", "--rate", "50/100ms", "--yes")
+        "schedule", "backfill", "noon", "--from", "2018-01-01", "--until", "2020-06-19",
+        "--overlap", "allow", "--rate", "30/100ms", "--yes")
       #expect(try await kill(leader, during: "BACKFILL", cluster))
       let (status, text) = try await command
-      #expect(status == 0 && text.contains("2,192 of 2,192 due times made up"), "\(text)")
+      #expect(status == 0 && text.contains("900 of 900 due times made up"), "\(text)")
       let times = try await list("daily", cluster).filter { $0.origin == .backfill }
         .compactMap { $0.due?.dueTime }.sorted()
       let first = CivilDate(year: 2018, month: 1, day: 1).daysSinceEpoch
-      #expect(times.count == 2_192)
+      #expect(times.count == 900)
       #expect(zip(times, first...).allSatisfy { $0.seconds == $1 * 86_400 + 43_200 })
     }
 
