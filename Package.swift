@@ -21,6 +21,11 @@ let tls: [Target.Dependency] = [
   .product(name: "NIOTLS", package: "swift-nio"),
 ]
 
+let http: [Target.Dependency] = [
+  .product(name: "HummingbirdCore", package: "hummingbird"),
+  .product(name: "HTTPTypes", package: "swift-http-types"),
+]
+
 let signing: [Target.Dependency] = [
   .product(name: "X509", package: "swift-certificates"),
   .product(name: "SwiftASN1", package: "swift-asn1"),
@@ -138,9 +143,7 @@ let package = Package(
       "Gateway",
       [
         "Client", "GRPC", "Certificates", "Messages", "Units", logging,
-        .product(name: "HummingbirdCore", package: "hummingbird"),
-        .product(name: "HTTPTypes", package: "swift-http-types"),
-      ] + nio + tls, exclude: ["DESIGN.md"]),
+      ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Worker", ["Client", "GRPC", "Sandbox", "Archives", "Messages", "Units", logging] + nio),
 
@@ -272,7 +275,8 @@ let package = Package(
     tests("ClientTests", ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio),
     tests(
       "GatewayTests",
-      ["TestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + nio),
+      ["TestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + http
+        + nio),
     tests(
       "WorkerTests",
       [

@@ -77,8 +77,9 @@ struct NodeFlags: ParsableArguments {
       """)
   var allowPlaintext = false
 
+  // The default strategy drops the value of `--console=ADDRESS` if another option follows.
   @Option(
-    defaultAsFlag: "true",
+    defaultAsFlag: "true", parsing: .next,
     help: ArgumentHelp(
       "Serve the REST API: at this address, or without one on loopback at the node's port + 80.",
       valueName: "host:port"))

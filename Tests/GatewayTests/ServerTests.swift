@@ -1,5 +1,7 @@
 import Certificates
 import GRPC
+import HTTPTypes
+import HummingbirdCore
 import Logging
 import Messages
 import NIOCore
@@ -54,8 +56,8 @@ import Units
     let loop = MultiThreadedEventLoopGroup.singleton.any()
     let seen = Seen()
     let server = try await loop.submit {
-      NIOLoopBoundBox<Server?>(
-        Server(turn: Turn(eventLoop: loop), router: router(seen)), eventLoop: loop)
+      NIOLoopBoundBox<GRPC.Server?>(
+        GRPC.Server(turn: Turn(eventLoop: loop), router: router(seen)), eventLoop: loop)
     }.get()
     let any = Address(host: "127.0.0.1", port: 0)
     let node = try await loop.flatSubmit {
@@ -63,7 +65,8 @@ import Units
     }.get()
     var options = GatewayOptions(listen: any, node: node)
     adjust(&options.limits)
-    let gateway = try await RunningGateway.start(options, logger: .silent)
+    let gateway = try await RunningGateway.start(
+      options, pages: { _ in Response(status: .accepted) }, logger: .silent)
     do { try await body(gateway, seen) } catch { Issue.record(error) }
     await gateway.stop(within: .milliseconds(100))
     try await loop.submit {
@@ -84,6 +87,16 @@ import Units
         seen.metadata.withLock { $0.sorted() } == [
           "authorization", "carillon-min-index", "carillon-read", "idempotency-key", "traceparent",
         ])
+    }
+  }
+
+  @Test(arguments: [("localhost:1", 202), ("[::1]", 202), ("127.0.0.1.example", 403), ("", 403)])
+  func pagesStandBehindTheSameGuard(_ host: String, _ status: Int) async throws {
+    try await ServerTests.run { _ in
+    } _: { gateway, _ in
+      let socket = try await Socket(
+        gateway.address, sending: "GET /jobs HTTP/1.1\r\nHost: \(host)\r\n\r\n")
+      #expect(try await socket.wait(for: "nosniff").hasPrefix("HTTP/1.1 \(status)"))
     }
   }
 

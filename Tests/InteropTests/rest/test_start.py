@@ -54,12 +54,12 @@ class Start(unittest.TestCase):
 
     def test_port_in_use(self):
         with socket.create_server(("127.0.0.1", PORT + 80)):
-            status, log = self.node("--console").end()
+            status, log = self.node("--console", "--name", "n1").end()
         self.assertEqual(status, 69)
         self.assertIn(f"cannot listen on 127.0.0.1:{PORT + 80}: the port is in use", log)
 
     def test_no_plain_text_beyond_loopback(self):
-        status, log = self.node("--console", ANYWHERE, "--allow-plaintext").end()
+        status, log = self.node(f"--console={ANYWHERE}", "--allow-plaintext").end()
         self.assertEqual(status, 78)
         self.assertIn("needs TLS", log)
 
