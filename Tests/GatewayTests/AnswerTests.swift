@@ -35,11 +35,12 @@ import Units
       .appending(path: "../MessagesTests/Fixtures/foreign.txt")
     var compared = 0
     for line in try String(contentsOf: file, encoding: .utf8).split(separator: "\n") {
-      let parts = line.split(separator: "\t", maxSplits: 2, omittingEmptySubsequences: false).map(
+      let parts = line.split(separator: "\t", maxSplits: 2).map(
         String.init)
       guard let type = Schema.api[parts[0]] else { continue }
+      // A dash stands for no bytes.
       let digits = Array(parts[1])
-      let bytes = stride(from: 0, to: digits.count, by: 2).compactMap {
+      let bytes = stride(from: 0, to: digits.count - 1, by: 2).compactMap {
         UInt8(String(digits[$0...$0 + 1]), radix: 16)
       }
       let expected = AnswerTests.plain(try JSON(parsing: parts[2]), as: type)
