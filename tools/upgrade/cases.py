@@ -219,7 +219,7 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.DeleteExecution", "ID_INVALID", {"execution": "!"}),
     ("ExecutionService.RequeueExecutions", "NOT_FOUND", {"selection": {"ids": [NO_ID]}}),
     ("ExecutionService.RequeueExecutions", "FIELD_INVALID", {}),
-    ("ExecutionService.DiscardExecutions", "NOT_FOUND|UNIMPLEMENTED", {"selection": {"ids": ["$waits"]}}),
+    ("ExecutionService.DiscardExecutions", "|UNIMPLEMENTED", {"selection": {"ids": ["$waits"]}}),
     ("ExecutionService.DiscardExecutions", "FIELD_INVALID|UNIMPLEMENTED", {}),
     ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"filter": "job = none"}}),
     ("JobService.DeleteJob", "", {"job": "run-~", "live_executions": "CANCEL"}),
@@ -512,6 +512,8 @@ ACCESS: list[Case] = [
 ]
 
 MANY = {"filter": 'job = "many-~"'}
+# Release 0.1.0 asks for ids instead of a filter, and does not store that refusal under its key.
+FILTER_OR_IDS = "|UNIMPLEMENTED|FIELD_INVALID"
 DAYS = {"start_time": "2020-01-01T00:00:00Z", "end_time": "2020-01-04T00:00:00Z"}
 
 # Served from machine version 6 on, which may come into force between any two lines.
@@ -528,7 +530,7 @@ OPERATIONS: list[Case] = [
     ("ExecutionService.CancelExecutions", "|UNIMPLEMENTED", {"selection": MANY, "reason": "no need"}),
     ("ExecutionService.CancelExecutions", "FILTER_SYNTAX|UNIMPLEMENTED", {"selection": {"filter": "job ="}}),
     ("ExecutionService.CancelExecutions", "FIELD_INVALID|UNIMPLEMENTED", {}),
-    ("ExecutionService.RequeueExecutions", "|UNIMPLEMENTED", {"selection": MANY}),
+    ("ExecutionService.RequeueExecutions", FILTER_OR_IDS, {"selection": MANY}),
     ("QueueService.PurgeQueue", "|UNIMPLEMENTED", {"queue": "many-~", "filter": 'labels.n = "7"'}),
     ("QueueService.PurgeQueue", "NOT_FOUND|UNIMPLEMENTED", {"queue": "none-~"}),
     ("ScheduleService.SkipDueTimes", "|UNIMPLEMENTED", {"schedule": "many-~", "count": 2}),
@@ -559,7 +561,7 @@ NOT_KEPT = {
     ("AccessService.EnableAccess", "QUORUM_AT_RISK"),
     # Release 0.1.0 gives no reason for a method that it has never heard of.
     *((case[0], reason) for case in ACCESS for reason in ("UNIMPLEMENTED", "")),
-    *((case[0], "UNIMPLEMENTED") for case in OPERATIONS if case[1].endswith("UNIMPLEMENTED")),
+    *((case[0], "UNIMPLEMENTED") for case in OPERATIONS if "UNIMPLEMENTED" in case[1]),
 }
 
 BLOCKS = {

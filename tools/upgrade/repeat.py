@@ -12,7 +12,7 @@ from random import Random
 from typing import Any
 
 from api import TRANSIENT, Answer, Cluster, Schema
-from cases import NOT_KEPT
+from cases import FILTER_OR_IDS, NOT_KEPT
 from player import fits
 
 
@@ -36,6 +36,14 @@ def held(answer: list[Any]) -> list[Any]:
     return held
 
 
+def is_kept(method: str, expected: str, answer: list[Any]) -> bool:
+    """Whether the answer is stored under the call's key. The dry run of an operation counts anew."""
+    _, reason, _, result = answer
+    if method == "ExecutionService.RequeueExecutions" and expected == FILTER_OR_IDS and reason:
+        return False
+    return (method, reason) not in NOT_KEPT and (result or {}).get("state") != "DRY_RUN"
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--schema", required=True, help="descriptor set of the API")
@@ -46,7 +54,7 @@ def main() -> int:
     arguments = parser.parse_args()
     with open(arguments.calls, encoding="utf-8") as file:
         calls = [json.loads(line) for line in file if line.endswith("\n")]
-    calls = [one for one in calls if (one[0], one[4][1]) not in NOT_KEPT]
+    calls = [one for one in calls if is_kept(one[0], one[1], one[4])]
     schema = Schema(arguments.schema)
     cluster = Cluster(schema, arguments.endpoint, patience=20)
     chosen = choose(calls, arguments.most, Random(arguments.seed))
