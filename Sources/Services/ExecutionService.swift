@@ -186,6 +186,9 @@ struct ExecutionService {
           at: answer.position)
       }
       if !request.payload.isEmpty {
+        let source = finding.source
+        finding.source.labels =
+          context.node.readMachine { $0.ownLabels(of: source) } ?? source.labels
         finding.source.payload = request.payload
         finding.source.contentType = request.contentType
       }

@@ -79,6 +79,26 @@ import Units
     #expect(node.machine.liveExecution(grant.execution)?.cancelling == false)
   }
 
+  @Test func cancelOfWhatWaitsSparesWhatHasStartedMeanwhile() throws {
+    var node = try node(waiting: 2)
+    let id = try node.start(OperationSpec(.cancel, where: "state = PENDING"))
+    let step = try #require(node.nextStep(of: id))
+    let grant = try #require(node.dispatch([node.session()], credits: 1).first)
+    node.propose(.operationStep, step)
+    #expect(try figures(node.proceed(id)) == [2, 1, 1, 0])
+    #expect(node.machine.liveExecution(grant.execution)?.cancelling == false)
+  }
+
+  @Test func narrowedPrincipalLeavesPlacesForOthers() throws {
+    var node = SingleNode.withTwoTeams()
+    node.grant("bob", .operator, Binding(modules: ["ours"]))
+    let body = StartOperationCommand(OperationSpec(.cancel, where: "state:*")).encoded()
+    let principals = Array(repeating: "bob", count: 11) + Array(repeating: "ann", count: 11)
+    let outcomes = node.apply(
+      principals.map { Command(CommandHeader(.startCancel, principal: $0), body: body) })
+    #expect(outcomes.indices.filter { !outcomes[$0].isSuccess } == [10])
+  }
+
   @Test func requeueWaitsForAFullQueueAndSaysSo() throws {
     var node = try node(failed: 5)
     var queue = Queue(name: "default")

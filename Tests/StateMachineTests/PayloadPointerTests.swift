@@ -8,7 +8,7 @@ import Units
   static let payload = #"""
     { "skip": {"vm": "no", "s": "}\"],"}, "vm" : "a\u00e9\n", "n": -1.50e3, "on": true, "none": null,
       "list": [[1, 2], {"x": "y"}, 3], "a/b~": "odd", "": {"": "empty"}, "\u006b": "escaped", "vm": "second",
-      "nul": "a\u0000" }
+      "\ud83d\ude00\/\u00e9\t": 1, "nul": "a\u0000" }
     """#
 
   @Test(
@@ -16,7 +16,8 @@ import Units
       ("/vm", "aé\n"), ("/n", "-1.50e3"), ("/on", "true"), ("/none", nil), ("/skip", nil),
       ("/list/2", "3"),
       ("/list/1/x", "y"), ("/list/3", nil), ("/list/02", nil), ("/list/-", nil), ("/a~1b~0", "odd"),
-      ("//", "empty"), ("/k", "escaped"), ("/vm/x", nil), ("/absent", nil), ("/nul", nil),
+      ("//", "empty"), ("/k", "escaped"), ("/😀~1é\t", "1"), ("/vm/x", nil), ("/absent", nil),
+      ("/nul", nil),
     ] as [(String, String?)])
   func scalarsBecomeLabels(pointer: String, label: String?) {
     #expect(PayloadPointer(pointer).label(in: Bytes(Self.payload.utf8)) == label)

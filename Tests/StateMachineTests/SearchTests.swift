@@ -151,9 +151,55 @@ import Units
     let kinds = [Keys.Kind.byState, .byLabel, .outcomes].map(\.rawValue)
     #expect(kinds.map { kind in node.store.keys.count { $0.first == kind } } == [2, 2, 2])
     node.tick(after: .hours(24 * 8))
-    guard case .success(let command) = node.query(Query(.retention, [])) else { return }
+    guard case .success(let command) = node.query(Query(.retention, [])) else {
+      return #expect(Bool(false))
+    }
     node.propose(.retain, command)
     #expect(!node.store.keys.contains { kinds.contains($0[0]) })
+  }
+
+  @Test func tokenIsRefusedByOtherListsAndOutlastsTheUpgrade() throws {
+    var node = SingleNode(version: 5)
+    for name in ["a", "b"] { _ = node.job(name) }
+    func token() -> String {
+      node.query(.listJobs, ListJobsRequest(pageSize: 1)).message(ListJobsResponse.self)?
+        .nextPageToken ?? ""
+    }
+    let old = token()
+    node.propose(.raiseVersion, RaiseVersionCommand(6).encoded())
+    for token in [old, token()] {
+      let page = node.query(.listJobs, ListJobsRequest(pageToken: token)).message(
+        ListJobsResponse.self)
+      #expect(page?.jobs.map(\.name) == ["a"])
+    }
+    for kind in [
+      QueryKind.listSchedules, .listQueues, .listModules, .listExecutions, .listOperations,
+    ] {
+      #expect(
+        node.query(kind, ListJobsRequest(pageToken: token())).reason == .pageTokenInvalid, "\(kind)"
+      )
+    }
+  }
+
+  @Test func replacedPayloadTakesItsLabelsAlong() throws {
+    var node = SingleNode()
+    _ = node.job("a") {
+      $0.indexedLabels = [
+        IndexedLabel(key: "vm", pointer: "/vm"), IndexedLabel(key: "n", pointer: "/n"),
+      ]
+    }
+    let id = try #require(
+      node.enqueue("a") {
+        ($0.payload, $0.labels) = (Bytes(#"{"vm":"x","n":1}"#.utf8), [Label("n", "own")])
+      })
+    node.send(.cancelExecution, CancelExecutionRequest(execution: id.text))
+    guard
+      case .success(let bytes) = node.query(.requeueSource, GetExecutionRequest(execution: id.text))
+    else {
+      return #expect(Bool(false))
+    }
+    let source = try #require(RequeueCandidate(bytes[...])).source
+    #expect(source.labels.count == 2 && node.machine.ownLabels(of: source) == [Label("n", "own")])
   }
 
   @Test func labelComesFromThePayloadUnlessTheRequestHasIt() throws {

@@ -64,8 +64,17 @@ extension ServiceContext {
   func checkOffLoop(
     bytes: Int, then done: @escaping (Failure?) -> Void, work: @escaping @Sendable () -> Failure?
   ) {
+    checkOffLoop(bytes: bytes, refused: done, then: done, work: work)
+  }
+
+  func checkOffLoop<Value: Sendable>(
+    bytes: Int, refused: (Failure) -> Void, then done: @escaping (Value) -> Void,
+    work: @escaping @Sendable () -> Value
+  ) {
     // A small request may be dear, too.
-    if !node.runOffLoop(bytes: max(bytes, 16 << 10), work, then: done) { done(ServiceContext.busy) }
+    if !node.runOffLoop(bytes: max(bytes, 16 << 10), work, then: done) {
+      refused(ServiceContext.busy)
+    }
   }
 
   static let busy = Failure(

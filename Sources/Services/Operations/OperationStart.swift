@@ -55,7 +55,8 @@ struct OperationStart {
       else {
         return fail(answer)
       }
-      guard let id = RecordID(text: found.id), let inputs = node.calendarInputs(ofSchedule: id)
+      guard let id = RecordID(text: found.id), let schedule = node.readMachine({ $0.schedule(id) }),
+        let zones = node.readMachine({ $0.zones })
       else {
         return fail(Refusal.notFound(.schedule, name: request.schedule).clientFailure)
       }
@@ -63,22 +64,16 @@ struct OperationStart {
       spec.backfill.schedule = id
       let range = spec.backfill
       // It takes about as long as the check of a request of this size.
-      let isAccepted = node.runOffLoop(bytes: 1 << 20) {
-        Scheduler.countDueTimes(
-          of: inputs.schedule, from: range.start, before: range.end, zones: inputs.zones)
-      } then: { count in
-        guard count <= OperationRequests.mostDueTimes else {
-          let most = OperationRequests.mostDueTimes
+      context.checkOffLoop(bytes: 1 << 20, refused: { fail($0) }) { (count: UInt64) in
+        let most = OperationRequests.mostDueTimes
+        guard count <= most else {
           return fail(
             .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
         }
         finish(StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly)
-      }
-      if !isAccepted {
-        fail(
-          Failure(
-            .resourceExhausted, .quotaExceeded, "this node is busy with large requests: ask again",
-            retryAfter: .milliseconds(200)))
+      } work: {
+        Scheduler.countDueTimes(
+          of: schedule, from: range.start, before: range.end, zones: zones)
       }
     }
   }

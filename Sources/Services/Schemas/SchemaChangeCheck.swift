@@ -14,7 +14,11 @@ struct SchemaChangeCheck {
   private static let partSize = 1_024
 
   /// Continues with the schedules of the first change from the id `from` on.
-  func run(_ changes: ArraySlice<SchemaChange>, _ known: JobSchema? = nil, from: RecordID = .none) {
+  /// - Parameter budget: what is left for the whole request.
+  func run(
+    _ changes: ArraySlice<SchemaChange>, _ known: JobSchema? = nil, from: RecordID = .none,
+    budget: WorkBudget = JobSchema.budget
+  ) {
     guard let change = changes.first else { return done(nil) }
     let schema = known ?? JobSchema(job: change.name, source: change.schema)
     let part = change.changedJob.flatMap { job in
@@ -24,30 +28,33 @@ struct SchemaChangeCheck {
     }
     let payloads = (part?.payloads ?? []).filter { !change.removesSchedule || $0.name != "default" }
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
-    context.checkOffLoop(bytes: size) { failure in
+    context.checkOffLoop(bytes: size, refused: done) { (failure: Failure?, left: WorkBudget) in
       if let failure { return done(failure) }
       if let next = part?.next {
-        run(changes, schema, from: next)
+        run(changes, schema, from: next, budget: left)
       } else {
-        run(changes.dropFirst())
+        run(changes.dropFirst(), budget: left)
       }
     } work: {
-      SchemaChangeCheck.refusal(of: change, schema, payloads)
+      var left = budget
+      let failure = SchemaChangeCheck.refusal(of: change, schema, payloads, &left)
+      return (failure, left)
     }
   }
 
   private static func refusal(
-    of change: SchemaChange, _ schema: JobSchema, _ payloads: [SchedulePayload]
+    of change: SchemaChange, _ schema: JobSchema, _ payloads: [SchedulePayload],
+    _ budget: inout WorkBudget
   ) -> Failure? {
     let isManifest = change.path.hasPrefix("manifest")
     let field = change.path + (isManifest ? "/payloadSchema" : ".payload_schema")
     if let failure = schema.definitionRefusal(at: field) { return failure }
     if change.addsSchedule,
-      let failure = schema.scheduleRefusal(at: change.path + (isManifest ? "/" : ".") + "schedule")
+      let failure = schema.scheduleRefusal(
+        at: change.path + (isManifest ? "/" : ".") + "schedule", &budget)
     {
       return failure
     }
-    var budget = JobSchema.budget
     for schedule in payloads {
       let payload = Payload(bytes: schedule.payload, contentType: schedule.contentType)
       guard let refusal = schema.finalRefusal(of: payload, &budget) else { continue }
@@ -73,8 +80,7 @@ extension JobSchema {
   }
 
   /// Why the job cannot have a `schedule` of its own, which has no payload; nil if it can.
-  func scheduleRefusal(at field: String) -> Failure? {
-    var budget = JobSchema.budget
+  func scheduleRefusal(at field: String, _ budget: inout WorkBudget) -> Failure? {
     guard let refusal = finalRefusal(of: Payload(bytes: [], contentType: ""), &budget) else {
       return nil
     }

@@ -15,7 +15,9 @@ extension ServiceContext {
     var operation = operation
     operation.description = operation.sentence
     // The record may be newer than the answer, but its errors of items only get more.
-    guard let record = RecordID(text: operation.id).flatMap(node.operation) else {
+    guard let id = RecordID(text: operation.id),
+      let record = node.readMachine({ $0.operations[id] })
+    else {
       return operation
     }
     if let error = record.error, error.reason.rawValue == operation.error?.reason {

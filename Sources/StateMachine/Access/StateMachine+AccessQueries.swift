@@ -4,7 +4,8 @@ import Units
 extension StateMachine {
   func listTokens(_ request: ListTokensRequest) throws(Failure) -> QueryStep {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy, fields: ["principal"])
+      of: listName("tokens"), request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: ["principal"])
     let selected = page.select(
       access.tokens, key: { $0.id.rawValue }, { $0.message }, { token, _ in .text(token.principal) }
     )
@@ -14,7 +15,8 @@ extension StateMachine {
 
   func listBindings(_ request: ListBindingsRequest) throws(Failure) -> QueryStep {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("bindings"), request.pageSize, request.pageToken, request.filter,
+      request.orderBy,
       fields: ["principal", "name"])
     let selected = page.select(
       access.bindings, key: { $0.id.rawValue }, { $0.message },

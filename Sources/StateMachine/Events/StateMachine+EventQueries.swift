@@ -51,7 +51,7 @@ extension StateMachine {
       return .refused(refusal)
     }
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("events"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
         "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.",
         "labels.",

@@ -4,7 +4,7 @@ import Units
 extension StateMachine {
   func listJobs(_ request: ListJobsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
         "labels.",

@@ -46,7 +46,7 @@ extension StateMachine {
     -> QueryStep
   {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("modules"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("enabled", .flag), .init("create_time", .time)])
     let selected = page.select(
       modules.modules.filter { visibility.shows(module: $0.name) }, key: { $0.id.rawValue },

@@ -8,6 +8,9 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// Set while the operation is counted.
   var tally: Tally?
   var executions: [RecordID] = []
+  /// The states in which a live execution still matches, as in `LiveBrief.state`. A grant that is
+  /// applied before the step must not turn the cancel of what waits into one of what runs.
+  var liveStates: UInt8 = 0
   /// Instead of `executions`, for a requeue.
   var requeues: [Requeue] = []
   /// The step covers the executions up to this one, whether they match or not.
@@ -38,6 +41,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     record.flag(tally != nil)
     tally?.write(to: &record)
     record.numbers(executions.map(\.rawValue))
+    record.byte(liveStates)
     record.number(requeues.count)
     for item in requeues {
       item.source.write(to: &record)
@@ -60,6 +64,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     version = record.number()
     if record.flag() { tally = Tally(from: &record) }
     executions = record.numbers().map { RecordID($0) }
+    liveStates = record.byte()
     requeues = (0..<record.items()).map { _ in
       Requeue(
         source: RequeueSource(from: &record), jobVersion: record.number(),

@@ -8,6 +8,8 @@ public struct OperationTable: Sendable {
   public private(set) var running: [RecordID] = []
 
   static let mostRunning = 100
+  /// For a principal with a narrowed role, who must not take all places with slow backfills.
+  static let mostRunningOfOne = 10
   static let mostEnded = 1_000
 
   init() {}

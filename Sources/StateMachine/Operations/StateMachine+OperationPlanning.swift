@@ -119,6 +119,7 @@ extension StateMachine {
       ExecutionSearch.Goal(most: most) { result in
         var step = empty
         step.executions = result.matches.map(\.id)
+        step.liveStates = selection.liveStates
         (step.last, step.isFinal) = (result.next, result.next == .none)
         return .answer(step.encoded())
       })

@@ -9,9 +9,7 @@ extension StateMachine {
     // Rights were checked for the kind of the command.
     guard start.spec.kind.command == command.kind else { throw .unreadable("") }
     try check(start.spec)
-    guard !start.spec.ids.isEmpty || operations.running.count < OperationTable.mostRunning else {
-      throw .quota(.operation, count: operations.running.count)
-    }
+    if start.spec.ids.isEmpty { try checkRoom(forOperationOf: command.principal) }
     var operation = OperationRecord(entry.nextID(), start, creator: command.principal, at: time)
     announceOperation("operation.started", operation, by: command.principal, &output)
     if !operation.spec.ids.isEmpty {
@@ -28,6 +26,15 @@ extension StateMachine {
     }
     put(operation, &output)
     return answer(output) { Rendering.operation(operation).encoded() }
+  }
+
+  private func checkRoom(forOperationOf principal: String) throws(Refusal) {
+    guard operations.running.count < OperationTable.mostRunning else {
+      throw .quota(.operation, count: operations.running.count)
+    }
+    if access.rights(of: principal).hasEverywhere(.operator) { return }
+    let own = operations.running.count { operations[$0]?.creator == principal }
+    guard own < OperationTable.mostRunningOfOne else { throw .quota(.operation, count: own) }
   }
 
   /// Refuses what an operation names wrongly. A dry run asks this too.

@@ -55,8 +55,11 @@ extension StateMachine {
   private mutating func touch(
     _ step: OperationStepCommand, for operation: inout OperationRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    for id in step.executions where touch(id, for: &operation, &output) != nil {
-      operation.skipped += 1
+    for id in step.executions {
+      let hasChanged = executions.slot(of: id).map {
+        executions[$0].briefState & step.liveStates == 0
+      }
+      if hasChanged == true || touch(id, for: &operation, &output) != nil { operation.skipped += 1 }
     }
     return true
   }
@@ -76,9 +79,6 @@ extension StateMachine {
     guard let slot = executions.slot(of: id),
       mayChange(job: jobs[job: executions[slot].job].id, operation)
     else { return notLive(id, id.text) }
-    guard operation.spec.kind == .cancel || executions[slot].phase == .waiting else {
-      return .executionLive(id, state: .running)
-    }
     if operation.spec.kind == .reprioritize {
       setPriority(slot, operation.spec.priority, &output)
     } else {

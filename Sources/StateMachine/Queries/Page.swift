@@ -19,8 +19,10 @@ struct Page: Sendable {
   /// A hash of filter and order. A token is only valid for the list that it was created for.
   private var list: Hash128
 
+  /// - Parameter name: see `StateMachine.listName`.
   init(
-    _ size: UInt32, _ token: String, _ filter: String, _ order: String, fields: [Filter.Field],
+    of name: String = "", _ size: UInt32, _ token: String, _ filter: String, _ order: String,
+    fields: [Filter.Field],
     path: String = ""
   ) throws(Failure) {
     guard size <= Page.most else {
@@ -36,14 +38,16 @@ struct Page: Sendable {
       throw .field(
         "order_by", .fieldInvalid, "'\(order)' is no order: create_time or create_time desc")
     }
-    list = Hash128(of: Bytes("\(path)\u{0}\(filter)\u{0}\(isDescending)".utf8))
+    let request = "\(path)\u{0}\(filter)\u{0}\(isDescending)"
+    list = Hash128(of: Bytes((name.isEmpty ? request : "\(name)\u{1}\(request)").utf8))
     after = 0
-    if !token.isEmpty { after = try Page.key(token, list) }
+    if !token.isEmpty { after = try Page.key(token, [list, Hash128(of: Bytes(request.utf8))]) }
   }
 
-  private static func key(_ token: String, _ list: Hash128) throws(Failure) -> UInt64 {
+  private static func key(_ token: String, _ lists: [Hash128]) throws(Failure) -> UInt64 {
     guard token.utf8.count == 26, let key = RecordID(text: String(token.prefix(13))),
-      let check = RecordID(text: String(token.suffix(13))), check.rawValue == list.low
+      let check = RecordID(text: String(token.suffix(13))),
+      lists.contains(where: { $0.low == check.rawValue })
     else {
       throw .field(
         "page_token", .pageTokenInvalid,
@@ -105,4 +109,10 @@ struct Page: Sendable {
   static let mostExamined: UInt64 = 20_000
   /// Labels are in a record's stored message, which has to be decoded for each.
   static let mostLabelsRead = 5_000
+}
+
+extension StateMachine {
+  /// What tells a list's tokens from those of other lists. Before machine version 6 there may be nodes
+  /// that know only tokens without it, and these stay valid afterwards.
+  func listName(_ name: String) -> String { version >= StateMachine.listsVersion ? name : "" }
 }

@@ -25,7 +25,8 @@ extension StateMachine {
     _ request: ListSchedulesRequest, _ visibility: Visibility
   ) throws(Failure) -> QueryStep {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("schedules"), request.pageSize, request.pageToken, request.filter,
+      request.orderBy,
       fields: StateMachine.scheduleFields, path: request.job)
     guard !request.job.isEmpty else {
       let places = schedules.schedules.indices

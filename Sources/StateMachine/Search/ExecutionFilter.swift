@@ -63,6 +63,13 @@ struct ExecutionFilter: Sendable {
     states = states.filter(isKept)
   }
 
+  /// Those of `states` that are live, as in `LiveBrief.state`.
+  var liveStates: UInt8 {
+    (states.contains(.pending) ? LiveBrief.pending : 0)
+      | (states.contains(.running) ? LiveBrief.running : 0)
+      | (states.contains(.delayed) ? LiveBrief.delayed : 0)
+  }
+
   /// What the state alone says about a field.
   private static func value(_ field: ExecutionField, in state: ExecutionState) -> Filter.Value {
     switch field {

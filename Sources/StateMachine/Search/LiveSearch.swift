@@ -26,23 +26,16 @@ struct LiveSearch {
     }
     let isDescending = isDescending
     chunks.sort { isDescending ? $0.ids.most > $1.ids.most : $0.ids.least < $1.ids.least }
-    let labelBits = labels?.map(LiveBrief.bits(ofLabel:))
-    let jobBits = LiveSearch.bits(of: jobs)
-    let queueBits = LiveSearch.bits(of: queues)
+    let sieve = BriefSieve(jobs: jobs, queues: queues, labels: labels)
     for chunk in chunks where mayMatch(table.summary(of: chunk.number)) {
       let briefs = table.summary(of: chunk.number).briefs
-      // Rules most executions out by one comparison, if the search is for one label.
-      let shared = chunk.ids.least < labelsSince ? 0 : labelBits?.reduce(UInt32.max, &) ?? 0
       for step in briefs.indices {
         // Ids mostly grow with the place, so the first hits are the best.
         let place = isDescending ? briefs.count - 1 - step : step
         let brief = briefs[place]
-        guard brief.labels & shared == shared, brief.state & states != 0,
-          ids.contains(brief.id.rawValue),
-          jobBits >> UInt64(brief.job & 63) & 1 != 0,
-          queueBits >> UInt64(brief.queue & 63) & 1 != 0,
-          jobs?.contains(where: { UInt16(truncatingIfNeeded: $0) == brief.job }) ?? true,
-          brief.id < labelsSince || labelBits?.contains(where: { brief.labels & $0 == $0 }) ?? true
+        guard brief.state & states != 0,
+          brief.id < labelsSince || sieve.passes(labels: brief.labels),
+          ids.contains(brief.id.rawValue), sieve.passes(job: brief.job, queue: brief.queue)
         else { continue }
         let slot = ExecutionTable.slot(chunk: chunk.number, place: place)
         guard matches(table[slot]) else { continue }

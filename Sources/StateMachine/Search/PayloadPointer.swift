@@ -74,12 +74,40 @@ private struct JSONCursor {
     return true
   }
 
+  /// Compares while it unescapes: a payload may have a hundred thousand keys with escapes.
   private static func isKey(_ quoted: ArraySlice<UInt8>, _ wanted: Bytes) -> Bool {
-    guard quoted.count <= 6 * wanted.count + 2 else { return false }
-    guard quoted.contains(UInt8(ascii: "\\")) else {
-      return quoted.dropFirst().dropLast().elementsEqual(wanted)
+    var (rest, wanted) = (quoted.dropFirst().dropLast(), wanted[...])
+    while let byte = rest.popFirst() {
+      guard byte == UInt8(ascii: "\\") else {
+        if wanted.popFirst() != byte { return false }
+        continue
+      }
+      guard let scalar = escaped(&rest) else { return false }
+      for unit in scalar.utf8 where wanted.popFirst() != unit { return false }
     }
-    return (try? JSON(parsing: Bytes(quoted)))?.text?.utf8.elementsEqual(wanted) ?? false
+    return wanted.isEmpty
+  }
+
+  /// Reads what follows a backslash.
+  private static func escaped(_ rest: inout ArraySlice<UInt8>) -> Unicode.Scalar? {
+    switch rest.popFirst().map({ Unicode.Scalar($0) }) {
+    case "b": return "\u{8}"
+    case "f": return "\u{C}"
+    case "n": return "\n"
+    case "r": return "\r"
+    case "t": return "\t"
+    case "u":
+      guard let high = codeUnit(&rest) else { return nil }
+      guard (0xD800..<0xDC00).contains(high) else { return Unicode.Scalar(high) }
+      rest = rest.dropFirst(2)
+      return codeUnit(&rest).flatMap { Unicode.Scalar(0x10000 + (high & 0x3FF) << 10 + $0 & 0x3FF) }
+    case let other: return other
+    }
+  }
+
+  private static func codeUnit(_ rest: inout ArraySlice<UInt8>) -> UInt32? {
+    defer { rest = rest.dropFirst(4) }
+    return UInt32(String(decoding: rest.prefix(4), as: UTF8.self), radix: 16)
   }
 
   mutating func skipValue() -> ArraySlice<UInt8> {

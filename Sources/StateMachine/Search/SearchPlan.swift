@@ -111,7 +111,7 @@ extension StateMachine {
     if filter.onlyDeadLetters {
       choices.append(SearchPlan.Choice(indexes: [.deadLetters], size: UInt64(deadLetters.count)))
     } else {
-      live.states = filter.states.reduce(0) { $0 | StateMachine.briefState($1) }
+      live.states = filter.liveStates
     }
     if ended.count < ExecutionState.allCases.count(where: \.isTerminal) {
       let size = ended.reduce(0) { $0 + counts.ended($1) }
@@ -121,15 +121,6 @@ extension StateMachine {
     if !ended.isEmpty { plan.choices = choices.sorted { $0.size < $1.size } }
     addLive(live, to: &plan, most: most)
     return plan
-  }
-
-  private static func briefState(_ state: ExecutionState) -> UInt8 {
-    switch state {
-    case .pending: LiveBrief.pending
-    case .running: LiveBrief.running
-    case .delayed: LiveBrief.delayed
-    default: 0
-    }
   }
 
   private func chooseByJob(

@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 /// A label that a job has indexed.
@@ -17,6 +17,16 @@ struct DeclaredLabel: Sendable {
 }
 
 extension StateMachine {
+  /// The labels of an ended execution without those that came from its payload, for a requeue that
+  /// replaces the payload.
+  public func ownLabels(of source: RequeueSource) -> [Label] {
+    guard let job = jobs.slot(of: source.job) else { return source.labels }
+    let taken = DeclaredLabel.all(of: jobs[version: jobs[job: job].current].definition).compactMap {
+      declared in declared.pointer?.label(in: source.payload).map { Label(declared.key, $0) }
+    }
+    return source.labels.filter { !taken.contains($0) }
+  }
+
   /// Gives a new execution the labels that its job takes from the payload.
   /// - Returns: the hashes of its labels that are indexed.
   mutating func indexLabels(
@@ -57,12 +67,8 @@ extension NewExecution {
       labels = (0..<record.items()).map { _ in Label(record.text(), record.text()) }
       encodedLabels = []
     }
-    if let place = labels.firstIndex(where: { $0.key.utf8.elementsEqual(key.utf8) }) {
-      // A requeue brings the labels of the old payload, which it may have replaced.
-      if origin == .requeue { labels[place] = Label(key, value) }
-    } else {
-      let place = labels.firstIndex { key.utf8.lexicographicallyPrecedes($0.key.utf8) }
-      labels.insert(Label(key, value), at: place ?? labels.count)
-    }
+    if labels.contains(where: { $0.key.utf8.elementsEqual(key.utf8) }) { return }
+    let place = labels.firstIndex { key.utf8.lexicographicallyPrecedes($0.key.utf8) }
+    labels.insert(Label(key, value), at: place ?? labels.count)
   }
 }

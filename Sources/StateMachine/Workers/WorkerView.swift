@@ -100,7 +100,7 @@ extension Rendering {
 extension StateMachine {
   func listWorkers(_ request: ListWorkersRequest) throws(Failure) -> QueryStep {
     let page = try Page(
-      request.pageSize, request.pageToken, request.filter, request.orderBy,
+      of: listName("workers"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: ["name", .init("draining", .flag), .init("create_time", .time), "labels."])
     let selected = page.select(
       sessions.sessions.indices, key: { self.sessions[$0].id.rawValue },
