@@ -60,7 +60,7 @@ import Units
     let cases: [(Messages.Method, any WireMessage, String)] = [
       (
         cancel, CancelExecutionsRequest(selection: Selection(filter: " ")),
-        "selection: give ids or a filter"
+        "selection.ids: give ids or a filter"
       ),
       (
         cancel, CancelExecutionsRequest(selection: Selection(filter: "job")),

@@ -551,6 +551,8 @@ OPERATIONS: list[Case] = [
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
     ("ExecutionService.RequeueExecutions", "EXECUTION_LIVE"),
+    # Payloads are checked before there is a command.
+    ("ExecutionService.Enqueue", "SCHEMA_MISMATCH"),
     # Whether another change is in progress is checked before there is a command.
     ("ClusterService.AddMember", "CHANGE_IN_PROGRESS"),
     ("ClusterService.PromoteMember", "CHANGE_IN_PROGRESS"),

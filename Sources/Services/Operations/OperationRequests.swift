@@ -60,7 +60,7 @@ enum OperationRequests {
     // An unset variable in a script must not select everything.
     guard !ids.isEmpty || !filter.allSatisfy(\.isWhitespace) else {
       throw .field(
-        "selection", .fieldInvalid, "give ids or a filter; 'state:*' selects all executions")
+        "selection.ids", .fieldInvalid, "give ids or a filter; 'state:*' selects all executions")
     }
     guard ids.isEmpty || filter.isEmpty else {
       throw Refusal.exclusive("selection.filter", other: "selection.ids").clientFailure

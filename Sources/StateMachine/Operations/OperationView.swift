@@ -77,7 +77,9 @@ extension Rendering {
       message.endTime = record.updated
     } else if record.handled > 0 {
       let each = (record.updated - record.created).microseconds / Int64(clamping: record.handled)
-      message.estimate = .microseconds(each) * Int64(clamping: message.total - record.handled)
+      message.estimate =
+        max(.microseconds(each), record.spec.backfill.spacing)
+        * Int64(clamping: message.total - record.handled)
     }
     return message
   }
