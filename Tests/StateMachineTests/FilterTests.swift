@@ -13,6 +13,7 @@ import Units
   @Test(arguments: [
     ("a=1 OR b=1 AND c=1", ["ac", "bc", "abc"]),
     ("a=1 OR (b=1 AND c=1)", ["a", "ab", "ac", "bc", "abc"]),
+    ("a != '1' AND b != \"1\"", ["", "c"]),
     ("NOT (a=1 OR b=1)", ["", "c"]), ("-(a=1 AND b=1) AND c=1", ["c", "ac", "bc"]),
     ("NOT a=1 AND\n\t-b=1 AND((c=1))", ["c"]),
   ])

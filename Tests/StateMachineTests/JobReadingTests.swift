@@ -50,4 +50,16 @@ import Units
     enabled.enabled = true
     #expect(JobReading.changed(base, enabled).isEmpty)
   }
+
+  @Test func maskMayNameTheTimeoutOrTheRetriesAlone() throws {
+    var (base, new) = (Job(name: "a"), Job(name: "a"))
+    base.retry = RetryPolicy(retries: 1, delay: .seconds(9))
+    (new.retry, new.timeouts) = (RetryPolicy(retries: 7), Timeouts(attempt: .seconds(5)))
+    let mask = ["retry.retries", "timeouts.attempt"]
+    let merged = try JobReading.merge(base, new, mask)
+    #expect(
+      merged.retry == RetryPolicy(retries: 7, delay: .seconds(9)) && merged.timeouts == new.timeouts
+    )
+    #expect(throws: Refusal.self) { try JobReading.merge(base, new, mask, at: 5) }
+  }
 }

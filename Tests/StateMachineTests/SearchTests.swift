@@ -181,6 +181,31 @@ import Units
     }
   }
 
+  @Test func jobAndScheduleAreNamedAsElsewhere() throws {
+    var node = SingleNode.withTwoTeams()
+    for team in ["ours", "theirs"] {
+      node.send(.triggerSchedule, TriggerScheduleRequest(schedule: team))
+    }
+    let schedule = node.machine.allSchedules[0]
+    for filter in [
+      "schedule = ours/default", "schedule != theirs/default", "schedule = \(schedule.id)",
+      "job = \(schedule.job)", "job = \(schedule.job) OR job = ours",
+    ] {
+      let found = try ExecutionListTests.pages(node, ListExecutionsRequest(filter: filter))
+      #expect(found.flatMap(\.executions).map(\.job) == ["ours"], "\(filter)")
+    }
+  }
+
+  @Test func hiddenJobIsSearchedLikeAnAbsentOne() throws {
+    var node = SingleNode.withTwoTeams()
+    node.grant("vic", .viewer, Binding(modules: ["ours"]))
+    for _ in 0..<5 { try node.batch(Array(repeating: EnqueueRequest(job: "theirs"), count: 1_000)) }
+    let answers = ["theirs", "nosuch"].map {
+      node.query(.listExecutions, ListExecutionsRequest(filter: "job = \($0)"), by: "vic")
+    }
+    #expect(answers == [.success([]), .success([])])
+  }
+
   @Test func replacedPayloadTakesItsLabelsAlong() throws {
     var node = SingleNode()
     _ = node.job("a") {

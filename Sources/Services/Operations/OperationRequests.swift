@@ -108,8 +108,12 @@ enum OperationRequests {
     guard start < backfill.end else {
       throw Refusal.endsBeforeStart("range.end_time").clientFailure
     }
-    guard start > .epoch, backfill.end - start <= .hours(24 * mostDays) else {
-      throw .field("range", .fieldInvalid, "a backfill covers at most \(mostDays) days since 1970")
+    guard start > .epoch else {
+      throw .field(
+        "range.start_time", .fieldInvalid, "\(start) is too early: begin after 1970-01-01")
+    }
+    guard backfill.end - start <= .hours(24 * mostDays) else {
+      throw .field("range", .fieldInvalid, "it is longer than \(mostDays) days: split it")
     }
     switch request.overlap {
     case .unspecified, .bufferAll: backfill.overlap = .bufferAll

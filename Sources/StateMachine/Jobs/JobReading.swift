@@ -181,6 +181,20 @@ enum JobReading {
     }
   }
 
+  /// Copies the part of a field that the REST API calls `timeout` or `retries`; false for other paths.
+  private static func copyPart(_ path: String, of new: Job, to job: inout Job) -> Bool {
+    switch path {
+    case "timeouts.attempt":
+      job.timeouts = job.timeouts ?? Timeouts()
+      job.timeouts?.attempt = new.timeouts?.attempt
+    case "retry.retries":
+      job.retry = job.retry ?? RetryPolicy()
+      job.retry?.retries = new.retry?.retries
+    default: return false
+    }
+    return true
+  }
+
   /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
   static func merge(
     _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
@@ -188,6 +202,7 @@ enum JobReading {
     if mask.isEmpty { return new }
     var job = base
     for path in mask where path != "name" {
+      if version >= StateMachine.listsVersion, copyPart(path, of: new, to: &job) { continue }
       guard let field = Field(rawValue: path), field.exists(at: version) else {
         throw .notUpdatable(.job, path: path)
       }

@@ -143,7 +143,8 @@ struct FilterParser {
 
   private mutating func value() throws(Failure) -> String {
     guard position < bytes.count else { throw refuse("a value is expected") }
-    guard bytes[position] == UInt8(ascii: "\"") else {
+    let quote = bytes[position]
+    guard quote == UInt8(ascii: "\"") || quote == UInt8(ascii: "'") else {
       let text = plain()
       if text.isEmpty { throw refuse("a value is expected") }
       return text
@@ -153,7 +154,7 @@ struct FilterParser {
     while position < bytes.count {
       let byte = bytes[position]
       position += 1
-      if byte == UInt8(ascii: "\"") { return String(decoding: text, as: UTF8.self) }
+      if byte == quote { return String(decoding: text, as: UTF8.self) }
       if byte == UInt8(ascii: "\\"), position < bytes.count {
         text.append(bytes[position])
         position += 1

@@ -27,6 +27,17 @@ extension Filter.Term {
   var executionField: ExecutionField { ExecutionField(rawValue: place) ?? .label }
   var labelKey: Substring { field.dropFirst("labels.".count) }
   var isEquality: Bool { op == .equal && !isNegated }
+
+  func names(_ id: RecordID) -> Bool { text.utf8.count == 13 && text == id.text }
+}
+
+extension NewExecutionRecord {
+  /// Its schedule as an id, as `job/name` or as a name: whichever `text` is.
+  fileprivate func schedule(spelledLike text: String) -> String {
+    if schedule == .none { return "" }
+    if text.utf8.count == 13, text == schedule.text { return text }
+    return text.utf8.contains(UInt8(ascii: "/")) ? "\(jobName)/\(scheduleName)" : scheduleName
+  }
 }
 
 /// Which executions a list or an operation is about: a filter, and what the request says besides.
@@ -109,7 +120,7 @@ struct ExecutionFilter: Sendable {
     }
     if !queue.isEmpty, fails(execution.queue.map { $0 == queue }) { return false }
     if !schedule.isEmpty,
-      fails(execution.creation.map { $0.scheduleName == schedule || $0.schedule.text == schedule })
+      fails(execution.creation.map { $0.schedule(spelledLike: schedule) == schedule })
     {
       return false
     }
@@ -130,9 +141,10 @@ struct ExecutionFilter: Sendable {
     let value: Filter.Value? =
       switch field {
       case .state: nil
+      case .job where term.names(execution.job): .text(term.text)
       case .job: (jobNames[execution.job] ?? execution.creation?.jobName).map { .text($0) }
       case .queue: execution.queue.map { .text($0) }
-      case .schedule: execution.creation.map { .text($0.scheduleName) }
+      case .schedule: execution.creation.map { .text($0.schedule(spelledLike: term.text)) }
       case .priority: execution.priority.map { .number(UInt64($0)) }
       // The execution's own record does not show that it was requeued or discarded.
       case .deadLetter: execution.parts.contains(.deadLetter) ? .flag(execution.isDeadLetter) : nil

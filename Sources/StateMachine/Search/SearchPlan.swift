@@ -133,9 +133,21 @@ extension StateMachine {
       choices.append(SearchPlan.Choice(indexes: [.job(job)], size: size(slots)))
     } else if let terms = plan.filter.alternatives(.job).first {
       let names = Set(terms.map(\.text)).sorted()
-      let slots = names.compactMap { jobs.slot(named: $0) }
+      let visibility = plan.filter.visibility
+      // A job that the caller may not see must not show in how long a search takes.
+      let found = names.map { name in
+        jobs.slot(nameOrID: name).flatMap { visibility.shows(job: jobs[job: $0].id) ? $0 : nil }
+      }
+      let slots = Set(found.compactMap(\.self)).sorted()
+      if visibility.isLimited {
+        // Nor does it see what is left of deleted jobs.
+        plan.filter.onlyNamedJobsSince = RecordID.none
+      } else {
+        let mayNameDeletedID = zip(names, found).contains { $1 == nil && RecordID(text: $0) != nil }
+        if mayNameDeletedID { return }
+        plan.names = zip(names, found).map { ($0, $1.map { jobs[job: $0].id }) }
+      }
       live.jobs = slots
-      plan.names = names.map { ($0, jobs.slot(named: $0).map { jobs[job: $0].id }) }
       for slot in slots { plan.filter.jobNames[jobs[job: slot].id] = jobs[job: slot].name }
       choices.append(
         SearchPlan.Choice(
