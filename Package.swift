@@ -11,6 +11,13 @@ let strict: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
+/// For a target whose `_read` accessors yield large structs. Without optimization, this pass of Swift 6.3
+/// releases a copy of a yielded field through the accessor's frame, after that frame is freed.
+let yieldsLargeStructs: [SwiftSetting] = [
+  .unsafeFlags(
+    ["-Xfrontend", "-disable-large-loadable-types-reg2mem"], .when(configuration: .debug))
+]
+
 let nio: [Target.Dependency] = [
   .product(name: "NIOCore", package: "swift-nio"),
   .product(name: "NIOPosix", package: "swift-nio"),
@@ -39,8 +46,12 @@ let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 
 /// A target of the layers below the programs. `TidyTests` checks that it imports only its dependencies.
-func module(_ name: String, _ dependencies: [Target.Dependency], exclude: [String] = []) -> Target {
-  .target(name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict)
+func module(
+  _ name: String, _ dependencies: [Target.Dependency], exclude: [String] = [],
+  settings: [SwiftSetting] = []
+) -> Target {
+  .target(
+    name: name, dependencies: dependencies, exclude: exclude, swiftSettings: strict + settings)
 }
 
 func systemModule(_ name: String, pkgConfig: String, package: String) -> Target {
@@ -103,7 +114,8 @@ let package = Package(
     module("Cron", ["Units"]),
     module("JSONSchema", ["Units", "Messages"]),
     module(
-      "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"]),
+      "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"],
+      settings: yieldsLargeStructs),
     module("Scheduler", ["StateMachine", "Cron", "Units", "Messages", heap]),
     module(
       "Replica",
