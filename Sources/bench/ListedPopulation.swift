@@ -46,11 +46,11 @@ struct ListedPopulation: Sendable {
   /// - Parameter state: that all executions are in.
   func filters(state: String, _ client: HabitClient) async throws -> [(name: String, text: String)]
   {
-    let oldest = ListExecutionsRequest(pageSize: 1, orderBy: "create_time asc", job: "\(name)-50")
+    let oldest = ListExecutionsRequest(pageSize: 1, orderBy: "create_time asc", job: "\(name)-7")
     let page = try ListExecutionsResponse(
       decoding: try await client.read(Methods.ExecutionService.listExecutions, oldest.encoded()))
     guard let early = page.executions.first?.createTime else {
-      throw BenchFailure("the job \(name)-50 has no execution")
+      throw BenchFailure("the job \(name)-7 has no execution")
     }
     return [
       ("no filter", ""), ("state of all", "state = \(state)"),
