@@ -51,6 +51,8 @@ enum Comments {
     carillon.v1.ItemError What went wrong with one item, as a call would have said it.
     carillon.v1.ItemError.code gRPC's code.
     carillon.v1.ItemError.reason The stable upper-case reason.
+    carillon.v1.AccessService.SignIn Makes a token for the caller's own principal, so that a browser need not keep the caller's. It ends after twelve hours, and at the latest with the token that made it.
+    carillon.v1.AccessService.SignOut Revokes the caller's token, which SignIn must have made.
     carillon.v1.AccessService.EnableAccess Switches access control on, and makes an admin with a token in the same step.
     carillon.v1.AccessService.DisableAccess Tokens, bindings and audit events stay.
     carillon.v1.AccessService.CheckAccess Whether a call is permitted under access control, also while that is off.
@@ -59,6 +61,7 @@ enum Comments {
     carillon.v1.Token.expire_time Absent for a subject without a lifetime: its certificate has an end.
     carillon.v1.Token.subject As `clusterctl cert show -o json` prints it.
     carillon.v1.Token.previous_expire_time After a rotation: until when the secret before it serves.
+    carillon.v1.Token.parent Of a token that SignIn made: the id of the token that it ends with.
     carillon.v1.CreateTokenRequest.lifetime 90 days by default, ten years at most.
     carillon.v1.CreateTokenRequest.secret_hash SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes no second token. Empty with `token.subject`.
     carillon.v1.CreateTokenRequest.binding Made in the same step, or neither is.
@@ -76,6 +79,8 @@ enum Comments {
     carillon.v1.Binding.Quota.streams Open streams and long polls.
     carillon.v1.Binding.Quota.bytes_per_second Of what the principal sends.
     carillon.v1.CreateBindingRequest.binding Replaces the principal's binding of the same name.
+    carillon.v1.SignInRequest.secret_hash As in `CreateTokenRequest`.
+    carillon.v1.SignInRequest.ticket Makes a token for a link instead: it serves for two minutes, and for one SignIn only.
     carillon.v1.WhoAmIResponse.means By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
     carillon.v1.EnableAccessRequest.principal Becomes an admin; `admin` by default.
     carillon.v1.EnableAccessRequest.secret_hash Of that admin's token, as in `CreateTokenRequest`.
@@ -141,6 +146,7 @@ enum Comments {
     carillon.v1.ListLogsRequest.attempt 0 is the newest.
     carillon.v1.ListLogsRequest.tail From the end backwards.
     carillon.v1.ListLogsResponse.open More may come: the attempt is open.
+    carillon.v1.ListLogsResponse.follow_position With `tail`, on the first page: the `position` at which FollowExecution goes on after the last line.
     carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
     carillon.v1.FollowExecutionRequest.children Follows an execution's children too.
     carillon.v1.FollowExecutionResponse.position Give it back as `position` to go on right after this one.
@@ -149,7 +155,7 @@ enum Comments {
     carillon.v1.ListOutcomesResponse.minutes Oldest first, without those in which nothing ended.
     carillon.v1.GetFlowResponse.nodes Parents before children.
     carillon.v1.ScheduleService.Forecast What will run when, with usual durations.
-    carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges.
+    carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges, newest first.
     carillon.v1.Schedule.at_time Once.
     carillon.v1.Schedule.zone IANA name; empty is UTC.
     carillon.v1.Schedule.enabled Absent is true.
@@ -166,6 +172,7 @@ enum Comments {
     carillon.v1.Schedule.to_be_computed Without a next due time until the leader has computed it.
     carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
     carillon.v1.Pause Why something stands still, who said so and until when.
+    carillon.v1.Pause.until_time Only a freeze has an end.
     carillon.v1.GetScheduleRequest.schedule Id, or `name` where it is unique, or `job/name`.
     carillon.v1.TriggerScheduleRequest.overlap Instead of the schedule's own.
     carillon.v1.TriggerScheduleResponse.execution Empty where the overlap policy left it out.
@@ -189,21 +196,27 @@ enum Comments {
     carillon.v1.PreviewScheduleResponse.Item.local Local time with the zone's abbreviation, for people: `Sun 2027-03-28 03:00 CEST`.
     carillon.v1.PreviewScheduleResponse.Item.note What a transition of the zone did to it.
     carillon.v1.Skip.on What stood in the way.
-    carillon.v1.Skip.made_up_by The backfill that made it up.
+    carillon.v1.Skip.made_up_by The execution that stands for it, or the backfill that made it up.
     carillon.v1.Calendar Days on which schedules that name it do not fire.
     carillon.v1.Calendar.days `2027-12-24`, or `12-24` for every year.
     carillon.v1.QueueService.UpdateQueue Makes it where it is new.
     carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
+    carillon.v1.QueueService.Freeze Nothing of its scope starts until it ends; what runs goes on.
     carillon.v1.Queue.concurrency Running at once; 0 is without limit.
     carillon.v1.Queue.depth_limit In all; 0 is 10,000,000.
     carillon.v1.Queue.aging One priority higher for each such span waited; absent is never.
     carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
     carillon.v1.Queue.pending Output only.
-    carillon.v1.Queue.Depth What waits, by reason.
+    carillon.v1.Queue.Depth What waits, by reason. Only in reads.
     carillon.v1.Pool Named units that executions share, whatever their job.
     carillon.v1.Pool.units_in_use Output only.
     carillon.v1.FreezeRequest.filter Over names and labels of the scope.
+    carillon.v1.FreezeRequest.until_time Absent: until Unfreeze.
     carillon.v1.FreezeRecord A freeze in force or gone; what it left out is a range with its id.
+    carillon.v1.FreezeRecord.end_time Absent while it is in force.
+    carillon.v1.FreezeRecord.ended_by Empty if it ended by itself.
+    carillon.v1.FreezeRecord.left_out Due times.
+    carillon.v1.FreezeRecord.touches How many schedules and queues it stopped when it began.
     carillon.v1.UnfreezeRequest.make_up Make up what it left out.
     carillon.v1.ClusterService.AddMember Announces a node: its name and its address are kept for it, and it is let in when it asks.
     carillon.v1.ClusterService.ReplaceMember Another node for one of the voters: a learner first, then in its place by one joint change. The answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
@@ -219,6 +232,7 @@ enum Comments {
     carillon.v1.ClusterMember.free_bytes On the file system of its data directory.
     carillon.v1.ClusterMember.slow_turns Turns of its event loop that took over 10 ms, since its start, by the method or command that took most of each.
     carillon.v1.ClusterMember.certificate_end_time When the node's certificate ends.
+    carillon.v1.ClusterMember.console_url Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
     carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
     carillon.v1.ClusterStatus.leader Empty where none is known.
     carillon.v1.ClusterStatus.tolerates Voters that may still be lost.

@@ -19,12 +19,14 @@ public struct Token: WireMessage {
   public var subject: String = ""
   /// After a rotation: until when the secret before it serves.
   public var previousExpireTime: Instant?
+  /// Of a token that SignIn made: the id of the token that it ends with.
+  public var parent: String = ""
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -35,6 +37,7 @@ public struct Token: WireMessage {
     self.revoked = revoked
     self.subject = subject
     self.previousExpireTime = previousExpireTime
+    self.parent = parent
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -246,6 +249,25 @@ public struct DeleteBindingRequest: WireMessage {
     self.binding = binding
     self.expectedVersion = expectedVersion
   }
+
+  public init() {}
+}
+
+public struct SignInRequest: WireMessage {
+  /// As in `CreateTokenRequest`.
+  public var secretHash: Bytes = []
+  /// Makes a token for a link instead: it serves for two minutes, and for one SignIn only.
+  public var ticket: Bool = false
+
+  public init(secretHash: Bytes = [], ticket: Bool = false) {
+    self.secretHash = secretHash
+    self.ticket = ticket
+  }
+
+  public init() {}
+}
+
+public struct SignOutRequest: WireMessage {
 
   public init() {}
 }
@@ -496,6 +518,7 @@ extension Token: @unsafe Carried {
     self.revoked = unsafe c.pointee.revoked != 0
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.previous_expire_time != nil { self.previousExpireTime = try unsafe Reading.instant(c.pointee.previous_expire_time, "previous_expire_time") }
+    if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -530,6 +553,9 @@ extension Token: @unsafe Carried {
     if let previousExpireTime {
       unsafe c.pointee.previous_expire_time = Writing.instant(previousExpireTime)
     }
+    if !parent.isEmpty {
+      unsafe c.pointee.parent = Writing.bytes(parent)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -561,6 +587,7 @@ extension Token: @unsafe Carried {
     writer.field("revoked", revoked)
     writer.field("subject", subject)
     writer.field("previousExpireTime", previousExpireTime)
+    writer.field("parent", parent)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -1195,10 +1222,81 @@ extension DeleteBindingRequest: @unsafe Carried {
   }
 }
 
+extension SignInRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SignInRequest
+  public static var typeName: String { "carillon.v1.SignInRequest" }
+  public static var rules: MessageRules { MessageRules(37) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__sign_in_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
+    self.ticket = unsafe c.pointee.ticket != 0
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__sign_in_request__init(c)
+    if !secretHash.isEmpty {
+      unsafe c.pointee.secret_hash = Writing.bytes(secretHash)
+    }
+    unsafe c.pointee.ticket = ticket ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("ticket", ticket)
+    writer.endObject()
+  }
+}
+
+extension SignOutRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SignOutRequest
+  public static var typeName: String { "carillon.v1.SignOutRequest" }
+  public static var rules: MessageRules { MessageRules(38) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__sign_out_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+  }
+
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__sign_out_request__init(c)
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
+}
+
 extension WhoAmIRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(39) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -1230,7 +1328,7 @@ extension WhoAmIRequest: @unsafe Carried {
 extension WhoAmIResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(40) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -1291,7 +1389,7 @@ extension WhoAmIResponse: @unsafe Carried {
 extension EnableAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(41) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -1337,7 +1435,7 @@ extension EnableAccessRequest: @unsafe Carried {
 extension DisableAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(42) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -1369,7 +1467,7 @@ extension DisableAccessRequest: @unsafe Carried {
 extension AccessStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(41) }
+  public static var rules: MessageRules { MessageRules(43) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -1411,7 +1509,7 @@ extension AccessStatus: @unsafe Carried {
 extension CheckAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(42) }
+  public static var rules: MessageRules { MessageRules(44) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -1458,7 +1556,7 @@ extension CheckAccessRequest: @unsafe Carried {
 extension CheckAccessResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(43) }
+  public static var rules: MessageRules { MessageRules(45) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -1506,7 +1604,7 @@ extension CheckAccessResponse: @unsafe Carried {
 extension GetAccessReportRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(44) }
+  public static var rules: MessageRules { MessageRules(46) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -1538,7 +1636,7 @@ extension GetAccessReportRequest: @unsafe Carried {
 extension AccessReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(47) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -1605,7 +1703,7 @@ extension AccessReport: @unsafe Carried {
 extension AccessReport.Caller: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -1661,7 +1759,7 @@ extension AccessReport.Caller: @unsafe Carried {
 extension AccessReport.Session: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -1708,7 +1806,7 @@ extension AccessReport.Session: @unsafe Carried {
 extension AuditEvent: @unsafe Carried {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -1786,7 +1884,7 @@ extension AuditEvent: @unsafe Carried {
 extension ListAuditEventsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(51) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -1836,7 +1934,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
 extension ListAuditEventsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(52) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }

@@ -203,8 +203,10 @@ public struct ClusterMember: WireMessage {
   /// When the node's certificate ends.
   public var certificateEndTime: Instant?
   public var transport: ClusterMember.Transport = .unspecified
+  /// Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
+  public var consoleUrl: String = ""
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: Timeout? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: Timeout? = nil, roundTrip: Timeout? = nil, syncP99: Timeout? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified) {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: Timeout? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: Timeout? = nil, roundTrip: Timeout? = nil, syncP99: Timeout? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "") {
     self.name = name
     self.id = id
     self.role = role
@@ -244,6 +246,7 @@ public struct ClusterMember: WireMessage {
     self.slowTurns = slowTurns
     self.certificateEndTime = certificateEndTime
     self.transport = transport
+    self.consoleUrl = consoleUrl
   }
 
   public init() {}
@@ -689,7 +692,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -747,6 +750,7 @@ extension ClusterMember: @unsafe Carried {
     }
     if unsafe c.pointee.certificate_end_time != nil { self.certificateEndTime = try unsafe Reading.instant(c.pointee.certificate_end_time, "certificate_end_time") }
     self.transport = ClusterMember.Transport(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.transport.rawValue))
+    if unsafe c.pointee.console_url.len > 0 { self.consoleUrl = try unsafe Reading.text(c.pointee.console_url, "console_url") }
   }
 
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
@@ -815,6 +819,9 @@ extension ClusterMember: @unsafe Carried {
       unsafe c.pointee.certificate_end_time = Writing.instant(certificateEndTime)
     }
     unsafe c.pointee.transport = .init(rawValue: .init(truncatingIfNeeded: transport.rawValue))
+    if !consoleUrl.isEmpty {
+      unsafe c.pointee.console_url = Writing.bytes(consoleUrl)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -858,6 +865,7 @@ extension ClusterMember: @unsafe Carried {
     writer.field("slowTurns", slowTurns)
     writer.field("certificateEndTime", certificateEndTime)
     writer.field("transport", transport)
+    writer.field("consoleUrl", consoleUrl)
     writer.endObject()
   }
 }
@@ -865,7 +873,7 @@ extension ClusterMember: @unsafe Carried {
 extension GetStatusRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -900,7 +908,7 @@ extension GetStatusRequest: @unsafe Carried {
 extension ClusterStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1051,7 +1059,7 @@ extension ClusterStatus: @unsafe Carried {
 extension ListMembersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1083,7 +1091,7 @@ extension ListMembersRequest: @unsafe Carried {
 extension ListMembersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1129,7 +1137,7 @@ extension ListMembersResponse: @unsafe Carried {
 extension AddMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1180,7 +1188,7 @@ extension AddMemberRequest: @unsafe Carried {
 extension PromoteMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1223,7 +1231,7 @@ extension PromoteMemberRequest: @unsafe Carried {
 extension RemoveMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1266,7 +1274,7 @@ extension RemoveMemberRequest: @unsafe Carried {
 extension ReplaceMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1319,7 +1327,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
 extension ReplaceMemberResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1364,7 +1372,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
 extension TransferLeadershipRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1401,7 +1409,7 @@ extension TransferLeadershipRequest: @unsafe Carried {
 extension TransferLeadershipResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1446,7 +1454,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
 extension CheckConsistencyRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1481,7 +1489,7 @@ extension CheckConsistencyRequest: @unsafe Carried {
 extension CheckConsistencyResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -1527,7 +1535,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
 extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -1582,7 +1590,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
 extension ReleaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -1623,7 +1631,7 @@ extension ReleaseRequest: @unsafe Carried {
 extension ReleaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -1681,7 +1689,7 @@ extension ReleaseResponse: @unsafe Carried {
 extension UpdateZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -1724,7 +1732,7 @@ extension UpdateZonesRequest: @unsafe Carried {
 extension UpdateZonesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -1771,7 +1779,7 @@ extension UpdateZonesResponse: @unsafe Carried {
 extension UpdateZonesResponse.Move: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -1818,7 +1826,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
 extension GetZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -1850,7 +1858,7 @@ extension GetZonesRequest: @unsafe Carried {
 extension ZoneData: @unsafe Carried {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

@@ -252,7 +252,7 @@ public struct WaitOperationRequest: WireMessage {
 extension Operation: @unsafe Carried {
   typealias Carrier = Carillon__V1__Operation
   public static var typeName: String { "carillon.v1.Operation" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(53) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__operation()
   }
@@ -397,7 +397,7 @@ extension Operation: @unsafe Carried {
 extension GetOperationRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetOperationRequest
   public static var typeName: String { "carillon.v1.GetOperationRequest" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(54) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_operation_request()
   }
@@ -434,7 +434,7 @@ extension GetOperationRequest: @unsafe Carried {
 extension ListOperationsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOperationsRequest
   public static var typeName: String { "carillon.v1.ListOperationsRequest" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_request()
   }
@@ -484,7 +484,7 @@ extension ListOperationsRequest: @unsafe Carried {
 extension ListOperationsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOperationsResponse
   public static var typeName: String { "carillon.v1.ListOperationsResponse" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_operations_response()
   }
@@ -544,7 +544,7 @@ extension ListOperationsResponse: @unsafe Carried {
 extension CancelOperationRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelOperationRequest
   public static var typeName: String { "carillon.v1.CancelOperationRequest" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(57) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_operation_request()
   }
@@ -581,7 +581,7 @@ extension CancelOperationRequest: @unsafe Carried {
 extension WaitOperationRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WaitOperationRequest
   public static var typeName: String { "carillon.v1.WaitOperationRequest" }
-  public static var rules: MessageRules { MessageRules(56) }
+  public static var rules: MessageRules { MessageRules(58) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__wait_operation_request()
   }

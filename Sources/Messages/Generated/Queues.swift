@@ -17,7 +17,7 @@ public struct Queue: WireMessage {
     public init() {}
   }
 
-  /// What waits, by reason.
+  /// What waits, by reason. Only in reads.
   public struct Depth: WireMessage {
     public var reason: String = ""
     public var count: UInt64 = 0
@@ -321,9 +321,12 @@ public struct DeletePoolRequest: WireMessage {
 public struct FreezeRequest: WireMessage {
   public enum Scope: WireEnum {
     case unspecified
+    /// Due times are left out.
     case schedules
+    /// Executions wait.
     case queues
     case modules
+    /// Both; the default.
     case everything
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
@@ -368,6 +371,7 @@ public struct FreezeRequest: WireMessage {
   /// Over names and labels of the scope.
   public var filter: String = ""
   public var note: String = ""
+  /// Absent: until Unfreeze.
   public var untilTime: Instant?
   public var validateOnly: Bool = false
 
@@ -388,9 +392,13 @@ public struct FreezeRecord: WireMessage {
   public var scope: FreezeRequest.Scope = .unspecified
   public var filter: String = ""
   public var pause: Pause?
+  /// Absent while it is in force.
   public var endTime: Instant?
+  /// Empty if it ended by itself.
   public var endedBy: String = ""
+  /// Due times.
   public var leftOut: UInt64 = 0
+  /// How many schedules and queues it stopped when it began.
   public var touches: UInt64 = 0
 
   public init(id: String = "", scope: FreezeRequest.Scope = .unspecified, filter: String = "", pause: Pause? = nil, endTime: Instant? = nil, endedBy: String = "", leftOut: UInt64 = 0, touches: UInt64 = 0) {
@@ -450,7 +458,7 @@ public struct ListFreezesResponse: WireMessage {
 extension Queue: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
-  public static var rules: MessageRules { MessageRules(122) }
+  public static var rules: MessageRules { MessageRules(124) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue()
   }
@@ -602,7 +610,7 @@ extension Queue: @unsafe Carried {
 extension Queue.FairnessWeight: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
-  public static var rules: MessageRules { MessageRules(123) }
+  public static var rules: MessageRules { MessageRules(125) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__fairness_weight()
   }
@@ -642,7 +650,7 @@ extension Queue.FairnessWeight: @unsafe Carried {
 extension Queue.Depth: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
-  public static var rules: MessageRules { MessageRules(124) }
+  public static var rules: MessageRules { MessageRules(126) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__depth()
   }
@@ -687,7 +695,7 @@ extension Queue.Depth: @unsafe Carried {
 extension GetQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
-  public static var rules: MessageRules { MessageRules(125) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_queue_request()
   }
@@ -724,7 +732,7 @@ extension GetQueueRequest: @unsafe Carried {
 extension ListQueuesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
-  public static var rules: MessageRules { MessageRules(126) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_request()
   }
@@ -774,7 +782,7 @@ extension ListQueuesRequest: @unsafe Carried {
 extension ListQueuesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_response()
   }
@@ -834,7 +842,7 @@ extension ListQueuesResponse: @unsafe Carried {
 extension UpdateQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_queue_request()
   }
@@ -884,7 +892,7 @@ extension UpdateQueueRequest: @unsafe Carried {
 extension PauseQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_queue_request()
   }
@@ -931,7 +939,7 @@ extension PauseQueueRequest: @unsafe Carried {
 extension ResumeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_queue_request()
   }
@@ -968,7 +976,7 @@ extension ResumeQueueRequest: @unsafe Carried {
 extension PurgeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__purge_queue_request()
   }
@@ -1013,7 +1021,7 @@ extension PurgeQueueRequest: @unsafe Carried {
 extension ReprioritizeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reprioritize_queue_request()
   }
@@ -1061,7 +1069,7 @@ extension ReprioritizeQueueRequest: @unsafe Carried {
 extension Pool: @unsafe Carried {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(135) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool()
   }
@@ -1155,7 +1163,7 @@ extension Pool: @unsafe Carried {
 extension CreatePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(136) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_pool_request()
   }
@@ -1197,7 +1205,7 @@ extension CreatePoolRequest: @unsafe Carried {
 extension GetPoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_pool_request()
   }
@@ -1234,7 +1242,7 @@ extension GetPoolRequest: @unsafe Carried {
 extension ListPoolsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_request()
   }
@@ -1284,7 +1292,7 @@ extension ListPoolsRequest: @unsafe Carried {
 extension ListPoolsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_response()
   }
@@ -1329,7 +1337,7 @@ extension ListPoolsResponse: @unsafe Carried {
 extension UpdatePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(140) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_pool_request()
   }
@@ -1379,7 +1387,7 @@ extension UpdatePoolRequest: @unsafe Carried {
 extension DeletePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_pool_request()
   }
@@ -1422,7 +1430,7 @@ extension DeletePoolRequest: @unsafe Carried {
 extension FreezeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_request()
   }
@@ -1475,7 +1483,7 @@ extension FreezeRequest: @unsafe Carried {
 extension FreezeRecord: @unsafe Carried {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_record()
   }
@@ -1543,7 +1551,7 @@ extension FreezeRecord: @unsafe Carried {
 extension UnfreezeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__unfreeze_request()
   }
@@ -1583,7 +1591,7 @@ extension UnfreezeRequest: @unsafe Carried {
 extension ListFreezesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_request()
   }
@@ -1626,7 +1634,7 @@ extension ListFreezesRequest: @unsafe Carried {
 extension ListFreezesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_response()
   }

@@ -313,6 +313,8 @@ public enum Registry {
     Selection.self,
     SetLogLevelRequest.self,
     Settings.self,
+    SignInRequest.self,
+    SignOutRequest.self,
     Skip.self,
     SkipDueTimesRequest.self,
     SubscribeRequest.self,

@@ -97,6 +97,18 @@ void   carillon__v1__delete_binding_request__init
   static const Carillon__V1__DeleteBindingRequest init_value = CARILLON__V1__DELETE_BINDING_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__sign_in_request__init
+                     (Carillon__V1__SignInRequest         *message)
+{
+  static const Carillon__V1__SignInRequest init_value = CARILLON__V1__SIGN_IN_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__sign_out_request__init
+                     (Carillon__V1__SignOutRequest         *message)
+{
+  static const Carillon__V1__SignOutRequest init_value = CARILLON__V1__SIGN_OUT_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__who_am_irequest__init
                      (Carillon__V1__WhoAmIRequest         *message)
 {
@@ -232,7 +244,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__token__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[14] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[15] =
 {
   {
     "name",
@@ -355,6 +367,18 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[14]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "parent",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, parent),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -404,26 +428,27 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[14]
   },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
-  10,   /* field[10] = create_time */
-  13,   /* field[13] = creator */
+  11,   /* field[11] = create_time */
+  14,   /* field[14] = creator */
   5,   /* field[5] = expire_time */
   1,   /* field[1] = id */
-  12,   /* field[12] = labels */
+  13,   /* field[13] = labels */
   0,   /* field[0] = name */
+  10,   /* field[10] = parent */
   9,   /* field[9] = previous_expire_time */
   3,   /* field[3] = principal */
   7,   /* field[7] = revoked */
   4,   /* field[4] = role */
   8,   /* field[8] = subject */
-  11,   /* field[11] = update_time */
+  12,   /* field[12] = update_time */
   6,   /* field[6] = use_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__token__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 10 },
-  { 0, 14 }
+  { 16, 11 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -433,7 +458,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  14,
+  15,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
   2,  carillon__v1__token__number_ranges,
@@ -1388,6 +1413,75 @@ const ProtobufCMessageDescriptor carillon__v1__delete_binding_request__descripto
   carillon__v1__delete_binding_request__field_indices_by_name,
   1,  carillon__v1__delete_binding_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__delete_binding_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__sign_in_request__field_descriptors[2] =
+{
+  {
+    "secret_hash",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInRequest, secret_hash),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "ticket",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SignInRequest, ticket),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__sign_in_request__field_indices_by_name[] = {
+  0,   /* field[0] = secret_hash */
+  1,   /* field[1] = ticket */
+};
+static const ProtobufCIntRange carillon__v1__sign_in_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__sign_in_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SignInRequest",
+  "SignInRequest",
+  "Carillon__V1__SignInRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__SignInRequest),
+  2,
+  carillon__v1__sign_in_request__field_descriptors,
+  carillon__v1__sign_in_request__field_indices_by_name,
+  1,  carillon__v1__sign_in_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__sign_in_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+#define carillon__v1__sign_out_request__field_descriptors NULL
+#define carillon__v1__sign_out_request__field_indices_by_name NULL
+#define carillon__v1__sign_out_request__number_ranges NULL
+const ProtobufCMessageDescriptor carillon__v1__sign_out_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SignOutRequest",
+  "SignOutRequest",
+  "Carillon__V1__SignOutRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__SignOutRequest),
+  0,
+  carillon__v1__sign_out_request__field_descriptors,
+  carillon__v1__sign_out_request__field_indices_by_name,
+  0,  carillon__v1__sign_out_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__sign_out_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 #define carillon__v1__who_am_irequest__field_descriptors NULL

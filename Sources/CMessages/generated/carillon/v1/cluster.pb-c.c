@@ -243,7 +243,7 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__transport__descripto
   carillon__v1__cluster_member__transport__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[39] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[40] =
 {
   {
     "name",
@@ -713,6 +713,18 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "console_url",
+    45,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterMember, console_url),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
@@ -723,6 +735,7 @@ static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   23,   /* field[23] = clock_offset */
   9,   /* field[9] = committed */
   27,   /* field[27] = connections */
+  39,   /* field[39] = console_url */
   35,   /* field[35] = disk */
   30,   /* field[30] = draining */
   28,   /* field[28] = first_index */
@@ -759,7 +772,7 @@ static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[2 + 1
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 39 }
+  { 0, 40 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -769,7 +782,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  39,
+  40,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
   2,  carillon__v1__cluster_member__number_ranges,

@@ -3747,7 +3747,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__list_logs_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_descriptors[7] =
 {
   {
     "lines",
@@ -3821,9 +3821,22 @@ static const ProtobufCFieldDescriptor carillon__v1__list_logs_response__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "follow_position",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListLogsResponse, follow_position),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_logs_response__field_indices_by_name[] = {
   4,   /* field[4] = dropped_bytes */
+  6,   /* field[6] = follow_position */
   0,   /* field[0] = lines */
   1,   /* field[1] = next_page_token */
   5,   /* field[5] = open */
@@ -3833,7 +3846,7 @@ static const unsigned carillon__v1__list_logs_response__field_indices_by_name[] 
 static const ProtobufCIntRange carillon__v1__list_logs_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
 {
@@ -3843,7 +3856,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_logs_response__descriptor =
   "Carillon__V1__ListLogsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ListLogsResponse),
-  6,
+  7,
   carillon__v1__list_logs_response__field_descriptors,
   carillon__v1__list_logs_response__field_indices_by_name,
   1,  carillon__v1__list_logs_response__number_ranges,

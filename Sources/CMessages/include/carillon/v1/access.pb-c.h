@@ -35,6 +35,8 @@ typedef struct Carillon__V1__CreateBindingRequest Carillon__V1__CreateBindingReq
 typedef struct Carillon__V1__ListBindingsRequest Carillon__V1__ListBindingsRequest;
 typedef struct Carillon__V1__ListBindingsResponse Carillon__V1__ListBindingsResponse;
 typedef struct Carillon__V1__DeleteBindingRequest Carillon__V1__DeleteBindingRequest;
+typedef struct Carillon__V1__SignInRequest Carillon__V1__SignInRequest;
+typedef struct Carillon__V1__SignOutRequest Carillon__V1__SignOutRequest;
 typedef struct Carillon__V1__WhoAmIRequest Carillon__V1__WhoAmIRequest;
 typedef struct Carillon__V1__WhoAmIResponse Carillon__V1__WhoAmIResponse;
 typedef struct Carillon__V1__EnableAccessRequest Carillon__V1__EnableAccessRequest;
@@ -80,6 +82,7 @@ struct  Carillon__V1__Token
   protobuf_c_boolean revoked;
   ProtobufCBinaryData subject;
   Google__Protobuf__Timestamp *previous_expire_time;
+  ProtobufCBinaryData parent;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -88,7 +91,7 @@ struct  Carillon__V1__Token
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateTokenRequest
@@ -260,6 +263,26 @@ struct  Carillon__V1__DeleteBindingRequest
 #define CARILLON__V1__DELETE_BINDING_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_binding_request__descriptor) \
     , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__SignInRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData secret_hash;
+  protobuf_c_boolean ticket;
+};
+#define CARILLON__V1__SIGN_IN_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__sign_in_request__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__SignOutRequest
+{
+  ProtobufCMessage base;
+};
+#define CARILLON__V1__SIGN_OUT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__sign_out_request__descriptor) \
+     }
 
 
 struct  Carillon__V1__WhoAmIRequest
@@ -488,6 +511,12 @@ void   carillon__v1__list_bindings_response__init
 /* Carillon__V1__DeleteBindingRequest methods */
 void   carillon__v1__delete_binding_request__init
                      (Carillon__V1__DeleteBindingRequest         *message);
+/* Carillon__V1__SignInRequest methods */
+void   carillon__v1__sign_in_request__init
+                     (Carillon__V1__SignInRequest         *message);
+/* Carillon__V1__SignOutRequest methods */
+void   carillon__v1__sign_out_request__init
+                     (Carillon__V1__SignOutRequest         *message);
 /* Carillon__V1__WhoAmIRequest methods */
 void   carillon__v1__who_am_irequest__init
                      (Carillon__V1__WhoAmIRequest         *message);
@@ -577,6 +606,12 @@ typedef void (*Carillon__V1__ListBindingsResponse_Closure)
 typedef void (*Carillon__V1__DeleteBindingRequest_Closure)
                  (const Carillon__V1__DeleteBindingRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__SignInRequest_Closure)
+                 (const Carillon__V1__SignInRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SignOutRequest_Closure)
+                 (const Carillon__V1__SignOutRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__WhoAmIRequest_Closure)
                  (const Carillon__V1__WhoAmIRequest *message,
                   void *closure_data);
@@ -640,6 +675,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__create_binding_request__de
 extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_bindings_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_binding_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__sign_in_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__sign_out_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_irequest__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__who_am_iresponse__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__enable_access_request__descriptor;

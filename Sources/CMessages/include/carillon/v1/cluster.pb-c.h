@@ -132,10 +132,11 @@ struct  Carillon__V1__ClusterMember
   Carillon__V1__Count **slow_turns;
   Google__Protobuf__Timestamp *certificate_end_time;
   Carillon__V1__ClusterMember__Transport transport;
+  ProtobufCBinaryData console_url;
 };
 #define CARILLON__V1__CLUSTER_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_member__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED }
+    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL} }
 
 
 struct  Carillon__V1__GetStatusRequest

@@ -613,10 +613,11 @@ struct  Carillon__V1__ListLogsResponse
   protobuf_c_boolean truncated;
   uint64_t dropped_bytes;
   protobuf_c_boolean open;
+  ProtobufCBinaryData follow_position;
 };
 #define CARILLON__V1__LIST_LOGS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_logs_response__descriptor) \
-    , 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0 }
+    , 0,NULL, {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL} }
 
 
 struct  Carillon__V1__FollowExecutionRequest
