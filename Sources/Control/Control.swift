@@ -16,7 +16,8 @@ struct Clusterctl: AsyncParsableCommand {
     version: Control.version,
     subcommands: [
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
-      QueueCommand.self, OperationCommand.self, EventCommand.self, ModuleCommand.self,
+      QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
+      EventCommand.self, ModuleCommand.self,
       WorkerCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,

@@ -22,6 +22,9 @@ extension Node {
   /// After a restore, until the hold is released: the timestamp of the backup.
   public var heldSince: Instant? { replicaBox?.read { $0.machine.heldSince } }
 
+  /// Those in force, newest first.
+  public var freezes: [FreezeRecord] { replicaBox?.read { $0.machine.freezesInForce } ?? [] }
+
   public var settings: MachineSettings? { replicaBox?.read { $0.machine.settings } }
 
   public func hasSession(_ session: RecordID) -> Bool {

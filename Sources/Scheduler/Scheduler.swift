@@ -67,7 +67,7 @@ public struct Scheduler: Sendable {
     for schedule in machine.dueSchedules(at: now, limit: Scheduler.mostDecisions) {
       guard dueTimes < Scheduler.mostDecisions else { break }
       let first = fires.count
-      decideDueTimes(of: schedule, machine.zones.hash, now, &fires)
+      decideDueTimes(of: schedule, in: machine, now, &fires)
       for fire in fires[first...] { dueTimes += max(1, fire.madeUp.count) }
     }
     // The fires of one schedule are already in order and stay so, because due times strictly grow.
@@ -78,19 +78,23 @@ public struct Scheduler: Sendable {
   }
 
   /// The decisions for one schedule: all missed due times as one range, then each late one on its
-  /// own.
+  /// own. A range ends where a freeze begins or ends, and the next call continues from there.
   private mutating func decideDueTimes(
-    of schedule: ScheduleState, _ zones: Hash128, _ now: Instant, _ fires: inout [FireCommand]
+    of schedule: ScheduleState, in machine: borrowing StateMachine, _ now: Instant,
+    _ fires: inout [FireCommand]
   ) {
     guard var due = schedule.next, due <= now else { return }
+    let zones = machine.zones.hash
     let oldest = now - schedule.lateness
     // Each fire may count as one run. Apply ignores fires above the limit of runs.
     var left =
       schedule.runs == 0
       ? Scheduler.mostLate : Int(clamping: schedule.runs - min(schedule.runs, schedule.fired))
     if due < oldest {
-      let range = missed(schedule, zones, from: due, before: oldest, now)
+      let bound = min(oldest, machine.freezeEdge(after: due))
+      let range = missed(schedule, zones, from: due, before: bound, now)
       fires.append(range)
+      guard range.next >= oldest else { return }
       left -= 1
       due = range.next
     }

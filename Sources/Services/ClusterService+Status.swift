@@ -121,6 +121,7 @@ extension ClusterService {
     }
     if report.role == .leader && theirs.term >= status.term {
       // The leader's figures count for the whole cluster.
+      status.freezes = theirs.freezes
       status.queues = theirs.queues
       status.executions = theirs.executions
       status.deadLetters = theirs.deadLetters
@@ -172,6 +173,7 @@ extension ClusterService {
     status.zones = node.zones?.release ?? ""
     status.changeInProgress = node.isChangingMembers
     for member in own.members + own.announced { status.members.append(describe(member, own)) }
+    status.freezes = node.freezes
     if let since = node.heldSince {
       status.held = true
       status.warnings.append(

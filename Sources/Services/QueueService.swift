@@ -3,7 +3,8 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.QueueService`: queues. `OperationService` has purges and changes of priority.
+/// `carillon.v1.QueueService`: queues and freezes. `OperationService` has purges and changes of
+/// priority.
 struct QueueService {
   let context: ServiceContext
 
@@ -14,5 +15,8 @@ struct QueueService {
     context.registerWrite(&router, Method.updateQueue, .updateQueue)
     context.registerWrite(&router, Method.pauseQueue, .pauseQueue)
     context.registerWrite(&router, Method.resumeQueue, .resumeQueue)
+    context.registerWrite(&router, Method.freeze, .freeze)
+    context.registerWrite(&router, Method.unfreeze, .unfreeze)
+    context.registerRead(&router, Method.listFreezes, .listFreezes)
   }
 }

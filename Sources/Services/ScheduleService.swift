@@ -38,6 +38,7 @@ struct ScheduleService {
     }
     context.registerRead(&router, Method.getSchedule, .getSchedule)
     context.registerRead(&router, Method.listSchedules, .listSchedules)
+    context.registerRead(&router, Method.listSkips, .listSkips)
     preview(&router, Method.previewSchedule)
   }
 

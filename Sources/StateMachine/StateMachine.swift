@@ -34,6 +34,7 @@ public struct StateMachine: Sendable {
   var jobs = JobTable()
   var queues = QueueTable()
   var schedules = ScheduleTable()
+  var freezes = FreezeTable()
   var sessions = SessionTable()
   var modules = ModuleTable()
   var events = EventState()

@@ -50,6 +50,10 @@ struct SchedulingLeader {
     for outcome in output.outcomes {
       if case .refused(let refusal) = outcome { refusals.append(refusal) }
     }
+    for change in output.changes where change.key.first == Keys.Kind.skip.rawValue {
+      skipRecords.removeAll { $0.key == change.key }
+      if let value = change.value { skipRecords.append(StoreRecord(key: change.key, value: value)) }
+    }
     for change in output.changes where change.key.first == Keys.Kind.creation.rawValue {
       guard let value = change.value,
         let creation = NewExecutionRecord(job: .none, id: .none, value)
@@ -61,6 +65,7 @@ struct SchedulingLeader {
   }
 
   var refusals: [Refusal] = []
+  var skipRecords: [StoreRecord] = []
   /// The executions that were created, in order.
   var creationRecords: [NewExecutionRecord] = []
 

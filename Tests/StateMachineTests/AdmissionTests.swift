@@ -130,6 +130,7 @@ import Units
     switch reason {
     case .notBefore: .notBefore
     case .held: .held
+    case .frozen: .frozen
     case .queuePaused: .queuePaused
     case .jobDisabled, .jobOutOfService: .jobDisabled
     case .jobLimit: .jobLimit

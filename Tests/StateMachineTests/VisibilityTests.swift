@@ -38,6 +38,7 @@ import Units
     return switch kind {
     case .getJob: [GetJobRequest(job: team.name)]
     case .getSchedule: [GetScheduleRequest(schedule: team.name)]
+    case .listSkips: [ListSkipsRequest(schedule: team.name)]
     case .listSchedules: [ListSchedulesRequest(job: team.name)]
     case .listExecutions: [ListExecutionsRequest(job: team.name)]
     case .getExecution, .requeueSource, .deletion:
@@ -53,7 +54,7 @@ import Units
     case .getOperation, .listOperations, .operationCount: []
     case .listJobs, .listQueues, .listEvents, .listModules, .listWorkers, .getWorker, .eventRange,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
-      .listAudit, .barrier:
+      .listAudit, .listFreezes, .barrier:
       []
     }
   }

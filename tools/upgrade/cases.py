@@ -547,6 +547,17 @@ OPERATIONS: list[Case] = [
     ("JobService.DeleteJob", "", {"job": "many-~", "live_executions": "CANCEL"}),
 ]
 
+# Served from machine version 7 on. Nothing is frozen, because the other blocks wait for their work.
+CONSOLE: list[Case] = [
+    ("QueueService.Freeze", "|UNIMPLEMENTED", {"note": "~", "scope": "QUEUES", "validate_only": True}),
+    ("QueueService.Freeze", "FIELD_INVALID|UNIMPLEMENTED", {"until_time": NEVER}),
+    ("QueueService.Freeze", "FIELD_INVALID|UNIMPLEMENTED", {"note": LONG}),
+    ("QueueService.Unfreeze", "NOT_FOUND|UNIMPLEMENTED", {"freeze": NO_ID}),
+    ("QueueService.Unfreeze", "ID_INVALID|UNIMPLEMENTED", {"freeze": "!"}),
+    ("AccessService.SignIn", "FIELD_INVALID|UNIMPLEMENTED", {"secret_hash": Text("x" * 32)}),
+    ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
+]
+
 # Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
@@ -563,12 +574,12 @@ NOT_KEPT = {
     ("ModuleService.RollbackModule", "VERSION_MISMATCH"),
     ("AccessService.EnableAccess", "QUORUM_AT_RISK"),
     # Release 0.1.0 gives no reason for a method that it has never heard of.
-    *((case[0], reason) for case in ACCESS for reason in ("UNIMPLEMENTED", "")),
+    *((case[0], reason) for case in ACCESS + CONSOLE for reason in ("UNIMPLEMENTED", "")),
     *((case[0], "UNIMPLEMENTED") for case in OPERATIONS if "UNIMPLEMENTED" in case[1]),
 }
 
 BLOCKS = {
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
-    "operations": OPERATIONS,
+    "operations": OPERATIONS, "console": CONSOLE,
 }

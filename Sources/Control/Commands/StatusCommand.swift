@@ -40,7 +40,8 @@ enum StatusText {
     let safety =
       status.votersUp < status.voters / 2 + 1
       ? "NO QUORUM" : "quorum safe to lose \(status.tolerates)"
-    var lines = [
+    var lines = status.freezes.map { FreezeText.line($0, now: status.time ?? TimeText.now()) }
+    lines += [
       "CLUSTER  \(name)   LEADER \(leader)   "
         + "\(status.votersUp) of \(status.voters) voters up   \(safety)"
     ]

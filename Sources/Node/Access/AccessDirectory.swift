@@ -52,36 +52,50 @@ final class AccessDirectory {
 
   /// Throws UNAUTHENTICATED. While access control is off, whoever proves nothing is anonymous; the
   /// others are known by name already, so that their calls and sessions outlast the switch.
-  func principal(_ proof: CallerProof, at now: @autoclosure () -> Instant) throws(Failure)
-    -> Principal
-  {
+  ///
+  /// - Parameter path: of the method, which decides whether a ticket counts.
+  func principal(
+    _ proof: CallerProof, calling path: @autoclosure () -> String = "",
+    at now: @autoclosure () -> Instant
+  ) throws(Failure) -> Principal {
     if case .nothing = proof, !isOn { return anonymous }
     if let known = proved[proof] { return known }
-    let holder: (principal: String, end: Instant)
-    do {
+    let holder: AccessTable.Holder
+    do throws(Failure) {
       holder = try self.holder(of: proof, at: now())
+      if let ticket = holder.ticket { try AccessDirectory.check(ticket, calling: path()) }
     } catch {
       if isOn { throw error }
       return anonymous
     }
     let principal = named[holder.principal] ?? Principal(holder.principal)
     if named.updateValue(principal, forKey: principal.name) == nil { update(principal) }
-    if proved.count < AccessDirectory.mostProofs { proved[proof] = principal }
+    if holder.ticket == nil, proved.count < AccessDirectory.mostProofs { proved[proof] = principal }
     nextEnd = min(nextEnd, holder.end)
     return principal
+  }
+
+  private static func check(_ ticket: Ticket, calling path: String) throws(Failure) {
+    // Apply tells the repeat of a sign-in from a second one.
+    if path == Methods.AccessService.signIn.path { return }
+    if ticket == .used { throw .unauthenticated("this ticket was used already: make a new one") }
+    guard path == Methods.AccessService.whoAmI.path else {
+      throw .unauthenticated(
+        "this is a ticket: call SignIn with it, and use the token that it makes")
+    }
   }
 
   /// Whom a proof stands for and until when, whether access control is on or not.
   func holder(
     of proof: CallerProof, at now: Instant
-  ) throws(Failure) -> (principal: String, end: Instant) {
-    let holder: (principal: String, end: Instant)?
+  ) throws(Failure) -> AccessTable.Holder {
+    let holder: AccessTable.Holder?
     switch proof {
     case .nothing:
       throw .unauthenticated(
         "access control is on: give a token (clusterctl login, CARILLON_TOKEN, --token-file) or a "
           + "client certificate")
-    case .node(let name): return (BuiltInPrincipal.node(name), .distantFuture)
+    case .node(let name): return (BuiltInPrincipal.node(name), .distantFuture, nil)
     case .certificate(let subject):
       holder = table.holder(of: .certificate(subject))
       guard holder != nil else {
@@ -90,11 +104,11 @@ final class AccessDirectory {
             + "'clusterctl access grant NAME ROLE --certificate FILE'")
       }
     case .token(let text):
-      guard text.prefix(7).lowercased() == "bearer " else {
+      guard let credential = proof.credential else {
         throw .unauthenticated("the metadata 'authorization' has to be 'Bearer ' and the token")
       }
       let secret = String(text.dropFirst(7))
-      holder = table.holder(of: .token(ContentHash(of: Bytes(secret.utf8))))
+      holder = table.holder(of: credential)
       // Programs may draw tokens of another form.
       if holder == nil, secret.hasPrefix(AccessToken.prefix) {
         do { _ = try AccessToken(checking: secret) } catch { throw .unauthenticated("\(error)") }

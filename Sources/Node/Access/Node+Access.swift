@@ -81,6 +81,9 @@ extension Node {
     replicaBox?.read { $0.machine.grant(of: rights, role, for: kind, named: name) }
   }
 
+  /// The token or the certificate that the caller has shown, whether it is known or not.
+  public func credential(of call: NodeCall) -> Credential? { call.requester.proof.credential }
+
   /// Who the caller is, by what proof and until when.
   public func identity(of call: NodeCall) -> WhoAmIResponse {
     var identity = WhoAmIResponse(principal: BuiltInPrincipal.anonymous, accessEnabled: access.isOn)

@@ -17,7 +17,7 @@ extension CallPipeline {
     if refusal == nil, method.isAPI {
       do {
         let proof = CallerProof(incoming, isForwarded: isForwarded)
-        principal = try directory.principal(proof, at: Clock.now)
+        principal = try directory.principal(proof, calling: method.path, at: Clock.now)
         refusal = directory.isOn ? denial(of: principal, method) : nil
       } catch {
         refusal = error
@@ -104,7 +104,8 @@ extension CallPipeline {
   private func identifyAgain(_ call: NodeCall) -> Failure? {
     if let refusal = transportRefusal(call.call, call.method) { return refusal }
     do {
-      let principal = try directory.principal(call.requester.proof, at: Clock.now)
+      let principal = try directory.principal(
+        call.requester.proof, calling: call.method.path, at: Clock.now)
       guard principal.name == call.requester.principal.name else {
         return Failure(
           .unavailable, .notReady,

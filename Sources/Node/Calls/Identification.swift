@@ -36,6 +36,16 @@ enum CallerProof: Hashable {
       self = call.isFromNode && call.isLoopback ? .node("local") : .nothing
     }
   }
+
+  /// What the access table would know it by.
+  var credential: Credential? {
+    switch self {
+    case .token(let text) where text.prefix(7).lowercased() == "bearer ":
+      .token(ContentHash(of: Bytes(text.dropFirst(7).utf8)))
+    case .certificate(let subject): .certificate(subject)
+    case .token, .node, .nothing: nil
+    }
+  }
 }
 
 extension ServerCall {

@@ -15,9 +15,12 @@ public struct Permission: Sendable {
     let aboutOneRecord = [
       Methods.JobService.deleteJob.path, Methods.ModuleService.deleteModule.path,
     ]
+    let aboutAll = [
+      Methods.WorkerService.drainWorker.path, Methods.QueueService.freeze.path,
+      Methods.QueueService.unfreeze.path,
+    ]
     isClusterWide =
-      role == .admin && !aboutOneRecord.contains(method.path)
-      || method.path == Methods.WorkerService.drainWorker.path
+      role == .admin && !aboutOneRecord.contains(method.path) || aboutAll.contains(method.path)
   }
 
   /// Why the principal may not call the method; nil if it may.

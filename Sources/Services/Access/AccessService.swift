@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// `carillon.v1.AccessService`: tokens, bindings, the switch, audit events.
+/// `carillon.v1.AccessService`: tokens, sign-ins, bindings, the switch, audit events.
 struct AccessService {
   let context: ServiceContext
   var node: Node { context.node }
@@ -22,6 +22,19 @@ struct AccessService {
       let request = try RevokeTokenRequest(decoding: body)
       try AccessService.refuseSecret(request.token, request.principal)
     }
+    context.registerWrite(&router, Method.signIn) { (call) throws(Failure) in
+      let header = try context.header(.signIn, call, Method.signIn)
+      let request = try SignInRequest(decoding: call.request)
+      // What is no hash may be the secret itself, and must not reach the log.
+      guard request.secretHash.count == 32 else {
+        throw Refusal.badSecretHash(bytes: request.secretHash.count).clientFailure
+      }
+      return Command(header, body: SignInCommand(request, by: credential(of: call)).encoded())
+    }
+    context.registerWrite(&router, Method.signOut) { (call) throws(Failure) in
+      let header = try context.header(.signOut, call, Method.signOut)
+      return Command(header, body: SignInCommand(by: credential(of: call)).encoded())
+    }
     context.registerWrite(&router, Method.createBinding, .createBinding)
     context.registerWrite(&router, Method.deleteBinding, .deleteBinding)
     context.registerWrite(&router, Method.disableAccess, .disableAccess)
@@ -37,6 +50,11 @@ struct AccessService {
       let response = try check(CheckAccessRequest(decoding: call.request), call)
       call.respond(response.encoded(), at: node.appliedPosition)
     }
+  }
+
+  /// Nil if it has proved nobody, which happens while access control is off.
+  private func credential(of call: NodeCall) -> Credential? {
+    call.requester.principal.name == BuiltInPrincipal.anonymous ? nil : node.credential(of: call)
   }
 
   /// A read that is answered from this node's memory, once that is as fresh as the call asks.

@@ -51,26 +51,36 @@ struct ForecastCall {
     if let refusal = call.refusal { return call.fail(refusal) }
     var response = ForecastResponse()
     let isHeld = node.heldSince != nil
+    let freezes = node.freezes
     for item in items {
       // The job may have been deleted since.
       guard let job = node.readMachine({ $0.outlook(ofJob: item.schedule.job) }) else { continue }
       response.items.append(
         ForecastResponse.Item(
           schedule: "\(job.name)/\(item.schedule.name)", job: job.name, dueTime: item.due,
-          usualDuration: job.usualDuration, note: ForecastCall.note(item, job, isHeld: isHeld),
+          usualDuration: job.usualDuration,
+          note: ForecastCall.note(item, job, freezes, isHeld: isHeld),
           skipped: item.isSkipped, zone: item.schedule.zone))
     }
     if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
     call.respond(response.encoded(), at: node.appliedPosition)
   }
 
-  private static func note(_ item: Forecast.Item, _ job: JobOutlook, isHeld: Bool) -> String {
+  private static func note(
+    _ item: Forecast.Item, _ job: JobOutlook, _ freezes: [FreezeRecord], isHeld: Bool
+  ) -> String {
     var notes: [String] = []
     if item.isSkipped { notes.append("skipped on request") }
     if item.schedule.isPaused { notes.append("will not run: the schedule is paused") }
     if !item.schedule.isEnabled { notes.append("will not run: the schedule is disabled") }
     if !job.isEnabled { notes.append("will not run: the job is disabled") }
+    let covering = freezes.filter { item.due < ($0.pause?.untilTime ?? .distantFuture) }
+    if let freeze = covering.first(where: { $0.scope != .queues }) {
+      let isTimed = freeze.pause?.untilTime != nil
+      notes.append(isTimed ? "will not run: frozen" : "will not run: frozen until further notice")
+    }
     if notes.isEmpty {
+      if !covering.isEmpty { notes.append("will wait: the queues are frozen") }
       if isHeld { notes.append("may not run: the cluster is held after a restore") }
       if let queue = job.pausedQueue { notes.append("will wait: the queue \(queue) is paused") }
       if item.due == item.schedule.next, item.schedule.overlap == .skip, !item.schedule.live.isEmpty

@@ -24,6 +24,7 @@ extension Refusal {
       "it has \(bytes) bytes: draw a secret, and send the 32 bytes of its SHA-256"
     case .publisherScope:
       "published events have no module and no queue: narrow a publisher by names, as 'deploy.*'"
+    case .signIn(let rule): rule.sentence
 
     // A field of the request.
     case .required: "it is required"
@@ -37,6 +38,9 @@ extension Refusal {
     case .outOfRange(_, let value, let least, let most):
       "it is \(least) to \(most), not \(value)"
     case .spanOutOfRange(_, let value, let most): "\(value) is not between 0s and \(most)"
+    case .timeOutOfRange(_, let after, let latest):
+      "it has to be after \(Instant(seconds: after.seconds)), the cluster's time, and at most "
+        + "\((latest - after).milliseconds / 86_400_000) days later"
     case .unknownValue(_, let value): "\(value) is no value that can stand here"
     case .badName(_, let kind, let name): sentence(kind, name)
     case .badID(_, let text):
@@ -138,6 +142,8 @@ extension Refusal {
       "queue \(quoted(queue)) holds \(waiting) of at most \(most) waiting executions"
     case .quota(let kind, let count) where kind == .token || kind == .binding:
       "there are \(count) \(kind.plural), as many as may be: revoke some"
+    case .quota(.freeze, let count):
+      "\(count) freezes are in force, as many as may be: end one with 'clusterctl unfreeze'"
     case .quota(.operation, let count):
       "\(count) operations run, as many as may: wait for one, or cancel one"
     case .quota(let kind, let count):
@@ -205,6 +211,22 @@ extension Refusal {
 
 extension Refusal.ResourceKind {
   fileprivate var plural: String { self == .settings ? name : "\(name)s" }
+}
+
+extension Refusal.SignInRule {
+  fileprivate var sentence: String {
+    switch self {
+    case .accessOff: "access control is off, so nobody has to sign in"
+    case .noCredential: "a sign-in needs a token, or a client certificate that an admin has granted"
+    case .credentialEnded: "this credential was revoked or has ended: sign in with a valid one"
+    case .ticketUsed: "this ticket was used already: make a new one"
+    case .ticketForTicket: "a ticket makes no other ticket: leave 'ticket' out"
+    case .noSignIn:
+      "only a token that SignIn made can sign out: an admin revokes others with 'clusterctl access "
+        + "revoke'"
+    case .notRotatable: "a sign-in cannot be rotated: name the token that it was made with"
+    }
+  }
 }
 
 extension Refusal.JSONKind {

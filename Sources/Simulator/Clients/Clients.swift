@@ -57,6 +57,8 @@ enum ClientEvent {
   case process(Int)
   /// Calls of the open loop arrive.
   case arrival
+  /// An operator freezes the queues for a moment.
+  case freeze
   case subscriber(Int)
   case worker(Int)
   case message(to: Int, session: RecordID, epoch: Int, WorkerMessage)
@@ -88,6 +90,7 @@ extension Simulation {
     }
     addWorkers(3)
     beginWorkload()
+    if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
   }
 
   /// Starts processes, arrivals and subscribers in a cluster that has its jobs.
@@ -124,6 +127,7 @@ extension Simulation {
     case .callTimeout(let number): giveUp(number)
     case .process(let place): act(process: place)
     case .arrival: arrive()
+    case .freeze: freeze()
     case .subscriber(let number): poll(number)
     case .worker(let number): act(worker: number)
     case .message(let worker, let session, let epoch, let message):

@@ -10,6 +10,8 @@ import Workload
 struct Ask {
   enum Owner {
     case setup
+    /// Its end may have passed before it is applied, so a refusal is no fault.
+    case freeze
     case open(worker: Int)
     case report(worker: Int, token: RecordID)
     /// A process of the closed loop, which waits for the answer.
@@ -89,7 +91,7 @@ extension Simulation {
   private func lost(_ number: Int) {
     clients.asks[number].lostAnswers += 1
     switch clients.asks[number].owner {
-    case .process, .alone: finish(number, .unknown)
+    case .process, .alone, .freeze: finish(number, .unknown)
     case .setup, .open, .report, .events: retry(number, nil)
     }
   }
@@ -110,7 +112,7 @@ extension Simulation {
           + "committed before")
     }
     switch clients.asks[number].owner {
-    case .setup: clients.asks[number].isDone = true
+    case .setup, .freeze: clients.asks[number].isDone = true
     case .open(let worker):
       let session = ClientCommands.session(of: bytes)
       finish(number, session.map { .acknowledged(.session($0)) } ?? .unknown, index)
@@ -139,7 +141,7 @@ extension Simulation {
 
   private func refused(_ number: Int, _ failure: Failure, _ index: LogIndex) {
     switch clients.asks[number].owner {
-    case .process, .alone: finish(number, RequestPlan.outcome(of: failure), index)
+    case .process, .alone, .freeze: finish(number, RequestPlan.outcome(of: failure), index)
     case .setup, .open, .events:
       switch failure.code {
       case .unavailable, .resourceExhausted: retry(number, nil)
@@ -175,6 +177,18 @@ extension Simulation {
   func act(process place: Int) {
     guard !clients.isClosing else { return }
     begin(clients.workload.next(place), .process(place))
+  }
+
+  /// Freezes the queues every three seconds. Nobody unfreezes them, so the run ends well only if each
+  /// freeze ends by itself, whoever leads by then.
+  func freeze() {
+    guard !clients.isClosing else { return }
+    queue.add(.client(.freeze), at: now + .seconds(3))
+    guard let leader, let version = nodes[leader].replicaBox?.summary.version,
+      version >= StateMachine.freezesVersion
+    else { return }
+    let request = FreezeRequest(scope: .queues, untilTime: latestTimestamp + .milliseconds(500))
+    ask(Command(CommandHeader(.freeze, principal: "test"), body: request.encoded()), .freeze)
   }
 
   func arrive() {

@@ -20,6 +20,16 @@ struct AccessChange {
     write(.token, token.id, nil)
   }
 
+  /// Lets the sign-ins of a token, and what can still be made with them, end by `end`.
+  mutating func endSignIns(of parent: RecordID, by end: Instant) {
+    for var token in table.signIns(of: parent) where (token.signIn?.limit ?? .epoch) > end {
+      token.signIn?.limit = end
+      token.end = min(token.end, end)
+      token.previousEnd = min(token.previousEnd, end)
+      put(token)
+    }
+  }
+
   mutating func put(_ binding: BindingRecord) {
     table.put(binding)
     write(.binding, binding.id, binding.encoded())

@@ -12,6 +12,9 @@ public struct AccessTable: Sendable {
   /// Both sorted by id.
   private(set) var tokens: [TokenRecord] = []
   private(set) var bindings: [BindingRecord] = []
+  /// How many of `tokens` are sign-ins, and a time before which none of these ends.
+  private(set) var signIns = 0
+  private(set) var firstSignInEnd = Instant.distantFuture
   private var tokenIDs: [Credential: RecordID] = [:]
   private var accounts: [String: Account] = [:]
 
@@ -52,16 +55,18 @@ public struct AccessTable: Sendable {
     bindings(of: principal).map(\.message)
   }
 
+  public typealias Holder = (principal: String, end: Instant, ticket: Ticket?)
+
   /// Whom a credential proves, and until when.
-  public func holder(of credential: Credential) -> (principal: String, end: Instant)? {
-    token(credential).map { ($0.principal, $0.credential == credential ? $0.end : $0.previousEnd) }
+  public func holder(of credential: Credential) -> Holder? {
+    token(credential).map { ($0.principal, $0.end(of: credential), $0.ticket(credential)) }
   }
 
   /// When the last token of an admin of everything ends; the epoch if there is none. Certificates do
-  /// not count, because the cluster does not know when they end.
+  /// not count, because the cluster does not know when they end, and neither do sign-ins.
   public var adminsEnd: Instant {
     var end = Instant.epoch
-    for token in tokens where token.end > end && token.secretHash != nil {
+    for token in tokens where token.end > end && token.secretHash != nil && token.signIn == nil {
       if bindings(of: token.principal).contains(where: \.makesAdmin) { end = token.end }
     }
     return end
@@ -84,11 +89,23 @@ public struct AccessTable: Sendable {
     if let old = self.token(token.id) { remove(old) }
     tokens.insert(token, at: tokens.lowerBound(where: { $0.id < token.id }))
     for credential in token.credentials { tokenIDs[credential] = token.id }
+    guard token.signIn != nil else { return }
+    signIns += 1
+    firstSignInEnd = min(firstSignInEnd, token.end)
   }
 
   mutating func remove(_ token: TokenRecord) {
     tokens.remove(at: tokens.lowerBound(where: { $0.id < token.id }))
     for credential in token.credentials { tokenIDs[credential] = nil }
+    if token.signIn != nil { signIns -= 1 }
+  }
+
+  func signIns(of parent: RecordID) -> [TokenRecord] {
+    signIns == 0 ? [] : tokens.filter { $0.signIn?.parent == parent }
+  }
+
+  mutating func findFirstSignInEnd() {
+    firstSignInEnd = tokens.filter { $0.signIn != nil }.map(\.end).min() ?? .distantFuture
   }
 
   /// - Precondition: a binding keeps its principal.

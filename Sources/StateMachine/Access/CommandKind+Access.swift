@@ -49,6 +49,8 @@ extension CommandKind {
     case .updateQueue: ("UpdateQueue", .operator)
     case .pauseQueue: ("PauseQueue", .operator)
     case .resumeQueue: ("ResumeQueue", .operator)
+    case .freeze: ("Freeze", .operator)
+    case .unfreeze: ("Unfreeze", .operator)
     case .updateSettings: ("UpdateSettings", .admin)
     case .setZones: ("UpdateZones", .admin)
     case .release: ("Release", .admin)
@@ -60,6 +62,8 @@ extension CommandKind {
     case .deleteBinding: ("DeleteBinding", .admin)
     case .enableAccess: ("EnableAccess", .admin)
     case .disableAccess: ("DisableAccess", .admin)
+    case .signIn: ("SignIn", .anyone)
+    case .signOut: ("SignOut", .anyone)
     case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost,
       .setMember, .recover, .raiseVersion, .recordAudit, .operationStep:
       nil
@@ -69,5 +73,6 @@ extension CommandKind {
   /// Such commands are audited even while access control is off.
   public var changesAccess: Bool {
     (CommandKind.createToken.rawValue...CommandKind.disableAccess.rawValue).contains(rawValue)
+      || self == .signIn || self == .signOut
   }
 }

@@ -3,7 +3,7 @@ import Units
 
 /// The commands that change tokens and bindings, and switch access control.
 extension StateMachine {
-  /// The most tokens, and the most bindings.
+  /// The most tokens besides sign-ins, and the most bindings.
   static let mostAccessRecords = 10_000
   /// Each call of a principal may be compared with all of its bindings.
   static let mostBindingsOfOne = 64
@@ -52,7 +52,7 @@ extension StateMachine {
       response.binding = try add(binding, command, to: &change).message
     }
     if let known = access.token(token.credential) {
-      guard known.principal == token.principal else {
+      guard known.principal == token.principal, known.signIn == nil else {
         throw .belongsToAnother(.token, principal: known.principal)
       }
       // The same secret is a repeat. A subject is granted again to change its end.
@@ -61,11 +61,12 @@ extension StateMachine {
       } else {
         token.id = known.id
         change.put(token)
+        change.endSignIns(of: token.id, by: token.end)
       }
     } else {
       let oldest = time - StateMachine.endedTokenAge
       for ended in access.tokens.filter({ $0.end < oldest }).prefix(100) { change.remove(ended) }
-      try checkRoom(for: .token, change.table.tokens.count, command)
+      try checkRoom(for: .token, change.table.tokens.count - change.table.signIns, command)
       token.id = entry.nextID()
       change.put(token)
     }
@@ -91,6 +92,8 @@ extension StateMachine {
       token.issued = time
       var change = AccessChange(access)
       change.put(token)
+      // Whoever has stolen the old secret must not keep a sign-in beyond the overlap.
+      change.endSignIns(of: token.id, by: min(token.previousEnd, token.end))
       try commit(change, &output)
     }
     return answer(output) { CreateTokenResponse(token: token.message).encoded() }
@@ -98,7 +101,9 @@ extension StateMachine {
 
   /// By the principal that has it, or by its id.
   private func bearerToken(_ text: String) throws(Refusal) -> TokenRecord {
-    var held = access.tokens.filter { $0.principal == text && $0.secretHash != nil }
+    var held = access.tokens.filter {
+      $0.principal == text && $0.secretHash != nil && $0.signIn == nil
+    }
     if held.contains(where: { $0.end > time }) { held.removeAll { $0.end <= time } }
     guard held.count <= 1 else {
       throw .ambiguous("token", kind: .token, name: text, count: held.count)
@@ -106,6 +111,7 @@ extension StateMachine {
     guard let token = held.first ?? RecordID(text: text).flatMap({ access.token($0) }),
       token.secretHash != nil
     else { throw .notFound(.token, name: text) }
+    guard token.signIn == nil else { throw .signIn(.notRotatable) }
     return token
   }
 
@@ -117,6 +123,7 @@ extension StateMachine {
       guard let token = access.token(try id(request.token, "token")) else {
         throw .notFound(.token, name: request.token)
       }
+      for signIn in access.signIns(of: token.id) { change.remove(signIn) }
       change.remove(token)
     } else {
       guard request.token.isEmpty else { throw .exclusive("token", other: "principal") }

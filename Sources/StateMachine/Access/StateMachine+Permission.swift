@@ -34,7 +34,9 @@ extension StateMachine {
     guard let method = command.kind.method, !command.item.principal.isEmpty else { return nil }
     let principal = command.principal
     let rights = access.rights(of: principal)
-    guard rights.has(method.role) else {
+    // A principal without a binding may still sign in, and see that it has none.
+    let isOpen = method.role == .anyone && principal != BuiltInPrincipal.anonymous
+    guard isOpen || rights.has(method.role) else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     let scope = try scope(of: command)

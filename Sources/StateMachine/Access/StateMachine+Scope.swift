@@ -111,6 +111,8 @@ extension StateMachine {
     case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
     case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
     case .resumeQueue: items = [item(queue: try read(ResumeQueueRequest.self).queue)]
+    case .freeze: return .cluster(subject(try read(FreezeRequest.self)))
+    case .unfreeze: return .cluster(try read(UnfreezeRequest.self).freeze.prefix(bytes: 64))
 
     case .createToken:
       let request = try read(CreateTokenRequest.self)
@@ -120,6 +122,11 @@ extension StateMachine {
     case .revokeToken:
       let request = try read(RevokeTokenRequest.self)
       return .cluster(request.token.isEmpty ? request.principal : subject(token: request.token))
+    case .signIn, .signOut:
+      let request = try command.decode(SignInCommand.init)
+      let shown = request.credential.flatMap { access.token($0) }.map { " token=\($0.id)" } ?? ""
+      return CommandScope(
+        [], subject: command.principal + shown + (request.isTicket ? " ticket=true" : ""))
     case .deleteBinding: return .cluster(try read(DeleteBindingRequest.self).binding)
     case .enableAccess: return .cluster(try read(EnableAccessRequest.self).principal)
     case .updateSettings:
@@ -245,6 +252,13 @@ extension StateMachine {
   private func subject(token text: String) -> String {
     RecordID(text: text).flatMap { access.token($0) }.map { "\($0.principal) token=\($0.id)" }
       ?? text
+  }
+
+  /// `scope=queues for=7200s`.
+  private func subject(_ request: FreezeRequest) -> String {
+    let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
+    let span = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
+    return "scope=\(scope.isEmpty ? "everything" : scope)\(span)"
   }
 
   /// `night-shift role=operator modules=datacenter`.

@@ -9,6 +9,13 @@ public enum Credential: Hashable, Sendable {
   case certificate(String)
 }
 
+/// A token for a link, which serves for one sign-in.
+public enum Ticket: Hashable, Sendable {
+  case unused
+  /// It serves only to repeat the call that used it.
+  case used
+}
+
 /// A credential of a principal, as stored.
 struct TokenRecord: Hashable, Sendable {
   var id = RecordID.none
@@ -17,21 +24,42 @@ struct TokenRecord: Hashable, Sendable {
   /// When it was made or last rotated.
   var issued: Instant
   var end: Instant
-  /// The hash before the last rotation, which serves until `previousEnd`.
+  /// The hash before the last rotation, which serves until `previousEnd`. Of a sign-in: the hash of
+  /// the ticket that it was made with.
   var previous: ContentHash?
   var previousEnd = Instant.epoch
   var creator = ""
+  /// Set if `SignIn` made it.
+  var signIn: SignIn?
+
+  struct SignIn: Hashable, Sendable {
+    /// The token or certificate that it ends with; never another sign-in.
+    var parent: RecordID
+    var isTicket: Bool
+    /// The latest end of what is made with it. Only that of a ticket is later than its own end.
+    var limit: Instant
+  }
 
   /// Nil for a certificate.
   var secretHash: ContentHash? { if case .token(let hash) = credential { hash } else { nil } }
 
   var credentials: [Credential] { [credential] + (previous.map { [.token($0)] } ?? []) }
 
+  /// - Parameter shown: one of `credentials`.
+  func end(of shown: Credential) -> Instant { shown == credential ? end : previousEnd }
+
+  /// Nil unless `shown`, one of `credentials`, is a ticket.
+  func ticket(_ shown: Credential) -> Ticket? {
+    guard let signIn else { return nil }
+    return shown != credential ? .used : signIn.isTicket ? .unused : nil
+  }
+
   var message: Token {
     var token = Token(id: id.text, principal: principal)
     if case .certificate(let subject) = credential { token.subject = subject }
     token.expireTime = end == .distantFuture ? nil : end
-    token.previousExpireTime = Rendering.time(previousEnd)
+    token.previousExpireTime = signIn == nil ? Rendering.time(previousEnd) : nil
+    token.parent = signIn?.parent.text ?? ""
     token.createTime = issued
     token.creator = creator
     return token
@@ -54,6 +82,11 @@ extension TokenRecord {
     if let previous { record.content(previous) }
     record.time(previousEnd)
     record.text(creator)
+    if let signIn {
+      record.id(signIn.parent)
+      record.flag(signIn.isTicket)
+      record.time(signIn.limit)
+    }
     return record.bytes
   }
 
@@ -68,6 +101,9 @@ extension TokenRecord {
     previous = record.flag() ? record.content() : nil
     previousEnd = record.time()
     creator = record.text()
+    if !record.isAtEnd {
+      signIn = SignIn(parent: record.id(), isTicket: record.flag(), limit: record.time())
+    }
     if record.isDamaged { return nil }
   }
 }

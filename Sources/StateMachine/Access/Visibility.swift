@@ -66,6 +66,7 @@ public struct Visibility: Sendable {
       return shows(jobs.target(named: String(event.key.prefix { $0 != "/" }), in: id))
     case "module": return shows(module: event.key)
     case "queue": return shows(queue: event.key)
+    case "freeze": return true
     default: return false
     }
   }

@@ -12,6 +12,7 @@ enum Admission {
     case notBefore
     /// The cluster was restored from a backup, and no operator has released it.
     case held
+    case frozen
     case queuePaused
     case jobDisabled
     /// Its job is deleted, or the module of its job is disabled.
@@ -31,7 +32,7 @@ enum Admission {
   /// Why nothing starts, whatever it is.
   @inline(__always)
   static func waitReason(ofAllIn machine: StateMachine) -> WaitReason? {
-    machine.heldSince == nil ? nil : .held
+    machine.heldSince != nil ? .held : machine.freezes.stopsQueues ? .frozen : nil
   }
 
   /// Why no execution of a job starts; nil if the job allows one more than those that run and

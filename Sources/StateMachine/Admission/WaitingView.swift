@@ -20,6 +20,7 @@ extension Rendering {
       return Waiting(
         reason: .held,
         detail: "the cluster was restored from a backup\(backup) and is held: clusterctl release")
+    case .frozen: return machine.freezes.ofQueues?.waiting ?? Waiting(reason: .frozen)
     case .queuePaused:
       let why = queue.note.isEmpty ? "" : ": \(queue.note)"
       return Waiting(

@@ -29,15 +29,17 @@ extension CommandKind {
     case .applyModule: ApplyModuleResponse.rules
     case .enableModule, .disableModule: Module.rules
     case .updateQueue, .pauseQueue, .resumeQueue: Queue.rules
+    case .freeze, .unfreeze: FreezeRecord.rules
     case .updateSettings: Settings.rules
     case .release: ReleaseResponse.rules
     case .createToken, .rotateToken: CreateTokenResponse.rules
+    case .signIn: Token.rules
     case .createBinding: Binding.rules
     case .enableAccess, .disableAccess: AccessStatus.rules
     case .deleteJob, .deleteSchedule, .deleteExecution, .closeSession, .deleteModule, .fire,
       .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost, .setZones,
       .setMember, .recover, .check, .raiseVersion, .claimSession, .revokeToken, .deleteBinding,
-      .recordAudit, .operationStep:
+      .recordAudit, .operationStep, .signOut:
       nil
     }
   }

@@ -78,6 +78,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case updateQueue = 140
   case pauseQueue = 141
   case resumeQueue = 142
+  case freeze = 143
+  case unfreeze = 144
 
   // The cluster.
   case updateSettings = 160
@@ -103,6 +105,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case disableAccess = 186
   /// `AuditCommand`, by any node.
   case recordAudit = 187
+  /// Both are a `SignInCommand`, by Services.
+  case signIn = 188
+  case signOut = 189
 
   // Operations. Each start is a `StartOperationCommand`, by Services.
   case startCancel = 200
@@ -134,7 +139,8 @@ extension CommandKind {
       .pauseQueue, .resumeQueue, .updateSettings, .setMember, .recover, .release, .check,
       .raiseVersion, .claimSession, .createToken, .rotateToken, .revokeToken, .createBinding,
       .deleteBinding, .enableAccess, .disableAccess, .recordAudit, .startCancel, .startDiscard,
-      .startPurge, .startReprioritize, .cancelOperation, .operationStep:
+      .startPurge, .startReprioritize, .cancelOperation, .operationStep, .freeze, .unfreeze,
+      .signIn, .signOut:
       false
     }
   }

@@ -16,6 +16,8 @@ struct EntryContext: Sendable {
   var sweptJobs: [RecordID] = []
   /// Roots of chains whose counts changed, in the order of their first change.
   var touchedRoots: [RecordID] = []
+  /// Freezes that have left out due times.
+  var touchedFreezes: [RecordID] = []
   /// Of the execution that was created last.
   var prefixes: NewExecutionPrefixes?
   /// The state of the execution that ended last.

@@ -83,6 +83,8 @@ extension StateMachine {
     case .updateQueue: try updateQueue(command.request(), command, &output)
     case .pauseQueue: try pauseQueue(command.request(), command, &output)
     case .resumeQueue: try resumeQueue(command.request(), command, &output)
+    case .freeze: try freeze(command.request(), command, &output)
+    case .unfreeze: try unfreeze(command.request(), command, &output)
 
     case .updateSettings: try updateSettings(command.request(), command, &output)
     case .setZones: setZones(try command.decode(ZonesCommand.init), &output)
@@ -99,6 +101,8 @@ extension StateMachine {
     case .deleteBinding: try deleteBinding(command.request(), &output)
     case .enableAccess: try enableAccess(command.request(), command, &output)
     case .disableAccess: try disableAccess(command.request(), &output)
+    case .signIn: try signIn(command.decode(SignInCommand.init), command, &output)
+    case .signOut: try signOut(command.decode(SignInCommand.init), &output)
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 
     case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,

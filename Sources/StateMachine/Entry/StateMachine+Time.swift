@@ -10,11 +10,12 @@ extension StateMachine {
   var hasUnfinishedSteps: Bool { !sweeps.isEmpty || !batches.isEmpty || !removals.isEmpty }
 
   /// The soonest time at which something becomes due by itself: a delay, an attempt's end, a
-  /// schedule's due time. Nil if nothing waits for time. O(1).
+  /// schedule's due time, the end of a freeze. Nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {
     var soonest = delays.soonest
     let step = hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
-    for time in [step, deadlines.soonest, heldSince == nil ? schedules.due.soonest : nil] {
+    let due = heldSince == nil ? schedules.due.soonest : nil
+    for time in [step, deadlines.soonest, due, freezes.soonestEnd] {
       if let time, time < soonest ?? .distantFuture { soonest = time }
     }
     return soonest
@@ -25,14 +26,17 @@ extension StateMachine {
   public func needsTick(at now: Instant) -> Bool {
     hasUnfinishedSteps && now >= time + StateMachine.pauseBetweenSteps
       || min(delays.soonest ?? .distantFuture, deadlines.soonest ?? .distantFuture) <= now
+      || (freezes.soonestEnd ?? .distantFuture) <= now
   }
 
   /// The most executions that one entry ends, or asks to end. The next entry continues.
   static let endsPerEntry = 1_000
 
-  /// Does what is due at the timestamp of an entry: delayed executions become ready, attempts
-  /// exceed their timeout, executions that did not start in time expire, expired keys are removed.
+  /// Does what is due at the timestamp of an entry: freezes end, delayed executions become ready,
+  /// attempts exceed their timeout, executions that did not start in time expire, expired keys and
+  /// sign-ins are removed.
   mutating func advanceTime(_ output: inout ApplyOutput) {
+    endDueFreezes(&output)
     while let item = delays.first, item.when <= time {
       delays.removeFirst()
       guard executions.isDelayed(item) else { continue }
@@ -66,6 +70,7 @@ extension StateMachine {
     advanceBatches(&output)
     advanceRemovals(&output)
     removeExpiredKeys(&output)
+    removeEndedSignIns(&output)
   }
 
   /// Removes stale timers from the front, so that `soonestWakeUp` is exact.
@@ -83,6 +88,7 @@ extension StateMachine {
       jobs[job: job].isTouched = false
       output.put(Keys.key(.jobCounts, jobs[job: job].id), jobs[job: job].counts.encoded())
     }
+    writeTouchedFreezes(&output)
     if !entry.audit.isEmpty { writeAudit(&output) }
     guard events.next > entry.firstEvent else { return }
     var record = RecordWriter(capacity: 16)

@@ -20,7 +20,7 @@ public struct Query: Hashable, Sendable {
 /// The kind of a query; the answer is the method's response message.
 public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getJob, listJobs
-  case getSchedule, listSchedules
+  case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
   case getOperation, listOperations
   /// A `StartOperationCommand`; answers it with more of its count.
@@ -29,7 +29,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case requeueSource
   /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.
   case deletion
-  case getQueue, listQueues
+  case getQueue, listQueues, listFreezes
   case listWorkers, getWorker
   case getEvent, listEvents, traceEvent
   /// An `EventRange`; answers a `ListEventsResponse` in ascending order.

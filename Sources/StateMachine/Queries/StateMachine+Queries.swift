@@ -33,6 +33,7 @@ extension StateMachine {
       }
     case .listSchedules:
       return try listSchedules(ListSchedulesRequest(decoding: query.body), visibility)
+    case .listSkips: return try listSkips(ListSkipsRequest(decoding: query.body), visibility)
     case .getExecution:
       let request = try GetExecutionRequest(decoding: query.body)
       let step = try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
@@ -64,6 +65,7 @@ extension StateMachine {
       else { throw .notFound("queue", request.queue) }
       return .answer(Rendering.queue(self, slot).encoded())
     case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body), visibility)
+    case .listFreezes: return try listFreezes(ListFreezesRequest(decoding: query.body))
     // `Services` adds what only the leader knows by the ids of sessions, and hides them afterwards.
     case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))
     case .getWorker:

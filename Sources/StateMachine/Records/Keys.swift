@@ -15,6 +15,7 @@ public import Units
 /// 14 binding                  BindingRecord
 /// 15 token                    TokenRecord
 /// 17 hash of a label's key    from which execution on the label is indexed
+/// 18 freeze                   FreezeState
 /// 20 job                      JobState
 /// 21 job version              JobVersion that a live execution still names
 /// 22 job                      JobCounts
@@ -41,6 +42,7 @@ public import Units
 /// 87 state execution          index of ended executions
 /// 88 label's hash execution   the same
 /// 89 hash of a job's name     a job of that name was removed
+/// 8A schedule number          SkipRange, all but the newest of a schedule
 /// 90 offset                   EventRecord
 /// 91 index                    first offset and count of the events of an entry
 /// 92 root id                  a record that the root of a chain caused
@@ -60,6 +62,7 @@ public enum Keys {
     case binding = 0x14
     case token = 0x15
     case indexedLabel = 0x17
+    case freeze = 0x18
     case job = 0x20
     case jobVersion = 0x21
     case jobCounts = 0x22
@@ -86,6 +89,7 @@ public enum Keys {
     case byState = 0x87
     case byLabel = 0x88
     case removedJob = 0x89
+    case skip = 0x8A
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92

@@ -82,6 +82,11 @@ extension StateMachine {
       case .indexedLabel:
         guard let hash = key.number() else { return false }
         return machine.searchIndex.load(labelKey: hash, value)
+      case .freeze:
+        guard let id = key.number(), let freeze = FreezeState(RecordID(id), value) else {
+          return false
+        }
+        machine.freezes.put(freeze)
       case .job: return loadJob(key, value)
       case .jobVersion: return loadVersion(key, value)
       case .jobCounts:
@@ -151,7 +156,7 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes:
+        .removedJob, .outcomes, .skip:
         return false
       }
       return true

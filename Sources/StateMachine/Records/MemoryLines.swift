@@ -19,6 +19,7 @@ extension StateMachine {
     for binding in access.bindings {
       add("binding", binding.encoded(), "\(binding.id) \(access.rights(of: binding.principal))")
     }
+    for freeze in freezes.all { add("freeze", freeze.encoded(), "\(freeze.id)") }
     for slot in jobs.order {
       let job = jobs[job: slot]
       let current = jobs[version: job.current]

@@ -23,7 +23,8 @@ extension Refusal {
     case .required, .tooMany, .textTooLong, .outOfRange, .spanOutOfRange, .unknownValue, .badHash,
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
-      .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer:
+      .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer,
+      .timeOutOfRange:
       (.invalidArgument, .fieldInvalid)
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
@@ -42,6 +43,8 @@ extension Refusal {
     case .exists, .scheduleExists, .keptWhileLive, .foreignJob, .belongsToAnother:
       (.alreadyExists, .alreadyExists)
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
+    case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
+    case .signIn: (.failedPrecondition, .fieldInvalid)
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)
@@ -75,7 +78,7 @@ extension Refusal {
       .ambiguous(let field, _, _, _), .tooLarge(let field, _, _), .badName(let field, _, _),
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
-      .publisherScope(let field), .badPointer(let field, _):
+      .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
@@ -154,6 +157,7 @@ extension Refusal.ResourceKind {
     case .principal: "principal"
     case .event: "event"
     case .operation: "operation"
+    case .freeze: "freeze"
     }
   }
 }

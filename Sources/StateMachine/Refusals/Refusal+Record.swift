@@ -251,6 +251,14 @@ extension Refusal {
     case .rightsLost(let principal):
       record.number(113)
       record.shortText(principal)
+    case .signIn(let rule):
+      record.number(114)
+      record.byte(rule.rawValue)
+    case .timeOutOfRange(let field, let after, let latest):
+      record.number(115)
+      record.shortText(field)
+      record.time(after)
+      record.time(latest)
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -364,6 +372,8 @@ extension Refusal {
     case 111: self = .dueTimeDecided(record.time())
     case 112: self = .operationEnded(record.id())
     case 113: self = .rightsLost(principal: record.text())
+    case 114: self = .signIn(record.value())
+    case 115: self = .timeOutOfRange(record.text(), after: record.time(), latest: record.time())
     default: return nil
     }
   }

@@ -16,6 +16,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case outOfRange(String, value: Int64, least: Int64, most: Int64)
   /// The range of a span starts at zero.
   case spanOutOfRange(String, value: Timeout, most: Timeout)
+  case timeOutOfRange(String, after: Instant, latest: Instant)
   /// A value of an enumeration that is unknown, or not allowed here.
   case unknownValue(String, value: Int32)
   case badName(String, kind: NameKind, name: String)
@@ -126,6 +127,21 @@ public enum Refusal: Error, Hashable, Sendable {
   case badSecretHash(bytes: Int)
   /// A publisher is narrowed by something that published events do not have.
   case publisherScope(String)
+  case signIn(SignInRule)
+
+  /// What stands against a sign-in, or against a change of one.
+  public enum SignInRule: UInt8, Hashable, Sendable, CaseIterable {
+    case accessOff = 1
+    /// The caller is a node or the like, and has no record that a sign-in could end with.
+    case noCredential = 2
+    /// It was revoked, or has reached its end, since the call began.
+    case credentialEnded = 3
+    case ticketUsed = 4
+    case ticketForTicket = 5
+    /// `SignOut` with another credential.
+    case noSignIn = 6
+    case notRotatable = 7
+  }
 
   /// Kinds of names, each with its own rules.
   public enum NameKind: UInt8, Hashable, Sendable, CaseIterable {
@@ -169,5 +185,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case principal = 14
     case event = 15
     case operation = 16
+    case freeze = 17
   }
 }

@@ -7,11 +7,13 @@ struct ScheduleRemoval: Sendable {
     var id: RecordID
     var name: String
     var number: UInt64
+    var skips: Range<UInt64>?
 
     init(_ schedule: ScheduleState) {
       id = schedule.id
       name = schedule.name
       number = schedule.number
+      skips = schedule.skips?.stored
     }
   }
 
@@ -87,6 +89,7 @@ extension StateMachine {
       announce("schedule.deleted", key: key, text, principal: principal, &output)
     }
     output.delete(Keys.key(.schedule, item.id))
+    deleteSkips(item.skips, of: item.id, &output)
   }
 
   mutating func advanceRemovals(_ output: inout ApplyOutput) {

@@ -88,6 +88,8 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var lastExecution = RecordID.none
   /// Due times that wait for an earlier execution to end, oldest first.
   public internal(set) var buffered: [Buffered] = []
+  /// Nil until a due time is left out under machine version 7.
+  var skips: SkipHistory?
   /// Live executions, oldest first; rebuilt from them.
   public internal(set) var live: [RecordID] = []
   /// Whether its job is out of service, and the schedule with it. Not stored, because the job's
@@ -176,6 +178,10 @@ public struct ScheduleState: Sendable, Hashable {
       record.time(waiting.due)
       record.number(waiting.standsFor)
     }
+    if let skips {
+      skips.newest.write(to: &record)
+      record.number(skips.number)
+    }
     return record.bytes
   }
 
@@ -227,6 +233,9 @@ public struct ScheduleState: Sendable, Hashable {
     lastExecution = record.id()
     for _ in 0..<record.items() {
       buffered.append(Buffered(due: record.time(), standsFor: record.number()))
+    }
+    if !record.isAtEnd {
+      skips = SkipHistory(newest: SkipRange(from: &record), number: record.number())
     }
     if record.isDamaged { return nil }
   }

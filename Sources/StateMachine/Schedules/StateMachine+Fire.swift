@@ -1,16 +1,6 @@
 import Messages
 import Units
 
-/// Why a due time was skipped.
-enum SkipReason: String, Sendable {
-  case overlap = "OVERLAP"
-  case bufferFull = "BUFFER_FULL"
-  case missed = "MISSED"
-  case requested = "ASKED"
-  case disabled = "DISABLED"
-  case queueFull = "QUEUE_FULL"
-}
-
 extension StateMachine {
   // MARK: Due times
 
@@ -31,13 +21,18 @@ extension StateMachine {
     } else {
       guard command.through == command.due, command.count == 1 else { return .success([]) }
     }
+    let times = DueTimes(
+      first: command.due, last: command.through, count: command.count,
+      previous: schedules[place].decided)
     markDecided(command, place)
     if command.count == 1, useSkipRequest(for: command.due, place) {
-      skip(place, command.due, .requested, &output)
+      skip(place, times, .requested, &output)
+    } else if let freeze = freezes.leavingOut(command.due) {
+      leaveOut(times, of: command, place, for: freeze, &output)
     } else if isMissed {
-      catchUp(command, place, &output)
+      catchUp(times, of: command, place, &output)
     } else {
-      decide(place, command.due, standsFor: 1, &output)
+      decide(place, times, &output)
     }
     schedules.refresh(place)
     putSchedule(place, &output)
@@ -47,7 +42,7 @@ extension StateMachine {
   private func isInForce(_ command: FireCommand, _ place: Int) -> Bool {
     matches(command, place) && zones.hash == command.zones
       && command.due <= time && command.due <= command.through && command.through < command.next
-      && command.count >= 1
+      && command.count >= 1 && command.through < freezes.edge(after: command.due)
   }
 
   /// Whether the schedule still matches the command. An edit or a pause changes both the version
@@ -88,44 +83,78 @@ extension StateMachine {
     schedules[place].zoneHash = zones.hash
   }
 
-  private mutating func catchUp(
-    _ command: FireCommand, _ place: Int, _ output: inout ApplyOutput
+  /// Records due times that a freeze leaves out, with one event. Catch-up never sees them.
+  private mutating func leaveOut(
+    _ times: DueTimes, of command: FireCommand, _ place: Int, for freeze: RecordID,
+    _ output: inout ApplyOutput
   ) {
+    var times = times
+    times.count -= skipRequested(in: command, place, &output)
+    guard times.count > 0 else { return }
+    schedules[place].skipped += times.count
+    countFrozen(times.count, from: times.first)
+    recordSkip(times, .frozen, on: freeze, of: place, &output)
+    var text = scheduleText(place, "")
+    text.member("due", times.last)
+    text.member("reason", SkipReason.frozen.name)
+    text.member("on", freeze)
+    if times.first != times.last {
+      text.member("first", times.first)
+      text.member("count", times.count)
+    }
+    announce("schedule.skipped", key: scheduleKey(place), text, &output)
+  }
+
+  private mutating func catchUp(
+    _ times: DueTimes, of command: FireCommand, _ place: Int, _ output: inout ApplyOutput
+  ) {
+    var times = times
     var left = command.count - skipRequested(in: command, place, &output)
     switch schedules[place].catchUp {
     case .latest:
       let newest = command.requested?.newestOther ?? command.through
       if left > 0, time - newest <= schedules[place].catchUpWindow {
-        decide(place, newest, standsFor: left, &output)
+        (times.last, times.count) = (newest, left)
+        let before = schedules[place].lastExecution
+        if decide(place, times, &output) {
+          let id = schedules[place].lastExecution
+          recordSkip(times, .missed, madeUpBy: id == before ? .none : id, of: place, &output)
+        }
         left = 0
       }
     case .all:
+      var previous = command.madeUp.first == command.due ? times.previous : .epoch
       for due in command.madeUp where schedules[place].isActive && left > 0 {
         left -= 1
-        decide(place, due, standsFor: 1, &output)
+        decide(place, DueTimes(due, after: previous), &output)
+        previous = due
       }
     case .none: break
     }
     guard left > 0 else { return }
     schedules[place].missed += left
+    times.count = left
+    recordSkip(times, .missed, of: place, &output)
     var text = scheduleText(place, "")
     text.member("first", command.due)
     text.member("last", command.through)
     text.member("count", left)
-    text.member("reason", SkipReason.missed.rawValue)
+    text.member("reason", SkipReason.missed.name)
     announce("schedule.missed", key: scheduleKey(place), text, &output)
   }
 
   // MARK: Overlap
 
-  /// Starts, buffers or skips a due time, according to the overlap policy.
+  /// Starts, buffers or skips one run for these due times, according to the overlap policy.
+  /// - Returns: false if it is skipped.
+  @discardableResult
   private mutating func decide(
-    _ place: Int, _ due: Instant, standsFor: UInt64, _ output: inout ApplyOutput
-  ) {
-    let waiting = ScheduleState.Buffered(due: due, standsFor: standsFor)
-    if let reason = startOrBuffer(place, waiting, schedules[place].overlap, &output) {
-      skip(place, due, reason, &output)
-    }
+    _ place: Int, _ times: DueTimes, _ output: inout ApplyOutput
+  ) -> Bool {
+    let waiting = ScheduleState.Buffered(due: times.last, standsFor: times.count)
+    let reason = startOrBuffer(place, waiting, schedules[place].overlap, &output)
+    if let reason { skip(place, times, reason, &output) }
+    return reason == nil
   }
 
   /// Starts a due time or a trigger, or puts it in the buffer; else returns why it is skipped.
@@ -149,7 +178,7 @@ extension StateMachine {
       // The newest due time replaces those that waited for the other executions to end.
       let older = schedules[place].buffered
       schedules[place].buffered = [waiting]
-      for other in older { skip(place, other.due, .overlap, &output) }
+      for other in older { skip(place, other.dueTimes, .overlap, &output) }
       endLive(place, .requested, &output)
     case .terminateOther:
       endLive(place, .terminatedByOverlap, &output)
@@ -211,13 +240,17 @@ extension StateMachine {
 
   /// Records that a due time was skipped.
   private mutating func skip(
-    _ place: Int, _ due: Instant, _ reason: SkipReason, _ output: inout ApplyOutput
+    _ place: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += 1
+    if times.count > 0 {
+      let other = reason == .overlap || reason == .bufferFull ? schedules[place].live.first : nil
+      recordSkip(times, reason, on: other ?? .none, of: place, &output)
+    }
     guard entry.room >= StateMachine.recordsPerEvent else { return }
     var text = scheduleText(place, "")
-    text.member("due", due)
-    text.member("reason", reason.rawValue)
+    text.member("due", times.last)
+    text.member("reason", reason.name)
     if let other = schedules[place].live.first { text.member("on", other) }
     announce("schedule.skipped", key: scheduleKey(place), text, &output)
   }
@@ -232,7 +265,15 @@ extension StateMachine {
     }
     guard schedules[place].live.isEmpty, !schedules[place].buffered.isEmpty else { return }
     let waiting = schedules[place].buffered.removeFirst()
-    if let reason = start(place, waiting, &output) { skip(place, waiting.due, reason, &output) }
+    if let reason = start(place, waiting, &output) {
+      skip(place, waiting.dueTimes, reason, &output)
+    } else if let range = schedules[place].skips?.newest, range.reason == .missed,
+      range.last == waiting.due, range.count == waiting.standsFor
+    {
+      // A run for missed due times has waited in the buffer.
+      let id = schedules[place].lastExecution
+      schedules[place].skips?.newest.madeUpBy = id
+    }
     schedules.refresh(place)
     putSchedule(place, &output)
   }
@@ -258,4 +299,9 @@ extension StateMachine {
     let newest = schedules[place].lastExecution
     return (reason == nil && newest != before ? newest : .none, reason)
   }
+}
+
+extension ScheduleState.Buffered {
+  /// A trigger is no due time. The others that a run stands for are recorded as missed already.
+  fileprivate var dueTimes: DueTimes { DueTimes(first: due, last: due, count: min(1, standsFor)) }
 }

@@ -87,7 +87,7 @@ extension StateMachine {
     return answer(output) {
       TriggerScheduleResponse(
         execution: result.execution == .none ? "" : result.execution.text,
-        skipped: result.reason != nil, reason: result.reason?.rawValue ?? ""
+        skipped: result.reason != nil, reason: result.reason?.name ?? ""
       ).encoded()
     }
   }

@@ -140,6 +140,7 @@ extension StateMachine {
     announceSchedule("schedule.deleted", place, principal, &output)
     let schedule = schedules[place]
     output.delete(Keys.key(.schedule, schedule.id))
+    deleteSkips(schedule.skips?.stored, of: schedule.id, &output)
     schedules.remove(at: place)
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
@@ -170,6 +171,11 @@ extension StateMachine {
   ) {
     guard schedules[place].isPaused else { return }
     let since = schedules[place].pausedSince
+    // Only the leader can count due times, so the range has no count.
+    let first = schedules[place].next ?? since
+    if first <= time {
+      recordSkip(DueTimes(first: first, last: time, count: 0), .paused, of: place, &output)
+    }
     schedules[place].isPaused = false
     schedules[place].note = ""
     schedules[place].pausedBy = ""
@@ -253,6 +259,7 @@ extension ScheduleState {
     lastFired = other.lastFired
     lastExecution = other.lastExecution
     buffered = other.buffered
+    skips = other.skips
     live = other.live
     isSuspended = other.isSuspended
     isListed = other.isListed

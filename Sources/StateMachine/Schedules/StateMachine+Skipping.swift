@@ -81,9 +81,12 @@ extension StateMachine {
     let counted = UInt32(clamping: times.count { !named.contains($0) })
     schedules[place].skipNext -= min(counted, schedules[place].skipNext)
     schedules[place].skipped += UInt64(times.count)
+    recordSkip(
+      DueTimes(first: first, last: last, count: UInt64(times.count)), .requested, of: place, &output
+    )
     var text = scheduleText(place, "")
     text.member("due", last)
-    text.member("reason", SkipReason.requested.rawValue)
+    text.member("reason", SkipReason.requested.name)
     text.member("first", first)
     text.member("count", UInt64(times.count))
     announce("schedule.skipped", key: scheduleKey(place), text, &output)

@@ -55,8 +55,9 @@ struct AccessTokens: ClusterCommand {
       var table = Table(["ID", "WHO", "PROOF", "ENDS", "MADE BY"].map { .init($0) })
       for token in tokens {
         let end = token.expireTime.map { AccessText.date($0) + (token.isValid ? "" : " (ended)") }
+        let kind = token.parent.isEmpty ? "token" : "sign-in of \(token.parent)"
         table.add([
-          token.id, token.principal, token.subject.isEmpty ? "token" : token.subject, end ?? "–",
+          token.id, token.principal, token.subject.isEmpty ? kind : token.subject, end ?? "–",
           token.creator,
         ])
       }
@@ -152,4 +153,6 @@ extension Cluster {
 
 extension Token {
   var isValid: Bool { expireTime ?? .distantFuture > TimeText.now() }
+  /// Whether it is valid, and no sign-in.
+  var isLasting: Bool { isValid && parent.isEmpty }
 }

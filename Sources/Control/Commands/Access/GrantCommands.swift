@@ -53,7 +53,7 @@ struct AccessGrant: ClusterCommand {
     }
     // A script that writes the output to a token's file needs a token each time.
     if !newToken, cluster.output != .name,
-      try await cluster.tokens(of: who).contains(where: \.isValid)
+      try await cluster.tokens(of: who).contains(where: \.isLasting)
     {
       let made: Binding = try await cluster.write(
         Methods.AccessService.createBinding, CreateBindingRequest(binding: wanted))
@@ -136,7 +136,8 @@ struct AccessRotate: ClusterCommand {
       Methods.AccessService.whoAmI, WhoAmIRequest())
     // Of the caller's several tokens it is the one in use, which its end tells from the others.
     let own = try await cluster.tokens(of: caller.principal).first {
-      caller.means == "token" && [$0.expireTime, $0.previousExpireTime].contains(caller.expireTime)
+      caller.means == "token" && $0.parent.isEmpty
+        && [$0.expireTime, $0.previousExpireTime].contains(caller.expireTime)
     }
     if who == caller.principal, let own { request.token = own.id }
     let made: CreateTokenResponse = try await new.sendAsItsHolder(

@@ -35,7 +35,7 @@ struct AccessEnable: ClusterCommand {
     if let obstacle = found.obstacles.first {
       throw Problem("access control stays off: \(obstacle)", status: .data)
     }
-    let others = try await cluster.tokens(of: admin).count(where: \.isValid)
+    let others = try await cluster.tokens(of: admin).count(where: \.isLasting)
     let new = NewToken()
     let logins = noLogin ? nil : try Logins.required()
     let earlier = try logins?.read() ?? []

@@ -1,0 +1,50 @@
+public import Messages
+public import Units
+
+/// `SignIn` or `SignOut`, with the credential that the caller has shown. Apply checks it again,
+/// because an earlier command may have revoked it or used it up.
+public struct SignInCommand: Hashable, Sendable {
+  /// Nil if the caller is known by no token and no certificate.
+  public var credential: Credential?
+  /// Empty for `SignOut`.
+  public var secretHash: Bytes
+  public var isTicket: Bool
+
+  public init(_ request: SignInRequest = SignInRequest(), by credential: Credential?) {
+    self.credential = credential
+    secretHash = request.secretHash
+    isTicket = request.ticket
+  }
+
+  public func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    switch credential {
+    case nil: record.byte(0)
+    case .token(let hash):
+      record.byte(1)
+      record.content(hash)
+    case .certificate(let subject):
+      record.byte(2)
+      record.text(subject)
+    }
+    record.blob(secretHash)
+    record.flag(isTicket)
+    return record.bytes
+  }
+
+  /// Nil if the bytes are not such a command.
+  public init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    switch record.byte() {
+    case 0: credential = nil
+    case 1: credential = .token(record.content())
+    case 2: credential = .certificate(record.text())
+    default: return nil
+    }
+    secretHash = record.blob()
+    isTicket = record.flag()
+    if record.isDamaged || !record.isAtEnd { return nil }
+  }
+}

@@ -1,0 +1,89 @@
+import Messages
+import Units
+
+/// Short-lived tokens that a principal makes for itself, so that a browser need not keep its own.
+extension StateMachine {
+  static let signInLifetime = Timeout.hours(12)
+  static let ticketLifetime = Timeout.minutes(2)
+  /// Tickets included. Beyond either bound the oldest gives way.
+  static let mostSignInsOfOne = 32
+  static let mostSignIns = 10_000
+
+  mutating func signIn(
+    _ request: SignInCommand, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard access.isOn else { throw .signIn(.accessOff) }
+    guard let credential = request.credential else { throw .signIn(.noCredential) }
+    guard let shown = access.token(credential), shown.principal == command.principal,
+      time < shown.end(of: credential)
+    else { throw .signIn(.credentialEnded) }
+    let hash = try AccessReading.hash(request.secretHash)
+    let ticket = shown.ticket(credential)
+    if ticket != nil, request.isTicket { throw .signIn(.ticketForTicket) }
+    if ticket == .used {
+      guard shown.secretHash == hash else { throw .signIn(.ticketUsed) }
+      return answer(output) { shown.message.encoded() }
+    }
+    let parent = shown.signIn?.parent ?? shown.id
+    if let known = access.token(.token(hash)) {
+      guard ticket == nil, known.secretHash == hash, known.signIn?.parent == parent,
+        known.signIn?.isTicket == request.isTicket
+      else { throw .belongsToAnother(.token, principal: known.principal) }
+      return answer(output) { known.message.encoded() }
+    }
+
+    let limit = shown.signIn?.limit ?? shown.end(of: credential)
+    let lifetime = request.isTicket ? StateMachine.ticketLifetime : StateMachine.signInLifetime
+    let end = min(limit, time + lifetime)
+    var token = TokenRecord(
+      id: entry.nextID(), principal: shown.principal, credential: .token(hash), issued: time,
+      end: end, creator: shown.principal)
+    token.signIn = TokenRecord.SignIn(
+      parent: parent, isTicket: request.isTicket, limit: request.isTicket ? limit : end)
+    var change = AccessChange(access)
+    if ticket == nil {
+      if let oldest = signInThatGivesWay(to: shown) { change.remove(oldest) }
+    } else {
+      // The ticket's hash stays known, so that a call whose answer was lost can be repeated.
+      change.remove(shown)
+      (token.previous, token.previousEnd) = (shown.secretHash, shown.end)
+    }
+    change.put(token)
+    try commit(change, &output)
+    return answer(output) { token.message.encoded() }
+  }
+
+  /// Nil while there is room for another one.
+  private func signInThatGivesWay(to shown: TokenRecord) -> TokenRecord? {
+    let own = access.tokens.filter { $0.signIn != nil && $0.principal == shown.principal }
+    if own.count >= StateMachine.mostSignInsOfOne { return own.first { $0.id != shown.id } }
+    guard access.signIns >= StateMachine.mostSignIns else { return nil }
+    return access.tokens.first { $0.signIn != nil && $0.id != shown.id }
+  }
+
+  mutating func signOut(
+    _ request: SignInCommand, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let credential = request.credential else { throw .signIn(.noSignIn) }
+    // A token that is gone has signed out already.
+    if let token = access.token(credential) {
+      guard token.signIn != nil, token.ticket(credential) == nil else { throw .signIn(.noSignIn) }
+      var change = AccessChange(access)
+      change.remove(token)
+      try commit(change, &output)
+    }
+    return answer(output) { Empty().encoded() }
+  }
+
+  /// Removes at most 100. The next entry continues.
+  mutating func removeEndedSignIns(_ output: inout ApplyOutput) {
+    guard access.firstSignInEnd <= time else { return }
+    var change = AccessChange(access)
+    for token in access.tokens.filter({ $0.signIn != nil && $0.end <= time }).prefix(100) {
+      change.remove(token)
+    }
+    // It cannot be refused, because a sign-in is never the last admin's token.
+    try? commit(change, &output)
+    access.findFirstSignInEnd()
+  }
+}

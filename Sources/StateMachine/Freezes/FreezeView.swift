@@ -1,0 +1,48 @@
+public import Messages
+public import Units
+
+extension FreezeState {
+  var message: FreezeRecord {
+    let shown: FreezeRequest.Scope =
+      switch scope {
+      case .schedules: .schedules
+      case .queues: .queues
+      case .everything: .everything
+      }
+    return FreezeRecord(
+      id: Rendering.text(id), scope: shown,
+      pause: Pause(note: note, author: author, startTime: start, untilTime: plannedEnd),
+      endTime: ended, endedBy: endedBy, leftOut: leftOut, touches: touches)
+  }
+
+  /// What an execution that it keeps from starting tells users.
+  var waiting: Waiting {
+    let detail =
+      "frozen by \(author)" + (plannedEnd.map { " until \($0)" } ?? "")
+      + (note.isEmpty ? "" : ": \(note)")
+    return Waiting(reason: .frozen, detail: detail, on: [id.text], untilTime: plannedEnd)
+  }
+
+  private var plannedEnd: Instant? { until == .distantFuture ? nil : until }
+}
+
+/// Every viewer sees all freezes, because they are why its own work waits.
+extension StateMachine {
+  /// Newest first.
+  public var freezesInForce: [FreezeRecord] { freezes.inForce.reversed().map(\.message) }
+
+  /// The first time after `due` at which a freeze of schedules begins or ends; `distantFuture` if
+  /// there is none. A `FireCommand` whose range reaches it is void.
+  public func freezeEdge(after due: Instant) -> Instant { freezes.edge(after: due) }
+
+  func listFreezes(_ request: ListFreezesRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      of: "freezes", request.pageSize, request.pageToken, "", "", fields: [],
+      path: request.includeEnded ? "ended" : "")
+    let selected = page.select(
+      freezes.all, key: { $0.id.rawValue }, isShown: { request.includeEnded || $0.ended == nil },
+      { $0.message }, { _, _ in .none })
+    return .answer(
+      ListFreezesResponse(freezes: selected.messages, nextPageToken: selected.token).encoded())
+  }
+}

@@ -1,0 +1,131 @@
+import Units
+
+/// Why due times did not run. Records store the number, and events have the name.
+enum SkipReason: UInt8, Sendable, CaseIterable {
+  case overlap = 1
+  case bufferFull = 2
+  case missed = 3
+  case requested = 4
+  case disabled = 5
+  case queueFull = 6
+  case frozen = 7
+  case paused = 8
+
+  var name: String {
+    switch self {
+    case .overlap: "OVERLAP"
+    case .bufferFull: "BUFFER_FULL"
+    case .missed: "MISSED"
+    case .requested: "ASKED"
+    case .disabled: "DISABLED"
+    case .queueFull: "QUEUE_FULL"
+    case .frozen: "FROZEN"
+    case .paused: "PAUSED"
+    }
+  }
+}
+
+/// Due times of one schedule that are decided together.
+struct DueTimes: Hashable, Sendable {
+  var first: Instant
+  var last: Instant
+  /// 0 if they were not counted.
+  var count: UInt64
+  /// The due time before `first`; the epoch if it is not known.
+  var previous = Instant.epoch
+}
+
+extension DueTimes {
+  init(_ due: Instant, after previous: Instant = .epoch) {
+    self.init(first: due, last: due, count: 1, previous: previous)
+  }
+}
+
+/// Due times that did not run, for one reason and cause.
+struct SkipRange: Hashable, Sendable {
+  var first: Instant
+  var last: Instant
+  var count: UInt64
+  var reason: SkipReason
+  /// The execution or the freeze that stood in the way.
+  var on: RecordID
+  var madeUpBy: RecordID
+  /// When it last grew.
+  var recorded: Instant
+}
+
+extension SkipRange {
+  func write(to record: inout RecordWriter) {
+    record.time(first)
+    record.span(last - first)
+    record.number(count)
+    record.byte(reason.rawValue)
+    record.id(on)
+    record.id(madeUpBy)
+    record.span(recorded - last)
+  }
+
+  init(from record: inout RecordReader) {
+    first = record.time()
+    last = first + record.span()
+    count = record.number()
+    reason = record.value()
+    on = record.id()
+    madeUpBy = record.id()
+    recorded = last + record.span()
+  }
+}
+
+/// The newest ranges of a schedule, numbered from 1. Only the last one can grow, so only that is in
+/// memory and in the schedule's record, which every due time writes anyway. The others are records
+/// of the kind `skip`.
+struct SkipHistory: Hashable, Sendable {
+  static let most: UInt64 = 50
+
+  var newest: SkipRange
+  /// That of `newest`.
+  var number: UInt64 = 1
+
+  /// The numbers of the ranges that have records.
+  var stored: Range<UInt64> { number + 1 - min(number, SkipHistory.most)..<number }
+}
+
+extension StateMachine {
+  /// Adds due times to a schedule's history. The caller writes the schedule.
+  mutating func recordSkip(
+    _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
+    of place: Int, _ output: inout ApplyOutput
+  ) {
+    guard version >= StateMachine.freezesVersion else { return }
+    var range = SkipRange(
+      first: times.first, last: times.last, count: times.count, reason: reason, on: on,
+      madeUpBy: madeUpBy, recorded: time)
+    guard var history = schedules[place].skips else {
+      schedules[place].skips = SkipHistory(newest: range)
+      return
+    }
+    let before = history.newest
+    if before.last == times.previous, before.reason == reason, before.on == on,
+      before.madeUpBy == madeUpBy
+    {
+      range.first = before.first
+      range.count += before.count
+    } else {
+      let id = schedules[place].id.rawValue
+      var record = RecordWriter(capacity: 48)
+      record.byte(1)
+      before.write(to: &record)
+      output.insert(Keys.key(.skip, id, history.number), record.bytes)
+      if history.number >= SkipHistory.most {
+        output.delete(Keys.key(.skip, id, history.stored.lowerBound))
+      }
+      history.number += 1
+    }
+    history.newest = range
+    schedules[place].skips = history
+  }
+
+  func deleteSkips(_ numbers: Range<UInt64>?, of schedule: RecordID, _ output: inout ApplyOutput) {
+    for number in numbers ?? 0..<0 { output.delete(Keys.key(.skip, schedule.rawValue, number)) }
+  }
+}

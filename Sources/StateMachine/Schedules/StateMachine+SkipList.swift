@@ -1,0 +1,74 @@
+import Messages
+import Units
+
+extension StateMachine {
+  func listSkips(
+    _ request: ListSkipsRequest, _ visibility: Visibility
+  ) throws(Failure) -> QueryStep {
+    guard !request.schedule.isEmpty else { return .refused(.required("schedule")) }
+    guard shows(schedule: request.schedule, to: visibility) else {
+      return .refused(.notFound(.schedule, name: request.schedule))
+    }
+    let place: Int
+    do throws(Refusal) { place = try schedulePlace(request.schedule) } catch {
+      return .refused(error)
+    }
+    let (id, name) = (schedules[place].id, scheduleKey(place))
+    let reasons = SkipReason.allCases.filter { $0.message != .unspecified }.map(\.name)
+    let page = try Page(
+      of: "skips", request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: [.init("reason", .oneOf(reasons))], path: id.text)
+    guard let history = schedules[place].skips else {
+      return .answer(ListSkipsResponse().encoded())
+    }
+    // By the time of the read the store may have newer ones, which would repeat `history.newest`.
+    let keys = Keys.Range(
+      lower: Keys.key(.skip, id.rawValue, 0), upper: Keys.key(.skip, id.rawValue, history.number))
+    return .read(
+      [.scan(keys, reversed: false, limit: Int(SkipHistory.most), bytes: Page.mostBytes)],
+      QueryRun { (found) throws(Failure) in
+        var ranges: [(number: UInt64, range: SkipRange)] = []
+        for stored in found[0] {
+          var record = RecordReader(stored.value)
+          let (format, range) = (record.byte(), SkipRange(from: &record))
+          guard format == 1, !record.isDamaged, let number = Keys.secondID(stored.key) else {
+            throw Failure(.dataLoss, .internalError, "a skip of \(name) cannot be read")
+          }
+          ranges.append((number.rawValue, range))
+        }
+        ranges.append((history.number, history.newest))
+        let selected = page.select(
+          ranges, key: { $0.number },
+          { $0.range.message(id: "\(id.text)-\($0.number)", schedule: name) },
+          { item, _ in .text(item.range.reason.name) })
+        return .answer(
+          ListSkipsResponse(skips: selected.messages, nextPageToken: selected.token).encoded())
+      })
+  }
+}
+
+extension SkipRange {
+  fileprivate func message(id: String, schedule: String) -> Skip {
+    Skip(
+      id: id, schedule: schedule,
+      range: TimeRange(startTime: first, endTime: last + .microseconds(1)), count: count,
+      reason: reason.message, on: Rendering.text(on), madeUpBy: Rendering.text(madeUpBy),
+      recordTime: recorded)
+  }
+}
+
+extension SkipReason {
+  fileprivate var message: Skip.Reason {
+    switch self {
+    case .overlap: .overlap
+    case .bufferFull: .bufferFull
+    case .missed: .missed
+    case .requested: .asked
+    case .disabled: .disabled
+    case .frozen: .frozen
+    case .paused: .paused
+    // The API has no value for it.
+    case .queueFull: .unspecified
+    }
+  }
+}

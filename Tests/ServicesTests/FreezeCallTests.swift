@@ -1,0 +1,56 @@
+import GRPC
+import Messages
+import Node
+import Testing
+import Units
+
+@testable import Services
+
+@Suite(.serialized) struct FreezeCallTests {
+  private typealias Queues = Methods.QueueService
+
+  @Test("status and forecast show a freeze, and an idle cluster ends it")
+  func freeze() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    var job = Job(name: "a", handler: "run")
+    job.schedule = "0 * * * *"
+    try await cluster.accepts(Methods.JobService.createJob, CreateJobRequest(job: job))
+    for request in [FreezeRequest(scope: .modules), FreezeRequest(filter: "name = a")] {
+      #expect(try await cluster.call(0, Queues.freeze, request).code == .unimplemented)
+    }
+    let now = try #require(try await cluster.status(0).time)
+    let range = TimeRange(startTime: now + .hours(1), endTime: now + .hours(4))
+    var ids: [String] = []
+    for (scope, hours) in [(FreezeRequest.Scope.schedules, Int64(2)), (.queues, 3)] {
+      let request = FreezeRequest(scope: scope, untilTime: now + .hours(hours))
+      ids.append(try await cluster.ask(0, Queues.freeze, request, as: FreezeRecord.self).id)
+    }
+    let forecast: ForecastResponse = try await cluster.ask(
+      0, Methods.ScheduleService.forecast, ForecastRequest(range: range))
+    #expect(
+      forecast.items.map(\.note) == [
+        "will not run: frozen", "will wait: the queues are frozen", "",
+      ])
+    let makeUp = UnfreezeRequest(freeze: ids[0], makeUp: true)
+    #expect(try await cluster.call(0, Queues.unfreeze, makeUp).code == .unimplemented)
+
+    let soon = try #require(try await cluster.status(0).time) + .seconds(2)
+    try await cluster.accepts(Queues.freeze, FreezeRequest(untilTime: soon))
+    try await cluster.eventually("the short freeze has ended") {
+      try await cluster.status(0).freezes.map(\.id) == ids.reversed()
+    }
+    try await cluster.stop()
+  }
+
+  @Test("before all nodes know freezes and sign-ins, both are refused and the list is empty")
+  func olderNodes() async throws {
+    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 6 }
+    for method in [
+      Queues.freeze, Queues.unfreeze, Methods.AccessService.signIn, Methods.AccessService.signOut,
+    ] {
+      #expect(try await cluster.call(0, method, Empty()).code == .unimplemented)
+    }
+    #expect(try await cluster.call(0, Queues.listFreezes, Empty()).code == .ok)
+    try await cluster.stop()
+  }
+}
