@@ -102,6 +102,50 @@ struct LogPageTests {
     #expect(!texts.contains("dropped"))
   }
 
+  /// Each chunk has the lines `a`, the empty one and `ccc`, with these offsets from its own on.
+  @Test(
+    arguments: [
+      (given: nil, size: 7, shown: [0, 2, 3, 7, 9, 10]),
+      (given: nil, size: 3, shown: [0, 1, 2, 3, 4, 5]),
+      (given: nil, size: 50, shown: [0, 2, 3, 50, 52, 53]),
+      (given: [0, 10, 20], size: 50, shown: [0, 10, 20, 50, 60, 70]),
+      (given: [0, 20, 20], size: 50, shown: [0, 2, 3, 50, 52, 53]),
+    ] as [(given: [UInt64]?, size: UInt64, shown: [UInt64])])
+  func linesWithoutOffsetsGetThem(given: [UInt64]?, size: UInt64, shown: [UInt64]) throws {
+    var (node, grant) = try LogPageTests.running()
+    for start in [0, size] {
+      let lines = ["a", "", "ccc"].enumerated().map { place, text in
+        LogLine(offset: given.map { start + $0[place] } ?? 0, text: text)
+      }
+      var chunk = LogChunk(
+        execution: grant.execution.text, offset: start, data: LogLines(lines: lines).encoded(),
+        token: grant.token.rawValue)
+      chunk.uncompressedBytes = UInt32(size)
+      node.send(.appendLogs, AppendLogsRequest(chunk: chunk), session: grant.session)
+    }
+    for tail in [false, true] {
+      let request = ListLogsRequest(execution: grant.execution.text, tail: tail)
+      let page = node.query(.listLogs, request).message(ListLogsResponse.self)
+      #expect(page?.lines.map(\.offset) == shown)
+    }
+  }
+
+  @Test(arguments: [(1, 6), (2, 3), (4, 2), (6, 1)] as [(UInt32, Int)])
+  func tailPagesEndWithTheFirstLine(size: UInt32, count: Int) throws {
+    var (node, grant) = try LogPageTests.running()
+    let lines = LogPageTests.append(&node, grant, "one", chunks: 6)
+    var request = ListLogsRequest(execution: grant.execution.text, pageSize: size, tail: true)
+    var pages: [ListLogsResponse] = []
+    repeat {
+      let page = try #require(node.query(.listLogs, request).message(ListLogsResponse.self))
+      #expect(page.followPosition.isEmpty == !pages.isEmpty)
+      pages.append(page)
+      request.pageToken = page.nextPageToken
+    } while !request.pageToken.isEmpty && pages.count < 10
+    #expect(pages.count == count)
+    #expect(pages.reversed().flatMap(\.lines).map(\.text) == lines)
+  }
+
   @Test func pageLimitedByBytesHasAToken() throws {
     var (node, grant) = try LogPageTests.running()
     let lines = LogPageTests.append(&node, grant, "big", chunks: 7, size: 900_000)

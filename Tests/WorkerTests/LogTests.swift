@@ -104,6 +104,9 @@ struct SimulatedLogs {
       }
     case .end(let endReport):
       #expect(logs[endReport.token]?.text == handlers[endReport.token]?.whole, "\(endReport.token)")
+      // Links to a line name its offset.
+      let offsets = logs[endReport.token]?.lines.map(\.offset) ?? []
+      #expect(zip(offsets, offsets.dropFirst()).allSatisfy { $0 < $1 }, "\(endReport.token)")
       ended.insert(endReport.token)
     case .log, .progress: break
     }
@@ -277,6 +280,30 @@ struct SimulatedLogs {
       #expect(lines.map(\.text).joined() == line)
       #expect(lines.allSatisfy { $0.text.utf8.count <= AttemptLog.longestLine })
     }
+  }
+
+  /// The cluster keeps offsets that ascend from that of their chunk on.
+  @Test(arguments: 1...20 as ClosedRange<UInt64>)
+  func offsetsAscendWhateverIsPrintedOrRefused(_ seed: UInt64) {
+    var random = SeededGenerator(seed: seed)
+    var log = AttemptLog()
+    var now = Monotonic.zero
+    var offsets: [UInt64] = []
+    let texts = ["\n", "\r\n", "\rbar", "ä", "a\n\nb", String(repeating: "x", count: 16 << 10)]
+    for _ in 0..<200 {
+      now = now + .milliseconds(300)
+      let text = Bytes(texts[Int(random.next() % 6)].utf8)
+      log.append(random.next() % 2 == 0 ? .output : .error, text[...], at: .epoch, now: now)
+      log.showRedrawn(now: now)
+      if random.next() % 16 == 0 { log.addSystemLine("", at: .epoch, now: now) }
+      let (offset, lines) = log.dequeue(limit: 200)
+      #expect(lines.allSatisfy { $0.offset >= offset })
+      offsets += lines.map(\.offset)
+      guard random.next() % 8 == 0 else { continue }
+      log.drop(LogPart(Grant(execution: "E", token: 1, number: 1), offset: offset, lines: lines))
+    }
+    #expect(offsets.count > 100)
+    #expect(zip(offsets, offsets.dropFirst()).allSatisfy { $0 < $1 })
   }
 
   /// A progress bar on one stream stays above a line that another stream prints later.

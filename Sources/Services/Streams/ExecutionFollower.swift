@@ -10,48 +10,10 @@ internal import Units
 /// A watch only signals a change, which is then read. One read is in progress at a time, so a slow
 /// client costs nothing but its position.
 final class ExecutionFollower {
-  /// A follower's position: `state.attempt.skip.logs`. `state` is the last state of the execution
-  /// that was sent, `logs` the token of a page of that attempt's log, and `skip` how many of that
-  /// page's lines were sent: a log only grows at its end, so a page read again begins with the same
-  /// lines. Once an attempt has ended and its log was read to the end, the position moves to the
-  /// next attempt.
-  struct Position {
-    var lastState = ""
-    var attempt: UInt32 = 1
-    var skip: UInt32 = 0
-    var logs = ""
-
-    init() {}
-
-    init(_ text: String) throws(Failure) {
-      if text.isEmpty { return }
-      let parts = text.split(separator: ".", maxSplits: 3, omittingEmptySubsequences: false)
-      guard parts.count == 4, parts[0].utf8.count <= 64, let attempt = UInt32(parts[1]),
-        attempt > 0,
-        let skip = UInt32(parts[2])
-      else {
-        throw Failure.field(
-          "position", .pageTokenInvalid, "'\(text.prefix(40))' is no position of a follow stream")
-      }
-      lastState = String(parts[0])
-      self.attempt = attempt
-      self.skip = skip
-      logs = String(parts[3])
-    }
-
-    var text: String { "\(lastState).\(attempt).\(skip).\(logs)" }
-
-    /// Identifies a state of the execution. A state is sent when this differs from the last one
-    /// sent.
-    static func stateKey(_ state: Execution) -> String {
-      "\(state.state.rawValue)-\(state.attempt)-\(state.cancelling ? 1 : 0)"
-    }
-  }
-
   private let call: NodeCall
   private let node: Node
   private let request: FollowExecutionRequest
-  private var position: Position
+  private var position: FollowPosition
   private var watch: WatchID?
   private var isReading = false
   private var hasChanges = true
@@ -66,7 +28,7 @@ final class ExecutionFollower {
   ) {
     do throws(Failure) {
       let follower = ExecutionFollower(
-        request, call, context.node, try Position(request.position))
+        request, call, context.node, try FollowPosition(request.position))
       follower.begin()
     } catch {
       call.fail(error, at: context.node.appliedPosition)
@@ -74,7 +36,7 @@ final class ExecutionFollower {
   }
 
   private init(
-    _ request: FollowExecutionRequest, _ call: NodeCall, _ node: Node, _ position: Position
+    _ request: FollowExecutionRequest, _ call: NodeCall, _ node: Node, _ position: FollowPosition
   ) {
     self.request = request
     self.call = call
@@ -111,6 +73,11 @@ final class ExecutionFollower {
     }
   }
 
+  /// Identifies a state of the execution. A state is sent when this differs from the last one sent.
+  private static func key(of state: Execution) -> String {
+    "\(state.state.rawValue)-\(state.attempt)-\(state.cancelling ? 1 : 0)"
+  }
+
   private var getQuery: Query {
     Query(
       .getExecution, GetExecutionRequest(execution: request.execution, omitPayload: true).encoded())
@@ -138,7 +105,7 @@ final class ExecutionFollower {
 
   private func sendChanges(of state: Execution) {
     // The final state is sent after the last line.
-    let key = Position.stateKey(state)
+    let key = ExecutionFollower.key(of: state)
     if key != position.lastState && !state.hasEnded {
       position.lastState = key
       send(.state(state))
@@ -177,7 +144,8 @@ final class ExecutionFollower {
           position.skip = 0
         } else if !isEnd {
           position.logs = page.nextPageToken
-          position.skip = 0
+          // Another node may have made the page longer, and sent lines of what is the next one here.
+          position.skip -= UInt32(page.lines.count)
         }
         // There may be more, which is read once the client has received these.
         isReading = false
@@ -190,7 +158,7 @@ final class ExecutionFollower {
   private func finishRead(_ state: Execution) {
     isReading = false
     if state.hasEnded {
-      position.lastState = Position.stateKey(state)
+      position.lastState = ExecutionFollower.key(of: state)
       send(.state(state))
       close()
       return call.finish()

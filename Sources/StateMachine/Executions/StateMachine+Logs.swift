@@ -84,10 +84,7 @@ extension StateMachine {
 
   func listLogs(_ request: ListLogsRequest) throws(Failure) -> QueryStep {
     let id = try queriedID(request.execution, "execution", "execution")
-    let page = try Page(
-      request.pageSize, request.pageToken, "", "", fields: [],
-      path: "logs \(id) \(request.attempt) \(request.stream.rawValue) \(request.tail)")
-    let lines = LogPage(request: request, execution: id, page: page)
+    let lines = try LogPage(request, of: id)
     if request.attempt > 0 {
       guard request.attempt <= UInt32(UInt16.max) else {
         throw .field("attempt", .fieldInvalid, "there is no attempt \(request.attempt)")
@@ -107,77 +104,5 @@ extension StateMachine {
         let ended = try ExecutionReads.finished(id, found)
         return lines.step(max(1, ended.last.number), isOpen: false)
       })
-  }
-}
-
-/// A page of an attempt's log.
-private struct LogPage: Sendable {
-  var request: ListLogsRequest
-  var execution: RecordID
-  var page: Page
-
-  /// Bytes of chunks that one page reads at most.
-  static let mostBytes = 2 << 20
-
-  /// The page's `after` is an offset plus one: that of the next chunk or, with `tail`, that of the
-  /// chunk where the previous page began.
-  func step(_ attempt: UInt16, isOpen: Bool) -> QueryStep {
-    let all = Keys.starting(with: Keys.attemptLog(execution, attempt))
-    var range = all
-    if page.after > 0 {
-      let edge = Keys.log(execution, attempt: attempt, offset: page.after - 1)
-      if request.tail { range.upper = edge } else { range.lower = edge }
-    }
-    return .read(
-      [.scan(range, reversed: request.tail, limit: page.size, bytes: LogPage.mostBytes)],
-      QueryRun { found throws(Failure) in
-        try answer(found.first ?? [], attempt, isOpen: isOpen)
-      })
-  }
-
-  private func answer(
-    _ chunks: [StoreRecord], _ attempt: UInt16, isOpen: Bool
-  ) throws(Failure) -> QueryStep {
-    var response = ListLogsResponse()
-    response.open = isOpen
-    var edge: UInt64?
-    var hasMore = false
-    for record in chunks {
-      guard let offset = Keys.logOffset(record.key), let chunk = LogRecord(record.value) else {
-        throw Failure(.dataLoss, .internalError, "a log chunk of \(execution) cannot be read")
-      }
-      var lines = LogPage.lines(chunk.data)
-      if request.stream != .unspecified { lines.removeAll { $0.stream != request.stream } }
-      if response.lines.count + lines.count > 10 * Page.most && !response.lines.isEmpty {
-        hasMore = true
-        break
-      }
-      for place in lines.indices { lines[place].attempt = UInt32(attempt) }
-      response.droppedBytes += chunk.dropped
-      if request.tail {
-        response.lines.insert(contentsOf: lines, at: 0)
-        edge = offset
-      } else {
-        response.lines.append(contentsOf: lines)
-        edge = offset + chunk.size
-      }
-    }
-    response.truncated = response.droppedBytes > 0
-    // An open log may still grow, and a read that stopped at its byte limit left chunks out.
-    let bytes = chunks.reduce(0) { $0 + $1.value.count }
-    hasMore = hasMore || chunks.count == page.size || bytes > LogPage.mostBytes / 2
-    if let edge, hasMore || isOpen && !request.tail {
-      response.nextPageToken = page.token(edge + 1)
-    }
-    return .answer(response.encoded())
-  }
-}
-
-extension LogPage {
-  /// Release 0.1.0 stored everything that a worker sent. One unreadable chunk must not hide the
-  /// others.
-  private static func lines(_ data: Bytes) -> [LogLine] {
-    if let lines = try? LogLines(decoding: data).lines { return lines }
-    return [LogLine(stream: .system, text: "\(data.count) bytes of the log cannot be read")]
   }
 }

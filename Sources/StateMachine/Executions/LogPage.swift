@@ -1,0 +1,103 @@
+import Messages
+import Units
+
+/// A page of an attempt's log.
+struct LogPage: Sendable {
+  private let request: ListLogsRequest
+  private let execution: RecordID
+  private let page: Page
+
+  /// Bytes of chunks that one page reads at most.
+  static let mostBytes = 2 << 20
+
+  init(_ request: ListLogsRequest, of execution: RecordID) throws(Failure) {
+    self.request = request
+    self.execution = execution
+    page = try Page(
+      request.pageSize, request.pageToken, "", "", fields: [],
+      path: "logs \(execution) \(request.attempt) \(request.stream.rawValue) \(request.tail)")
+  }
+
+  /// The page's `after` is an offset plus one: that of the next chunk or, with `tail`, that of the
+  /// chunk where the previous page began.
+  func step(_ attempt: UInt16, isOpen: Bool) -> QueryStep {
+    let all = Keys.starting(with: Keys.attemptLog(execution, attempt))
+    var range = all
+    if page.after > 0 {
+      let edge = Keys.log(execution, attempt: attempt, offset: page.after - 1)
+      if request.tail { range.upper = edge } else { range.lower = edge }
+    }
+    return .read(
+      [.scan(range, reversed: request.tail, limit: page.size, bytes: LogPage.mostBytes)],
+      QueryRun { found throws(Failure) in
+        try answer(found.first ?? [], attempt, isOpen: isOpen)
+      })
+  }
+
+  private func answer(
+    _ chunks: [StoreRecord], _ attempt: UInt16, isOpen: Bool
+  ) throws(Failure) -> QueryStep {
+    var response = ListLogsResponse()
+    response.open = isOpen
+    var edge: UInt64?
+    var end: UInt64 = 0
+    var hasMore = false
+    for record in chunks {
+      guard let offset = Keys.logOffset(record.key), let chunk = LogRecord(record.value) else {
+        throw Failure(.dataLoss, .internalError, "a log chunk of \(execution) cannot be read")
+      }
+      var lines = LogPage.lines(of: chunk, at: offset)
+      if request.stream != .unspecified { lines.removeAll { $0.stream != request.stream } }
+      if response.lines.count + lines.count > 10 * Page.most && !response.lines.isEmpty {
+        hasMore = true
+        break
+      }
+      for place in lines.indices { lines[place].attempt = UInt32(attempt) }
+      response.droppedBytes += chunk.dropped
+      if request.tail { lines.reverse() }
+      response.lines += lines
+      end = max(end, offset + chunk.size)
+      edge = request.tail ? offset : end
+    }
+    if request.tail { response.lines.reverse() }
+    response.truncated = response.droppedBytes > 0
+    // An open log may still grow, and a read that stopped at its byte limit left chunks out.
+    let bytes = chunks.reduce(0) { $0 + $1.value.count }
+    hasMore = hasMore || chunks.count == page.size || bytes > LogPage.mostBytes / 2
+    if let edge, edge > 0, hasMore || isOpen && !request.tail {
+      response.nextPageToken = page.token(edge + 1)
+    }
+    if request.tail, request.pageToken.isEmpty {
+      response.followPosition = try position(at: end, of: attempt).text
+    }
+    return .answer(response.encoded())
+  }
+
+  /// The position of a follower that has got all chunks before `offset`. It names no state, so the
+  /// follower gets the present one.
+  private func position(at offset: UInt64, of attempt: UInt16) throws(Failure) -> FollowPosition {
+    let forwards = try LogPage(ListLogsRequest(attempt: UInt32(attempt)), of: execution)
+    return FollowPosition(attempt: UInt32(attempt), logs: forwards.page.token(offset + 1))
+  }
+
+  /// Release 0.1.0 stored everything that a worker sent. One unreadable chunk must not hide the
+  /// others.
+  private static func lines(of chunk: LogRecord, at offset: UInt64) -> [LogLine] {
+    var lines =
+      (try? LogLines(decoding: chunk.data).lines)
+      ?? [LogLine(stream: .system, text: "\(chunk.data.count) bytes of the log cannot be read")]
+    let isNumbered = lines.indices.allSatisfy {
+      $0 == 0 ? lines[0].offset >= offset : lines[$0].offset > lines[$0 - 1].offset
+    }
+    guard !isNumbered else { return lines }
+    // A worker need not give offsets. The lines share those of their chunk, whose size may be less
+    // than their texts have.
+    var next = offset
+    for place in lines.indices {
+      let rest = UInt64(lines.count - place)
+      lines[place].offset = min(next, offset + chunk.size - min(rest, chunk.size))
+      next += UInt64(lines[place].text.utf8.count) + 1
+    }
+    return lines
+  }
+}
