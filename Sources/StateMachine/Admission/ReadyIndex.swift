@@ -15,8 +15,8 @@ struct ReadyIndex: Sendable {
 
   /// The values that all groups of a job share.
   struct JobStatus: Sendable, Hashable {
-    /// Whether another execution of the job may start.
-    var mayStart: Bool
+    /// Why no other execution of the job may start; nil if one may.
+    var waitReason: Admission.WaitReason?
     /// When the job last started an execution.
     var started: Instant
   }
@@ -39,7 +39,7 @@ struct ReadyIndex: Sendable {
     fileprivate(set) var items = ReadyQueue()
     fileprivate(set) var queue: Int32 = -1
     fileprivate(set) var kind: Int32 = -1
-    fileprivate var mayStart = false
+    fileprivate var jobReason: Admission.WaitReason?
     fileprivate var sortKey = SortKey(started: .epoch, job: .none, group: -1)
     /// One bit for each priority under which the group is in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
@@ -89,7 +89,7 @@ struct ReadyIndex: Sendable {
     let slot = freeGroups.popLast() ?? Int32(groups.count)
     if slot == groups.count { groups.append(Group()) }
     groups[Int(slot)].queue = name.queue
-    groups[Int(slot)].mayStart = status.mayStart
+    groups[Int(slot)].jobReason = status.waitReason
     groups[Int(slot)].sortKey = SortKey(started: status.started, job: job, group: slot)
     attach(slot, name)
     return slot
@@ -119,10 +119,10 @@ struct ReadyIndex: Sendable {
       let listed = groups[Int(group)].listed
       if listed != 0 { unlistAll(group) }
       groups[Int(group)].sortKey.started = status.started
-    } else if groups[Int(group)].mayStart == status.mayStart {
+    } else if groups[Int(group)].jobReason == status.waitReason {
       return
     }
-    groups[Int(group)].mayStart = status.mayStart
+    groups[Int(group)].jobReason = status.waitReason
     for level in 0..<ReadyQueue.priorities { updateListing(group, level) }
   }
 
@@ -140,7 +140,7 @@ struct ReadyIndex: Sendable {
   /// Adds the group to its kind's sort keys of a priority, or removes it.
   private mutating func updateListing(_ group: Int32, _ level: Int) {
     let isWanted =
-      groups[Int(group)].mayStart
+      groups[Int(group)].jobReason == nil
       && groups[Int(group)].items.first(priority: UInt8(level + 1)) != nil
     let isListed = groups[Int(group)].listed & (1 << UInt16(level)) != 0
     guard isWanted != isListed else { return }
@@ -236,5 +236,65 @@ struct ReadyIndex: Sendable {
       byQueue[Int(other)].place = byQueue[queue].place
     }
     byQueue[queue].place = -1
+  }
+}
+
+extension ReadyIndex {
+  /// Ready executions of one queue that wait for the same reason.
+  struct Tally {
+    /// One of their groups, and its kind.
+    var group: Int32
+    var kind: Int32
+    var count: Int
+    var oldest: Instant
+
+    static func sum(_ tallies: ArraySlice<Tally>) -> Tally? {
+      guard var sum = tallies.first else { return nil }
+      for tally in tallies.dropFirst() { sum.add(tally.count, oldest: tally.oldest) }
+      return sum
+    }
+
+    mutating func add(_ count: Int, oldest: Instant) {
+      self.count += count
+      self.oldest = min(self.oldest, oldest)
+    }
+  }
+
+  struct QueueTallies {
+    /// Of jobs that let nothing start: one for each reason.
+    var stopped: [Tally] = []
+    /// Of the other jobs: one for each kind.
+    var startable: [Tally] = []
+  }
+
+  /// Sums the counters of the first `limit` groups for each of the `wanted` queues. It reads no
+  /// execution and no job.
+  func tallies(in wanted: [Int32], limit: Int) -> [QueueTallies] {
+    var result = Array(repeating: QueueTallies(), count: wanted.count)
+    guard let highest = wanted.max() else { return result }
+    var queuePlaces = Array(repeating: -1, count: Int(highest) + 1)
+    for (place, queue) in wanted.enumerated() { queuePlaces[Int(queue)] = place }
+    var kindPlaces = [Int32](repeating: -1, count: min(kinds.count, limit))
+    for group in 0..<min(groups.count, limit) where groups[group].items.count > 0 {
+      let (queue, kind) = (groups[group].queue, Int(groups[group].kind))
+      guard queue <= highest, queuePlaces[Int(queue)] >= 0 else { continue }
+      let place = queuePlaces[Int(queue)]
+      let (count, oldest) = (groups[group].items.count, groups[group].items.oldest)
+      let new = Tally(group: Int32(group), kind: Int32(kind), count: count, oldest: oldest)
+      if let reason = groups[group].jobReason {
+        let known = result[place].stopped.firstIndex { groups[Int($0.group)].jobReason == reason }
+        if let known {
+          result[place].stopped[known].add(count, oldest: oldest)
+        } else {
+          result[place].stopped.append(new)
+        }
+      } else if kind < kindPlaces.count, kindPlaces[kind] >= 0 {
+        result[place].startable[Int(kindPlaces[kind])].add(count, oldest: oldest)
+      } else {
+        if kind < kindPlaces.count { kindPlaces[kind] = Int32(result[place].startable.count) }
+        result[place].startable.append(new)
+      }
+    }
+    return result
   }
 }

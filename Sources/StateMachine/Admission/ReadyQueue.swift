@@ -25,6 +25,8 @@ struct ReadyQueue: Sendable {
   private var levels: [Deque<Item>]
   /// Items that are still ready.
   private(set) var count = 0
+  /// The earliest due time of those items; the distant future if there are none.
+  private(set) var oldest = Instant.distantFuture
   private var stored = 0 { didSet { most = max(most, stored) } }
   /// The highest value of `stored` since the deques were made.
   private var most = 0
@@ -41,6 +43,7 @@ struct ReadyQueue: Sendable {
     var item = item
     item.priority = priority
     count += 1
+    oldest = min(oldest, item.due)
     guard let last = levels[level].last, !(last < item) else {
       levels[level].append(item)
       stored += 1
@@ -59,6 +62,10 @@ struct ReadyQueue: Sendable {
     while let first = levels[level].first, !table.isReady(first) {
       levels[level].removeFirst()
       stored -= 1
+    }
+    oldest = .distantFuture
+    for other in levels.indices where count > 0 && !levels[other].isEmpty {
+      oldest = min(oldest, levels[other][0].due)
     }
     if stored == 0, most > 1_024 {
       // A deque does not shrink when items are removed.
@@ -80,6 +87,9 @@ struct ReadyQueue: Sendable {
   /// The first item of a priority. `remove` removes stale items at the front, so it is always
   /// ready.
   func first(priority: UInt8) -> Item? { levels[Int(priority) - 1].first }
+
+  /// The item that would start first.
+  var first: Item? { levels.first { !$0.isEmpty }?.first }
 
   /// How many items lie before `item`, stale ones included. O(log n).
   func itemsBefore(_ item: Item, priority: UInt8) -> Int {

@@ -230,7 +230,7 @@ struct JobTable: Sendable {
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
     ReadyIndex.JobStatus(
-      mayStart: Admission.waitReason(ofJob: job, in: self) == nil,
+      waitReason: Admission.waitReason(ofJob: job, in: self),
       started: jobs[Int(job)].counts.lastStarted)
   }
 

@@ -63,7 +63,7 @@ extension StateMachine {
       let request = try GetQueueRequest(decoding: query.body)
       guard let slot = queues.slot(named: request.queue), visibility.shows(queue: request.queue)
       else { throw .notFound("queue", request.queue) }
-      return .answer(Rendering.queue(self, slot).encoded())
+      return .answer(QueueDepths.adding(to: [Rendering.queue(self, slot)], in: self)[0].encoded())
     case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body), visibility)
     case .listFreezes: return try listFreezes(ListFreezesRequest(decoding: query.body))
     // `Services` adds what only the leader knows by the ids of sessions, and hides them afterwards.

@@ -48,7 +48,8 @@ extension StateMachine {
       })
     return .answer(
       ListQueuesResponse(
-        queues: selected.messages, nextPageToken: selected.token, counts: [], note: selected.note
+        queues: QueueDepths.adding(to: selected.messages, in: self), nextPageToken: selected.token,
+        counts: [], note: selected.note
       ).encoded())
   }
 }

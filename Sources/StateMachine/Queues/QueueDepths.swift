@@ -1,0 +1,146 @@
+import Messages
+import Units
+
+/// What waits in a queue, by reason. Only reads have it.
+///
+/// It sums the counters of the ready index, and asks for the reason of one execution of each sum. What
+/// its limits leave out is counted as `UNCLASSIFIED`.
+struct QueueDepths {
+  /// The most work for one call.
+  struct Limits {
+    /// Groups of the ready index whose counters are read. A job has one, as a rule.
+    var groups = 32_768
+    /// Comparisons of a handler with a worker, or with one of the handlers that it names.
+    var comparisons = 2_000
+  }
+
+  static let unclassified = "UNCLASSIFIED"
+
+  private struct Sum {
+    /// Nil if it is not known.
+    var reason: Waiting.Reason?
+    var count: Int
+    var oldest: Instant
+  }
+
+  private var sums: [Sum] = []
+  private var comparisonsLeft: Int
+
+  /// The queues with their `depths` and `oldestPendingTime`.
+  static func adding(
+    to queues: [Queue], in machine: StateMachine, _ limits: Limits = Limits()
+  ) -> [Queue] {
+    var queues = queues
+    let waiting: [(place: Int, slot: Int32)] = queues.indices.compactMap { place in
+      guard queues[place].pending > 0 else { return nil }
+      return machine.queues.slot(named: queues[place].name).map { (place, $0) }
+    }
+    let tallies = machine.jobs.ready.tallies(in: waiting.map(\.slot), limit: limits.groups)
+    var comparisons = limits.comparisons
+    for (number, (place, slot)) in waiting.enumerated() {
+      // One queue with many handlers must leave the others their share.
+      let share = comparisons / (waiting.count - number)
+      var depths = QueueDepths(comparisonsLeft: share)
+      depths.classify(tallies[number], of: slot, in: machine)
+      depths.fill(&queues[place])
+      comparisons -= share - depths.comparisonsLeft
+    }
+    for place in queues.indices where queues[place].delayed > 0 {
+      let delayed = Queue.Depth(reason: name(.notBefore), count: queues[place].delayed)
+      queues[place].depths.append(delayed)
+    }
+    return queues
+  }
+
+  private init(comparisonsLeft: Int) { self.comparisonsLeft = comparisonsLeft }
+
+  private mutating func classify(
+    _ tallies: ReadyIndex.QueueTallies, of queue: Int32, in machine: StateMachine
+  ) {
+    for tally in tallies.stopped { add(tally, as: QueueDepths.rule(against: tally, in: machine)) }
+    guard let all = ReadyIndex.Tally.sum(tallies.startable[...]) else { return }
+    // Their jobs let them start, so a rule that stops one of them stops all.
+    if let reason = QueueDepths.rule(against: all, in: machine) { return add(all, as: reason) }
+    let name = machine.queues[queue].name
+    let workers = machine.sessions.sessions.filter {
+      !$0.isDraining && ($0.queues.isEmpty || $0.queues.contains(name))
+    }
+    if workers.isEmpty { return add(all, as: .noWorker) }
+    // The usual workers run everything, or everything of modules, which needs no comparison.
+    let general = workers.filter { machine.access.rights(of: $0.principal).hasEverywhere(.worker) }
+    if general.contains(where: { $0.handlers.isEmpty }) { return add(all, as: .noCapacity) }
+    var open = tallies.startable
+    if general.contains(where: { $0.handlers.contains("*") }) {
+      let ready = machine.jobs.ready
+      let start = open.partition { !ready[kind: $0.kind].name.module.isEmpty }
+      if let served = ReadyIndex.Tally.sum(open[start...]) { add(served, as: .noCapacity) }
+      open.removeSubrange(start...)
+    }
+    // The large ones first, since the comparisons may not suffice for all.
+    _ = open.partition { $0.count > all.count / 64 }
+    while comparisonsLeft > 0, let tally = open.popLast() {
+      add(tally, as: reason(for: tally, among: workers, in: machine))
+    }
+    if let rest = ReadyIndex.Tally.sum(open[...]) { add(rest, as: nil) }
+  }
+
+  /// The reason that the executions show, if they would not start even with every worker free.
+  private static func rule(against tally: ReadyIndex.Tally, in machine: StateMachine)
+    -> Waiting.Reason?
+  {
+    guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot,
+      Admission.waitReason(of: slot, in: machine) != nil
+    else { return nil }
+    return Rendering.waiting(machine, slot).reason
+  }
+
+  /// Whether they wait for a worker or for their turn; nil if the comparisons run out.
+  private mutating func reason(
+    for tally: ReadyIndex.Tally, among workers: [SessionState], in machine: StateMachine
+  ) -> Waiting.Reason? {
+    guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot else { return nil }
+    let kind = machine.jobs.ready[kind: tally.kind].name
+    let queue = machine.queues[kind.queue].name
+    for worker in workers {
+      guard comparisonsLeft > 0 else { return nil }
+      comparisonsLeft -= min(comparisonsLeft, 1 + worker.handlers.count)
+      if worker.runs(queue: queue, module: kind.module, handler: kind.handler),
+        !machine.access.isOn
+          || Admission.permits(machine.access.rights(of: worker.principal), slot, in: machine)
+      {
+        return .noCapacity
+      }
+    }
+    return .noWorker
+  }
+
+  private mutating func add(_ tally: ReadyIndex.Tally, as reason: Waiting.Reason?) {
+    add(Sum(reason: reason, count: tally.count, oldest: tally.oldest))
+  }
+
+  private mutating func add(_ sum: Sum) {
+    guard let place = sums.firstIndex(where: { $0.reason == sum.reason }) else {
+      return sums.append(sum)
+    }
+    sums[place].count += sum.count
+    sums[place].oldest = min(sums[place].oldest, sum.oldest)
+  }
+
+  /// The largest first.
+  private mutating func fill(_ queue: inout Queue) {
+    let unseen = Int(queue.pending) - sums.reduce(0) { $0 + $1.count }
+    // The epoch stands for a time that is not known, and so does every minimum with it.
+    if unseen > 0 { add(Sum(reason: nil, count: unseen, oldest: .epoch)) }
+    queue.oldestPendingTime = sums.map(\.oldest).min().flatMap(Rendering.time)
+    queue.depths = sums.map {
+      Queue.Depth(
+        reason: QueueDepths.name($0.reason), count: UInt64($0.count),
+        oldestTime: Rendering.time($0.oldest))
+    }
+    queue.depths.sort { $0.count != $1.count ? $0.count > $1.count : $0.reason < $1.reason }
+  }
+
+  private static func name(_ reason: Waiting.Reason?) -> String {
+    reason?.protoName ?? unclassified
+  }
+}
