@@ -318,6 +318,7 @@ extension ClusterService {
     result.slowTurns = own.slowTurnCauses.map { Count(name: $0.cause, count: $0.count) }
     result.certificateEndTime = own.certificateEnd
     result.transport = ClusterService.describe(own.transport)
+    result.consoleUrl = context.node.consoleURL
     if case .candidate = own.role { result.role = .candidate }
     return result
   }

@@ -13,6 +13,7 @@ struct ConsoleSettings {
   var address: Address?
   /// A certificate other than the node's.
   var files: (certificate: String, key: String)?
+  /// Names of the node, the one that browsers most likely know first.
   var hosts: [String]
   var limits = GatewayLimits()
 
@@ -30,7 +31,7 @@ struct ConsoleSettings {
     files = try ConsoleSettings.readFiles(reader, data: node.dataDirectory)
     hosts =
       try reader.strings("consoleHosts")
-      + [node.listen.host, node.advertise?.host].compactMap { $0 }
+      + [node.advertise?.host, node.listen.host].compactMap { $0 }
     if let address, !address.isLoopback, files == nil, node.tls == nil {
       throw reader.invalid(
         "console",
@@ -38,6 +39,12 @@ struct ConsoleSettings {
           + "--tls-directory, or name one with --console-certificate and --console-key")
     }
     if address == nil { _ = try ConsoleSettings.defaultAddress(beside: node.listen) }
+  }
+
+  /// The host under which browsers find a console that listens at `address`. It is a wildcard only if
+  /// the node has no other name.
+  func host(for address: Address) -> String {
+    ([address.host] + hosts).first { !["0.0.0.0", "::", ""].contains($0) } ?? address.host
   }
 
   static func defaultAddress(beside api: Address) throws(UsageFailure) -> Address {

@@ -41,6 +41,10 @@ struct RunningConsole: Sendable {
     let scheme = options.certificate == nil ? "http" : "https"
     logger.notice(
       "serving the REST API", metadata: ["url": "\(scheme)://\(gateway.address)/api/v1"])
+    let shown = Address(host: settings.host(for: listen), port: gateway.address.port)
+    let url = "\(scheme)://\(reachable(shown))"
+    node.onLoop { $0.consoleURL = url }
+    logger.notice("serving the console", metadata: ["url": "\(url)"])
     let watches = [
       authorities.map { watch in Task { await watch.run() } },
       options.certificate.map { certificate in Task { await renew(certificate, logger: logger) } },

@@ -159,3 +159,14 @@ func memberWithoutFigures() async throws {
   let marked = ClusterService.markingPlaintext(status)
   #expect(marked.members.map(\.transport) == [.mixed, .plaintext, .unspecified], "n3 is silent")
 }
+
+@Test func everyNodeReportsTheConsolesOfAll() async throws {
+  let cluster = try await ServiceCluster.start(2)
+  cluster.nodes[1].onLoop { $0.consoleURL = "https://n2.example:7680" }
+  for node in 0..<2 {
+    let list: ListMembersResponse = try await cluster.ask(
+      node, Methods.ClusterService.listMembers, ListMembersRequest())
+    #expect(list.members.map(\.consoleUrl) == ["", "https://n2.example:7680"])
+  }
+  try await cluster.stop()
+}
