@@ -37,6 +37,14 @@ enum Completion {
     }
   }
 
+  static let consoles = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let list: ListMembersResponse = try await cluster.read(
+        Methods.ClusterService.listMembers, ListMembersRequest())
+      return list.members.filter { !$0.consoleUrl.isEmpty }.map(\.name)
+    }
+  }
+
   static let operations = CompletionKind.custom { words, _, prefix in
     await names(words, prefix) { try await OperationID.list(limit: 100, on: $0).items.map(\.id) }
   }

@@ -18,7 +18,7 @@ struct Clusterctl: AsyncParsableCommand {
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
       QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ModuleCommand.self,
-      WorkerCommand.self,
+      WorkerCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,

@@ -1,0 +1,69 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct ConsoleCommand: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "console", abstract: "Open the web console in a browser.",
+    discussion: """
+      It starts $BROWSER, or else xdg-open; without either it prints the address. With access control \
+      the address signs you in, once and within two minutes. Your own token is not in it.
+
+      Examples:
+        clusterctl console
+        clusterctl console /executions/0000000D80001
+        clusterctl console --node n2 --print
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(
+    help: "The page to open.",
+    completion: .list([
+      "/jobs", "/executions", "/schedules", "/events", "/queues", "/workers", "/modules",
+      "/cluster",
+    ]))
+  var path = "/"
+  @Option(
+    help: ArgumentHelp("Whose console (default: of the node that answers).", valueName: "name"),
+    completion: Completion.consoles)
+  var node: String?
+  @Flag(name: .customLong("print"), help: "Print the address, and start no browser.")
+  var printsOnly = false
+
+  func run(on cluster: Cluster) async throws {
+    let link = try await ConsoleLink.make(path: path, node: node, from: cluster)
+    for note in link.notes { Terminal.printError("note: \(note)") }
+    if !printsOnly, link.isReachable, [.table, .wide].contains(cluster.output) {
+      do throws(Problem) {
+        if try await Browser().open(link.url) {
+          return Terminal.print("opened the console of \(link.node): \(link.page)")
+        }
+      } catch {
+        Terminal.printError("note: \(error.message)")
+      }
+    }
+    let tree = JSON.object([.init("node", .string(link.node)), .init("url", .string(link.url))])
+    Printer(format: cluster.output).tree(tree, name: link.url) { [link.url] }
+    if link.url != link.page {
+      Terminal.printError("note: this address signs in as you, once and within two minutes")
+    }
+  }
+}
+
+extension Cluster: ConsoleSource {
+  func consoleStatus() async throws -> ClusterStatus {
+    try await read(Methods.ClusterService.getStatus, GetStatusRequest())
+  }
+
+  func identity() async throws -> WhoAmIResponse {
+    try await read(Methods.AccessService.whoAmI, WhoAmIRequest())
+  }
+
+  func signIn(_ request: SignInRequest) async throws {
+    let _: Token = try await write(Methods.AccessService.signIn, request)
+  }
+
+  func remoteHost(of member: ClusterMember) -> String? {
+    ThisMachine.remoteHost(of: member.address, endpoints: context.addresses)
+  }
+}
