@@ -4640,6 +4640,7 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   65535,
+  65535,
   0,
   7,
   7,
@@ -4842,6 +4843,7 @@ const char *const carillon_value_names[] = {
   "ASKED",
   "DISABLED",
   "HELD",
+  "QUEUE_FULL",
   "SCOPE_UNSPECIFIED",
   "SCHEDULES",
   "QUEUES",
@@ -4926,19 +4928,19 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {107, 7}, /* carillon.v1.Schedule.Overlap */
   {114, 4}, /* carillon.v1.Schedule.CatchUp */
   {118, 8}, /* carillon.v1.Interval.Unit */
-  {126, 10}, /* carillon.v1.Skip.Reason */
-  {136, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {141, 8}, /* carillon.v1.ClusterMember.Role */
-  {149, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {153, 4}, /* carillon.v1.ClusterMember.Transport */
-  {157, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {161, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {165, 4}, /* carillon.v1.Consumer.Mode */
-  {169, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {173, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {178, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {182, 3}, /* carillon.v1.Module.State */
-  {185, 5}, /* carillon.v1.Hold.Scope */
-  {190, 3}, /* carillon.v1.LogChunk.Compression */
-  {193, 6}, /* carillon.v1.Worker.State */
+  {126, 11}, /* carillon.v1.Skip.Reason */
+  {137, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {142, 8}, /* carillon.v1.ClusterMember.Role */
+  {150, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {154, 4}, /* carillon.v1.ClusterMember.Transport */
+  {158, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {162, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {166, 4}, /* carillon.v1.Consumer.Mode */
+  {170, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {174, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {179, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {183, 3}, /* carillon.v1.Module.State */
+  {186, 5}, /* carillon.v1.Hold.Scope */
+  {191, 3}, /* carillon.v1.LogChunk.Compression */
+  {194, 6}, /* carillon.v1.Worker.State */
 };

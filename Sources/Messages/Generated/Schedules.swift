@@ -624,6 +624,7 @@ public struct Skip: WireMessage {
     case asked
     case disabled
     case held
+    case queueFull
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -639,6 +640,7 @@ public struct Skip: WireMessage {
       case 7: self = .asked
       case 8: self = .disabled
       case 9: self = .held
+      case 10: self = .queueFull
       default: self = .unrecognized(rawValue)
       }
     }
@@ -655,6 +657,7 @@ public struct Skip: WireMessage {
       case .asked: 7
       case .disabled: 8
       case .held: 9
+      case .queueFull: 10
       case .unrecognized(let value): value
       }
     }
@@ -671,11 +674,12 @@ public struct Skip: WireMessage {
       case .asked: "ASKED"
       case .disabled: "DISABLED"
       case .held: "HELD"
+      case .queueFull: "QUEUE_FULL"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .overlap, .bufferFull, .paused, .missed, .frozen, .excluded, .asked, .disabled, .held]
+    public static let allCases: [Self] = [.unspecified, .overlap, .bufferFull, .paused, .missed, .frozen, .excluded, .asked, .disabled, .held, .queueFull]
   }
 
   public var id: String = ""

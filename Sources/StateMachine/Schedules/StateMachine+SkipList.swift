@@ -14,7 +14,7 @@ extension StateMachine {
       return .refused(error)
     }
     let (id, name) = (schedules[place].id, scheduleKey(place))
-    let reasons = SkipReason.allCases.filter { $0.message != .unspecified }.map(\.name)
+    let reasons = SkipReason.allCases.map(\.name)
     let page = try Page(
       of: "skips", request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [.init("reason", .oneOf(reasons))], path: id.text)
@@ -67,8 +67,7 @@ extension SkipReason {
     case .disabled: .disabled
     case .frozen: .frozen
     case .paused: .paused
-    // The API has no value for it.
-    case .queueFull: .unspecified
+    case .queueFull: .queueFull
     }
   }
 }

@@ -2453,7 +2453,7 @@ const ProtobufCMessageDescriptor carillon__v1__preview_schedule_response__descri
   (ProtobufCMessageInit) carillon__v1__preview_schedule_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_number[10] =
+static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_number[11] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__SKIP__REASON__REASON_UNSPECIFIED", 0 },
   { "OVERLAP", "CARILLON__V1__SKIP__REASON__OVERLAP", 1 },
@@ -2465,11 +2465,12 @@ static const ProtobufCEnumValue carillon__v1__skip__reason__enum_values_by_numbe
   { "ASKED", "CARILLON__V1__SKIP__REASON__ASKED", 7 },
   { "DISABLED", "CARILLON__V1__SKIP__REASON__DISABLED", 8 },
   { "HELD", "CARILLON__V1__SKIP__REASON__HELD", 9 },
+  { "QUEUE_FULL", "CARILLON__V1__SKIP__REASON__QUEUE_FULL", 10 },
 };
 static const ProtobufCIntRange carillon__v1__skip__reason__value_ranges[] = {
-{0, 0},{0, 10}
+{0, 0},{0, 11}
 };
-static const ProtobufCEnumValueIndex carillon__v1__skip__reason__enum_values_by_name[10] =
+static const ProtobufCEnumValueIndex carillon__v1__skip__reason__enum_values_by_name[11] =
 {
   { "ASKED", 7 },
   { "BUFFER_FULL", 2 },
@@ -2480,6 +2481,7 @@ static const ProtobufCEnumValueIndex carillon__v1__skip__reason__enum_values_by_
   { "MISSED", 4 },
   { "OVERLAP", 1 },
   { "PAUSED", 3 },
+  { "QUEUE_FULL", 10 },
   { "REASON_UNSPECIFIED", 0 },
 };
 const ProtobufCEnumDescriptor carillon__v1__skip__reason__descriptor =
@@ -2489,9 +2491,9 @@ const ProtobufCEnumDescriptor carillon__v1__skip__reason__descriptor =
   "Reason",
   "Carillon__V1__Skip__Reason",
   "carillon.v1",
-  10,
+  11,
   carillon__v1__skip__reason__enum_values_by_number,
-  10,
+  11,
   carillon__v1__skip__reason__enum_values_by_name,
   1,
   carillon__v1__skip__reason__value_ranges,
