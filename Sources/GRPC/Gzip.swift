@@ -1,10 +1,10 @@
 internal import CZlib
-internal import Units
+package import Units
 
 /// The message encoding `gzip` (RFC 1952), applied to whole messages.
-enum Gzip {
+package enum Gzip {
   /// Compression makes smaller messages larger or saves nothing.
-  static let minimumSize = 512
+  package static let minimumSize = 512
 
   enum Failure: Error {
     /// The bytes are not exactly one gzip member.
@@ -21,7 +21,7 @@ enum Gzip {
     }
   }
 
-  static func compress(_ message: Bytes) -> Bytes {
+  package static func compress(_ message: Bytes) -> Bytes {
     var stream = unsafe z_stream()
     // Fails only with Z_MEM_ERROR (no memory) and Z_VERSION_ERROR (not the zlib that this was
     // compiled for).

@@ -49,8 +49,14 @@ public final class RunningGateway: Sendable {
   }
 
   /// Returns when it listens.
-  public static func start(
-    _ options: GatewayOptions, pages: PageResponder? = nil, logger: Logger
+  public static func start(_ options: GatewayOptions, logger: Logger) async throws(GatewayProblem)
+    -> RunningGateway
+  {
+    try await start(options, pages: nil, logger: logger)
+  }
+
+  package static func start(
+    _ options: GatewayOptions, pages: (any Pages)?, logger: Logger
   ) async throws(GatewayProblem) -> RunningGateway {
     guard options.listen.isLoopback || options.certificate != nil else {
       throw .invalid("\(options.listen) is not a loopback address, and there is no certificate")
@@ -68,7 +74,7 @@ public final class RunningGateway: Sendable {
   }
 
   private init(
-    _ options: GatewayOptions, pages: PageResponder?, group: MultiThreadedEventLoopGroup,
+    _ options: GatewayOptions, pages: (any Pages)?, group: MultiThreadedEventLoopGroup,
     logger: Logger
   ) async throws {
     let loop = group.next()
@@ -77,8 +83,9 @@ public final class RunningGateway: Sendable {
       browsers: BrowserGuard(
         hosts: options.hosts + [options.listen.host], certificate: options.certificate),
       api: RESTAPI(
-        routes: try RouteTable(in: .api), calls: upstream.calls, streams: upstream.streams,
-        limits: options.limits), pages: pages)
+        routes: try RouteTable(in: .api),
+        node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits)),
+      pages: pages)
     let connections = Connections(responder, options, on: loop)
     var quiet = logger
     quiet.logLevel = .error

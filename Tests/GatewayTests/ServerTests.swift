@@ -66,7 +66,7 @@ import Units
     var options = GatewayOptions(listen: any, node: node)
     adjust(&options.limits)
     let gateway = try await RunningGateway.start(
-      options, pages: { _ in Response(status: .accepted) }, logger: .silent)
+      options, pages: AcceptingPages(), logger: .silent)
     do { try await body(gateway, seen) } catch { Issue.record(error) }
     await gateway.stop(within: .milliseconds(100))
     try await loop.submit {
@@ -194,4 +194,9 @@ import Units
       try await Socket(gateway.address, "GET /jobs/a", headers: [long]).wait(for: "HTTP/1.1 400")
     }
   }
+}
+
+private struct AcceptingPages: Pages {
+  func respond(to request: Request, _ node: NodeAccess) -> Response { Response(status: .accepted) }
+  func refusal(_ problem: HTTPProblem) -> Response { Response(status: problem.status) }
 }

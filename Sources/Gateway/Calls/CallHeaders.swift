@@ -1,6 +1,6 @@
-import Client
+package import Client
 import GRPC
-import HTTPTypes
+package import HTTPTypes
 import Messages
 import Units
 
@@ -14,7 +14,7 @@ extension HTTPField.Name {
   static let link = named("Link")
   static let fetchSite = named("Sec-Fetch-Site")
 
-  static func named(_ name: String) -> HTTPField.Name {
+  package static func named(_ name: String) -> HTTPField.Name {
     guard let name = HTTPField.Name(name) else {
       preconditionFailure("\(name) is no header's name")
     }
@@ -51,8 +51,8 @@ extension CallOptions {
   /// Nothing else reaches the node: the other fields of a call are what nodes say about its caller.
   private static let passed: [HTTPField.Name] = [.authorization, .read, .minIndex, .traceparent]
 
-  /// The options of a call on behalf of whoever sent these headers.
-  init(passing headers: HTTPFields, isRead: Bool) throws(Failure) {
+  /// The options of a call to the gateway's own node.
+  package init(gatewayRead isRead: Bool) {
     self.init()
     self.isRead = isRead
     followsLeader = false
@@ -61,6 +61,11 @@ extension CallOptions {
     retry.attempts = 2
     retry.hedge = nil
     retry.waitsForQuota = false
+  }
+
+  /// The options of a call on behalf of whoever sent these headers.
+  init(passing headers: HTTPFields, isRead: Bool) throws(Failure) {
+    self.init(gatewayRead: isRead)
     for name in CallOptions.passed {
       guard let value = try CallOptions.printable(name, in: headers) else { continue }
       metadata.add(name.canonicalName, value, isVolatile: true)

@@ -1,15 +1,15 @@
 import Client
 import GRPC
-import HTTPTypes
+package import HTTPTypes
 import HummingbirdCore
-import Messages
+package import Messages
 import NIOCore
 import Units
 
 /// A refusal, by the node or by the gateway, as HTTP shows it.
-struct HTTPProblem: Error {
-  var status: HTTPResponse.Status
-  var failure: Failure
+package struct HTTPProblem: Error {
+  package var status: HTTPResponse.Status
+  package var failure: Failure
   var headers = HTTPFields()
   /// The node's own details, which may hold more than `failure` does.
   private var details: [Google.AnyMessage]?
@@ -20,9 +20,19 @@ struct HTTPProblem: Error {
   }
 
   /// A refusal for which HTTP has a more exact status than gRPC.
-  init(_ status: HTTPResponse.Status, _ failure: Failure) {
+  package init(_ status: HTTPResponse.Status, _ failure: Failure) {
     self.status = status
     self.failure = failure
+  }
+
+  /// Throws `error` again if it is no refusal, such as a cancellation or a lost connection.
+  package init(any error: any Error) throws {
+    switch error {
+    case let problem as HTTPProblem: self = problem
+    case let failure as Failure: self.init(failure)
+    case let error as CallError: self.init(error)
+    default: throw error
+    }
   }
 
   /// - Parameter isWrite: whether the call may have changed something if its answer was lost.

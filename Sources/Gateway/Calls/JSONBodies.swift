@@ -19,7 +19,7 @@ final class JSONBodies: Sendable {
       throw HTTPProblem(
         .field("body", .fieldInvalid, "this request has none; its fields belong in the query"))
     }
-    if head.contentLength ?? 0 > limits.body { throw tooLarge }
+    if head.contentLength ?? 0 > limits.body { throw JSONBodies.tooLarge(limits.body) }
     let type = head.headerFields[.contentType] ?? ""
     guard JSONBodies.isJSON(type) else {
       throw JSONBodies.unsupported(
@@ -34,7 +34,9 @@ final class JSONBodies: Sendable {
   }
 
   /// The body, which counts as held until it is given to `release`.
-  func read(_ request: Request) async throws -> Bytes {
+  func read(_ request: Request, most: Int? = nil) async throws -> Bytes {
+    let most = most ?? limits.body
+    guard request.head.contentLength ?? 0 <= most else { throw JSONBodies.tooLarge(most).closing }
     guard request.head.hasBody else { return [] }
     let deadline = NIODeadline.now() + .microseconds(limits.bodyTime.microseconds)
     var body = Bytes()
@@ -42,7 +44,7 @@ final class JSONBodies: Sendable {
       for try await part in request.body {
         body.append(contentsOf: part.readableBytesView)
         let all = held.add(part.readableBytes, ordering: .relaxed).newValue
-        guard body.count <= limits.body else { throw tooLarge.closing }
+        guard body.count <= most else { throw JSONBodies.tooLarge(most).closing }
         guard all <= limits.allBodies else {
           throw RESTAPI.full("bytes of requests", limits.allBodies).closing
         }
@@ -64,8 +66,8 @@ final class JSONBodies: Sendable {
 
   func release(_ body: Bytes) { held.subtract(body.count, ordering: .relaxed) }
 
-  private var tooLarge: HTTPProblem {
-    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(limits.body) bytes"))
+  private static func tooLarge(_ most: Int) -> HTTPProblem {
+    HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(most) bytes"))
   }
 
   private static func isJSON(_ type: String) -> Bool {

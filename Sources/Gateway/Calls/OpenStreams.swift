@@ -1,12 +1,12 @@
-import Client
+package import Client
 import GRPC
 import Synchronization
-import Units
+package import Units
 
 /// The streams that are open, so that there is a bound on them and a shutdown can end them.
-final class OpenStreams: Sendable {
+package final class OpenStreams: Sendable {
   /// A stream that is counted until the object is released.
-  final class Stream: Sendable {
+  package final class Stream: Sendable {
     private let responses: ResumingStream
     private let slot: NodeConnections.Slot
     private let owner: OpenStreams
@@ -25,7 +25,7 @@ final class OpenStreams: Sendable {
     }
 
     /// As `ResumingStream.next`.
-    func next(within wait: Timeout?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
+    package func next(within wait: Timeout?) async throws(HTTPProblem) -> [ResumingStream.Item]? {
       do {
         return try await responses.next(within: wait)
       } catch {

@@ -1,6 +1,6 @@
 import Client
 import GRPC
-import HTTPTypes
+package import HTTPTypes
 import HummingbirdCore
 import Messages
 import Units
@@ -25,20 +25,15 @@ final class RESTAPI: Sendable {
   static let largestRequest = 4 << 20
 
   let schema = Schema.api
-  let limits: GatewayLimits
-  let streams: OpenStreams
+  let node: NodeAccess
   private let routes: RouteTable
-  private let calls: NodeConnections
-  private let bodies: JSONBodies
 
-  init(
-    routes: RouteTable, calls: NodeConnections, streams: OpenStreams, limits: GatewayLimits
-  ) {
+  var limits: GatewayLimits { node.limits }
+  var streams: OpenStreams { node.streams }
+
+  init(routes: RouteTable, node: NodeAccess) {
     self.routes = routes
-    self.calls = calls
-    self.streams = streams
-    self.limits = limits
-    bodies = JSONBodies(limits)
+    self.node = node
   }
 
   /// Refuses what can be refused before the body is read.
@@ -59,7 +54,7 @@ final class RESTAPI: Sendable {
         head, methods.filter { m in resource.routes.contains { $0.answers(m) } }.map(\.rawValue))
     }
     guard route.transfer != .unavailable else { throw RESTAPI.needsGRPC(route) }
-    if route.transfer != .upload { try bodies.check(head, of: route) }
+    if route.transfer != .upload { try node.bodies.check(head, of: route) }
     let options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
     return .call(Call(route: route, target: target, values: values, options: options))
   }
@@ -69,12 +64,12 @@ final class RESTAPI: Sendable {
       return Response(json: OpenAPIDocument.json, headers: HTTPFields())
     }
     if call.route.transfer == .upload { return try await upload(request, call) }
-    let body = try await bodies.read(request)
-    defer { bodies.release(body) }
-    switch call.route.transfer {
-    case .events: return try await events(request, call, body: body)
-    case .download: return try await download(encode(call, request.head), call)
-    default: return try await unary(encode(call, request.head, body: body), request.head, call)
+    return try await node.withBody(of: request) { body in
+      switch call.route.transfer {
+      case .events: try await events(request, call, body: body)
+      case .download: try await download(encode(call, request.head), call)
+      default: try await unary(encode(call, request.head, body: body), request.head, call)
+      }
     }
   }
 
@@ -114,13 +109,11 @@ final class RESTAPI: Sendable {
   }
 
   private func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call) async throws -> Response {
-    guard let slot = calls.take() else { throw RESTAPI.full("calls", limits.connections) }
-    defer { withExtendedLifetime(slot) {} }
     let answer: Client.Answer
-    do throws(CallError) {
-      answer = try await slot.client.unary(call.route.method.path, message, call.options)
+    do throws(HTTPProblem) {
+      answer = try await node.unary(call.route.method, message, call.options)
     } catch {
-      var problem = HTTPProblem(error, isWrite: !call.options.isRead)
+      var problem = error
       if problem.failure.code == .aborted, problem.failure.reason == .versionMismatch,
         head.headerFields.contains(.ifMatch)
       {
@@ -207,7 +200,7 @@ extension Route {
 }
 
 extension HTTPRequest {
-  var isRead: Bool { method == .get || method == .head }
+  package var isRead: Bool { method == .get || method == .head }
   var contentLength: Int? { headerFields[.contentLength].map { Int($0) ?? .max } }
   var hasBody: Bool { contentLength ?? 0 > 0 || headerFields.contains(.transferEncoding) }
 }

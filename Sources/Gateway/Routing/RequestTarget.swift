@@ -1,24 +1,36 @@
-import Messages
+package import Messages
 import Units
 
 /// The path and the query of a request line.
-struct RequestTarget {
-  struct Parameter {
-    var name: String
-    var value: String
+package struct RequestTarget {
+  package struct Parameter {
+    package var name: String
+    package var value: String
   }
 
   static let mostParameters = 256
 
   /// Still percent-encoded.
   let path: ArraySlice<UInt8>
-  let parameters: [Parameter]
+  package let parameters: [Parameter]
 
-  init(_ text: String) throws(Failure) {
+  package init(_ text: String) throws(Failure) {
     let bytes = Bytes(text.utf8)
     let mark = bytes.firstIndex(of: UInt8(ascii: "?")) ?? bytes.count
     path = bytes[..<mark]
-    let pairs = bytes[mark...].dropFirst().split(separator: UInt8(ascii: "&"))
+    parameters = try RequestTarget.parameters(bytes[mark...].dropFirst())
+  }
+
+  /// The decoded parts of the path.
+  package func segments() throws(Failure) -> [String] {
+    try path.split(separator: UInt8(ascii: "/")).map { segment throws(Failure) in
+      try RequestTarget.decode(segment, at: Place(name: "path"))
+    }
+  }
+
+  /// Reads a query, or the body of a form.
+  package static func parameters(_ query: ArraySlice<UInt8>) throws(Failure) -> [Parameter] {
+    let pairs = query.split(separator: UInt8(ascii: "&"), maxSplits: 4 * mostParameters)
     guard pairs.count <= RequestTarget.mostParameters else {
       throw .field(
         "query", .fieldInvalid,
@@ -32,7 +44,7 @@ struct RequestTarget {
       let value = try RequestTarget.decode(spaced[sign...].dropFirst(), at: Place(name: name))
       parameters.append(Parameter(name: name, value: value))
     }
-    self.parameters = parameters
+    return parameters
   }
 
   static func decode(_ encoded: ArraySlice<UInt8>, at place: Place) throws(Failure) -> String {
@@ -63,7 +75,7 @@ struct RequestTarget {
     return RequestTarget.encode(path, keeping: "/:%") + "?" + query.joined(separator: "&")
   }
 
-  private static func encode(_ bytes: some Sequence<UInt8>, keeping kept: String = "") -> String {
+  package static func encode(_ bytes: some Sequence<UInt8>, keeping kept: String = "") -> String {
     var text = ""
     for byte in bytes {
       let isAlphanumeric = (byte | 0x20) &- UInt8(ascii: "a") < 26 || byte &- UInt8(ascii: "0") < 10

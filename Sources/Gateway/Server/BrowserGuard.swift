@@ -11,12 +11,12 @@ struct BrowserGuard: Sendable {
 
   private static let headers: [HTTPField] = [
     HTTPField(name: .xContentTypeOptions, value: "nosniff"),
-    HTTPField(name: .named("Referrer-Policy"), value: "no-referrer"),
     HTTPField(name: .crossOriginResourcePolicy, value: "same-origin"),
   ]
   /// Those that a page may set otherwise.
   private static let defaults: [HTTPField] = [
     HTTPField(name: .contentSecurityPolicy, value: "default-src 'none'; frame-ancestors 'none'"),
+    HTTPField(name: .named("Referrer-Policy"), value: "no-referrer"),
     HTTPField(name: .cacheControl, value: "private, no-cache"),
   ]
 

@@ -1,17 +1,21 @@
 import HTTPTypes
-public import HummingbirdCore
+package import HummingbirdCore
 import Messages
 import NIOCore
 
 /// Answers the requests outside `/api/`. They have passed the checks of `Host` and `Origin`, and their
 /// answers get the security headers.
-public typealias PageResponder = @Sendable (Request) async throws -> Response
+package protocol Pages: Sendable {
+  func respond(to request: Request, _ node: NodeAccess) async throws -> Response
+  /// The answer to a request that has failed those checks.
+  func refusal(_ problem: HTTPProblem) -> Response
+}
 
 /// The steps of every request: the browser's guard, the API or a page, and the headers of the answer.
 struct Responder: Sendable {
   let browsers: BrowserGuard
   let api: RESTAPI
-  let pages: PageResponder?
+  let pages: (any Pages)?
 
   /// How long a client that is still sending has to read its refusal. Closing at once would reset the
   /// connection, which discards what the client has not read.
@@ -22,10 +26,10 @@ struct Responder: Sendable {
   {
     var response: Response
     var isBodyUnread = request.head.hasBody
+    let pages = request.head.path?.hasPrefix("/api/") == true ? nil : pages
     do {
       try browsers.check(request.head)
-      let isAPI = request.head.path?.hasPrefix("/api/") == true
-      let plan = isAPI || pages == nil ? try api.plan(request.head) : nil
+      let plan = pages == nil ? try api.plan(request.head) : nil
       if isBodyUnread, request.headers[.expect]?.lowercased() == "100-continue" {
         try await writer.writeInformationalHead(HTTPResponse(status: .continue))
       }
@@ -33,12 +37,12 @@ struct Responder: Sendable {
       if let plan {
         response = try await api.respond(to: request, plan)
       } else {
-        response = try await pages?(request) ?? Response(status: .notFound)
+        response = try await pages?.respond(to: request, api.node) ?? Response(status: .notFound)
       }
     } catch let failure as Failure {
       response = HTTPProblem(failure).response
     } catch let problem as HTTPProblem {
-      response = problem.response
+      response = pages?.refusal(problem) ?? problem.response
     }
     if isBodyUnread { response.headers[.connection] = "close" }
     try await Responder.write(response, to: request, writer, on: channel)

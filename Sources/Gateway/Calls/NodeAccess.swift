@@ -1,0 +1,88 @@
+package import Client
+import GRPC
+package import HummingbirdCore
+package import Messages
+package import NIOCore
+package import Units
+
+/// The way to the node, and the bounds on it, which the REST API and the pages share.
+package struct NodeAccess: Sendable {
+  package static let uploadTime = Timeout.minutes(10)
+  private static let chunkBytes = 256 << 10
+
+  let limits: GatewayLimits
+  let streams: OpenStreams
+  let bodies: JSONBodies
+  private let calls: NodeConnections
+
+  /// The longest silence on an event stream.
+  package var heartbeat: Timeout { limits.heartbeat }
+
+  init(calls: NodeConnections, streams: OpenStreams, limits: GatewayLimits) {
+    self.calls = calls
+    self.streams = streams
+    self.limits = limits
+    bodies = JSONBodies(limits)
+  }
+
+  /// Reads the body, which counts against the bound on all bodies until `use` returns.
+  package func withBody<Value>(
+    of request: Request, most: Int? = nil, _ use: (Bytes) async throws -> Value
+  ) async throws -> Value {
+    let body = try await bodies.read(request, most: most)
+    defer { bodies.release(body) }
+    return try await use(body)
+  }
+
+  package func unary(_ method: Messages.Method, _ message: Bytes, _ options: CallOptions)
+    async throws(HTTPProblem) -> Client.Answer
+  {
+    guard let slot = calls.take() else { throw RESTAPI.full("calls", limits.connections) }
+    defer { withExtendedLifetime(slot) {} }
+    do {
+      return try await slot.client.unary(method.path, message, options)
+    } catch {
+      throw HTTPProblem(error, isWrite: !options.isRead)
+    }
+  }
+
+  package func open(_ cursor: some StreamCursor, _ options: CallOptions) throws(HTTPProblem)
+    -> OpenStreams.Stream
+  {
+    try streams.open(cursor, options)
+  }
+
+  /// Sends `parts` as the bundle that `first` names.
+  ///
+  /// - Returns: the node's answer, and whether it wanted all parts.
+  package func upload<Parts: AsyncSequence>(
+    _ parts: Parts, as first: UploadBundleRequest, _ options: CallOptions
+  ) async throws -> (answer: Bytes, isWanted: Bool) where Parts.Element == ByteBuffer {
+    let slot = try streams.slot()
+    let stream = slot.client.stream(
+      Methods.ModuleService.uploadBundle.path, nil, options, keepsOpen: true)
+    defer { withExtendedLifetime(slot) { stream.cancel() } }
+    var next = first
+    func flush() {
+      next.crc32c = CRC32C(next.data).value
+      stream.send(next.encoded())
+      next.offset &+= UInt64(next.data.count)
+      next.data = []
+    }
+    // An empty first message lets the node refuse caller, hash and size before any bytes are sent.
+    stream.send(next.encoded())
+    var isWanted = true
+    for try await part in parts {
+      next.data.append(contentsOf: part.readableBytesView)
+      if next.data.count >= NodeAccess.chunkBytes { flush() }
+      // After each part, so that a refusal or the deadline also ends an upload that trickles.
+      isWanted = await stream.waitUntilWritable()
+      if !isWanted { break }
+    }
+    if !next.data.isEmpty { flush() }
+    stream.halfClose()
+    var answer = Bytes()
+    for try await message in stream { answer = message }
+    return (answer, isWanted)
+  }
+}
