@@ -157,6 +157,10 @@ let package = Package(
         "Client", "GRPC", "Certificates", "Messages", "Units", logging,
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
+      "Console",
+      ["Gateway", "Client", "Archives", "GRPC", "Messages", "Units"] + http + nio,
+      exclude: ["DESIGN.md", "Assets"]),
+    module(
       "Worker", ["Client", "GRPC", "Sandbox", "Archives", "Messages", "Units", logging] + nio),
 
     // Layer 5: what simulates, operates or breaks whole clusters.
@@ -184,7 +188,7 @@ let package = Package(
     program(
       "clusterd",
       [
-        "CLinux", "Node", "Services", "Worker", "Gateway", "Client", "Sandbox", "GRPC",
+        "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
         "Certificates", "Messages", "Units", arguments, logging,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),

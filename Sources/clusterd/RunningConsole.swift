@@ -1,4 +1,5 @@
 import Certificates
+import Console
 import GRPC
 import Gateway
 import Logging
@@ -61,7 +62,7 @@ struct RunningConsole: Sendable {
     _ options: GatewayOptions, logger: Logger
   ) async throws(NodeEnd) -> RunningGateway {
     do {
-      return try await RunningGateway.start(options, logger: logger)
+      return try await RunningGateway.start(options, pages: WebConsole(), logger: logger)
     } catch {
       switch error {
       case .invalid(let why): throw NodeEnd(.configuration, "console: \(why)")

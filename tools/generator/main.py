@@ -5,6 +5,7 @@ import subprocess
 import sys
 import tempfile
 
+import assets
 import carriers
 import comments
 import methods
@@ -16,6 +17,7 @@ ROOTS = ("carillon", "google", "grpc")
 OWNED = (
     "Sources/CMessages/generated",
     "Sources/CMessages/include",
+    "Sources/Console/Generated",
     "Sources/Messages/Generated",
     "Sources/Gateway/Generated",
 )
@@ -58,6 +60,7 @@ def make():
     outputs.update(swift.Generator(files, members, descriptors, table).outputs())
     outputs.update(methods.methods(files, table))
     outputs.update(comments.comments(files))
+    outputs.update(assets.assets())
     return outputs
 
 

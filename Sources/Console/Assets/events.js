@@ -1,0 +1,55 @@
+// Puts new events on top of the list. While somebody points at it or works in it, they wait.
+
+import { element, parse } from "./dom.js";
+import { follow } from "./stream.js";
+import { localize } from "./time.js";
+
+const stream = document.getElementById("stream");
+const body = stream.querySelector("tbody");
+const mostRows = 200;
+const waiting = element("tbody");
+const label = element("span");
+const pause = element("button", {}, "Pause");
+let isPaused = "still" in document.documentElement.dataset;
+let isLost = false;
+let held = 0;
+
+function trim(rows) {
+  while (rows.childElementCount > mostRows) {
+    rows.lastElementChild.remove();
+    // The next page would no longer continue this one.
+    if (rows === body) document.getElementById("pager").replaceChildren();
+  }
+}
+
+function show() {
+  const selection = getSelection();
+  const isSelected = !selection.isCollapsed && body.contains(selection.anchorNode);
+  if (!isPaused && !isSelected && !body.matches(":hover, :focus-within")) {
+    body.prepend(...waiting.children);
+    trim(body);
+    held = 0;
+  }
+  label.textContent = isLost ? "Reconnecting… " : held ? `${held} new ` : isPaused ? "" : "● Live ";
+  pause.textContent = isPaused ? "Go on" : "Pause";
+}
+
+pause.onclick = () => {
+  isPaused = !isPaused;
+  show();
+};
+document.getElementById("stream-state").append(label, pause);
+setInterval(() => held && show(), 500);
+follow(stream, {
+  receive(markup) {
+    const rows = localize(parse(markup));
+    held += rows.childElementCount;
+    waiting.prepend(rows);
+    trim(waiting);
+    show();
+  },
+  onState(news) {
+    isLost = news === "lost";
+    show();
+  },
+});

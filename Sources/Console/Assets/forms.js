@@ -1,0 +1,82 @@
+// What a form gains with scripts: a preview while typing, times in the viewer's zone, uploads.
+
+import { buildCron } from "./cron.js";
+import { element, parse, patch } from "./dom.js";
+import { localize } from "./time.js";
+
+const form = document.querySelector("[data-form]");
+const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+let timer;
+let latest = 0;
+
+async function preview() {
+  const body = new URLSearchParams(new FormData(form));
+  body.set("_preview", "1");
+  const number = (latest += 1);
+  try {
+    const response = await fetch(form.getAttribute("action"), { method: "POST", body });
+    const fresh = localize(parse(await response.text())).getElementById("derived");
+    if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
+  } catch {
+    // Sending the form says what is wrong.
+  }
+}
+
+// The offset is that of the chosen date, which a change of clocks may part from today's.
+function placeMoment(input) {
+  const offset = form.elements[`${input.name}.offset`];
+  const note = () => (offset.value = input.value ? -new Date(input.value).getTimezoneOffset() : 0);
+  let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
+  if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
+    date = new Date();
+    if (date.getHours() >= 6) date.setDate(date.getDate() + 1);
+    date.setHours(6, 0, 0, 0);
+  }
+  if (date) {
+    offset.value = -date.getTimezoneOffset();
+    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
+    // The field's first value was in UTC, so it cannot stand for "unchanged".
+    form.elements[`_was.${input.name}`].value = "";
+    preview();
+  }
+  input.nextElementSibling.textContent = zone;
+  input.addEventListener("input", note);
+}
+
+async function upload(input) {
+  const [file] = input.files;
+  const output = input.nextElementSibling;
+  const fill = (fields) => {
+    for (const name of ["bundle", "manifest"]) form.elements[name].value = fields[name] ?? "";
+  };
+  fill({});
+  output.className = "";
+  output.value = file ? "Uploading…" : "";
+  let answer = {};
+  try {
+    if (file) answer = await (await fetch(input.dataset.upload, { method: "POST", body: file })).json();
+  } catch {
+    answer = { error: "the node did not take it; it must have at most 64 MiB, and you must be signed in" };
+  }
+  if (file !== input.files[0]) return;
+  output.className = answer.error ? "wrong" : "";
+  output.value = answer.error ? `${file.name}: ${answer.error}` : "";
+  fill(answer);
+  preview();
+}
+
+form.querySelectorAll("[data-cron]").forEach(buildCron);
+form.querySelectorAll("[type=datetime-local]").forEach(placeMoment);
+for (const input of form.querySelectorAll("[data-suggests=zones]")) {
+  const zones = new Set([zone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+  const options = [...zones].map((value) => element("option", { value }));
+  input.after(element("datalist", { id: "zones" }, ...options));
+  input.setAttribute("list", "zones");
+}
+form.addEventListener("input", ({ target }) => {
+  clearTimeout(timer);
+  if (target.dataset.upload) upload(target);
+  else timer = setTimeout(preview, 200);
+});
+form.addEventListener("submit", () => clearTimeout(timer));
+form.querySelector("[aria-invalid]")?.focus();

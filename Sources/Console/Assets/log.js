@@ -1,0 +1,128 @@
+// Completes the log of an execution's page: earlier lines above, new ones below.
+
+import { element, parse } from "./dom.js";
+import { follow } from "./stream.js";
+
+const log = document.getElementById("log");
+const lines = document.getElementById("lines");
+const state = document.getElementById("log-state");
+const blockLines = 500;
+const lineHeight = 18;
+// A log of 16 MiB has fewer lines unless they are very short. The download has them all.
+const mostLines = 400000;
+const offset = -new Date(log.dataset.time || Date.now()).getTimezoneOffset();
+const arrived = [];
+let count = lines.querySelectorAll("time").length;
+let attempt = `a${log.dataset.attempt}:`;
+let connection = "";
+
+const nextFrame = () => new Promise(requestAnimationFrame);
+
+function shiftTimes(root) {
+  if (offset === 0) return root;
+  const two = (number) => String(number).padStart(2, "0");
+  for (const { firstChild: text } of root.querySelectorAll("time")) {
+    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + offset + 1440) % 1440;
+    text.replaceData(0, 5, `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`);
+  }
+  return root;
+}
+
+// A block out of view is not laid out, and takes about the room that its lines would.
+function sized(block) {
+  block.style.containIntrinsicBlockSize = `auto ${block.childElementCount * lineHeight}px`;
+  return block;
+}
+
+function showState() {
+  const words = { live: "● Following", lost: "Reconnecting…", end: "" };
+  const isFull = count >= mostLines && connection !== "end";
+  const text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  if (state.textContent !== text) state.textContent = text;
+}
+
+function append(markup) {
+  const fresh = shiftTimes(parse(markup));
+  count += fresh.childElementCount;
+  for (const line of fresh.lastElementChild.id.startsWith(attempt) ? [] : [...fresh.children]) {
+    if (!line.id || line.id.startsWith(attempt)) continue;
+    attempt = line.id.slice(0, line.id.indexOf(":") + 1);
+    line.before(element("span", { className: "remark" }, `Attempt ${attempt.slice(1, -1)}\n`));
+  }
+  let block = lines.lastElementChild;
+  if (!block || block.childElementCount + fresh.childElementCount > blockLines) {
+    lines.append((block = element("pre")));
+  }
+  block.append(fresh);
+  sized(block);
+}
+
+// Some milliseconds in each frame, so that a burst does not freeze the page.
+async function drain() {
+  while (arrived.length) {
+    await nextFrame();
+    const deadline = performance.now() + 6;
+    do append(arrived.shift());
+    while (arrived.length && performance.now() < deadline);
+    showState();
+  }
+}
+
+function showTarget() {
+  const target = /^#a\d+:\d+$/.test(location.hash) && document.getElementById(location.hash.slice(1));
+  if (!target || target.classList.contains("target")) return;
+  mark(target);
+  target.scrollIntoView({ block: "center" });
+}
+
+function mark(line) {
+  lines.querySelector(".target")?.classList.remove("target");
+  line.classList.add("target");
+}
+
+// The browser's search and selection work over the whole log only if all of it is in the page.
+async function loadEarlier(link) {
+  let address = link.dataset.more;
+  while (address && count < mostLines) {
+    const response = await fetch(address);
+    if (!response.ok || response.redirected) return;
+    const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);
+    for (const markup of blocks.reverse()) {
+      await nextFrame();
+      const block = shiftTimes(parse(markup)).firstElementChild;
+      count += block.childElementCount;
+      lines.prepend(sized(block));
+    }
+    showTarget();
+    address = response.headers.get("Link")?.match(/<(.*)>/)[1];
+    if (address) link.search = new URL(address, location).search;
+  }
+  if (!address) link.remove();
+}
+
+// A line's address names its attempt, which need not be the one that the page shows.
+const wanted = location.hash.match(/^#a(\d+):/)?.[1];
+if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
+  location.replace(`?attempt=${wanted}${location.hash}`);
+}
+shiftTimes(lines);
+for (const block of lines.children) sized(block);
+showTarget();
+lines.addEventListener("click", ({ target }) => {
+  if (target.nodeName !== "TIME") return;
+  mark(target.parentElement);
+  history.replaceState(null, "", `#${target.parentElement.id}`);
+});
+if (log.dataset.follow) {
+  follow(log, {
+    receive: (markup) => arrived.push(markup) === 1 && drain(),
+    isWanted: () => count < mostLines && arrived.length < 200,
+    onState: (news) => {
+      connection = news;
+      showState();
+    },
+  });
+}
+const earlier = document.getElementById("earlier");
+// If that fails, the link stays and leads to the rest.
+if (earlier) loadEarlier(earlier).catch(() => {});

@@ -1,0 +1,56 @@
+import Units
+
+/// The `clusterctl` line that does the same as a form, quoted for a POSIX shell.
+struct Command: Sendable {
+  private var words: [String]
+  private var arguments: [String]
+
+  init(_ command: StaticString, _ arguments: String...) {
+    words = ["clusterctl", command.description]
+    self.arguments = arguments
+  }
+
+  /// Left out if the value is empty.
+  func option(_ name: StaticString, _ value: String) -> Command {
+    guard !value.isEmpty else { return self }
+    // Apart from its option, a value with a leading dash would be read as another option.
+    return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + Command.quoted(value))
+  }
+
+  func options(_ name: StaticString, _ values: [String]) -> Command {
+    values.reduce(self) { $0.option(name, $1) }
+  }
+
+  func flag(_ name: StaticString, if isSet: Bool = true) -> Command {
+    isSet ? adding("--\(name)") : self
+  }
+
+  var text: String {
+    let quoted = arguments.map(Command.quoted)
+    let line =
+      arguments.contains { $0.hasPrefix("-") }
+      ? words + ["--"] + quoted : words.prefix(2) + quoted + words.dropFirst(2)
+    return line.joined(separator: " ")
+  }
+
+  var html: HTML {
+    let text = text
+    guard text.utf8.count <= 8 << 10 else { return "" }
+    return #"<p class="hint">The same in a terminal</p><pre class="command">\#(text)</pre>"#
+  }
+
+  private func adding(_ word: String) -> Command {
+    var command = self
+    command.words.append(word)
+    return command
+  }
+
+  static func quoted(_ word: String) -> String {
+    func isPlain(_ byte: UInt8) -> Bool {
+      (byte | 0x20) &- 97 < 26 || byte &- 48 < 10 || "-_./:=@+,".utf8.contains(byte)
+    }
+    if !word.isEmpty, word.utf8.allSatisfy(isPlain) { return word }
+    let inner = word.utf8.flatMap { $0 == UInt8(ascii: "'") ? Bytes(#"'\''"#.utf8) : [$0] }
+    return "'\(String(decoding: inner, as: UTF8.self))'"
+  }
+}

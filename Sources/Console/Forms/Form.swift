@@ -1,0 +1,174 @@
+import Client
+import Gateway
+import HTTPTypes
+import Messages
+import Units
+
+/// An action as a page: what it does, its fields, the command that does the same, and its button.
+struct Form: Sendable {
+  enum Outcome: Sendable {
+    /// With a sentence for the next page.
+    case done(String, at: Link)
+    case show(Page)
+  }
+
+  static let keyName = "_key"
+  static let versionName = "_version"
+  static let previewName = "_preview"
+  static let backName = "_back"
+
+  let title: String
+  let values: FormValues
+  private let here: Link
+  private let origin: Link
+  /// What the action does, in a sentence or two.
+  var about = HTML()
+  /// What follows from the input, such as the next due times. It is renewed while somebody types.
+  var preview: HTML?
+  var command: Command?
+  /// Of the record as it is.
+  var version: UInt64 = 0
+  /// Whether it cannot be undone.
+  var destroys = false
+  private var button = ""
+  private var action: (@Sendable (FormValues) async throws -> Outcome)?
+
+  /// - Parameter back: where Cancel leads, unless the visitor came with another page.
+  init(_ title: String, _ fields: [Field] = [], _ visit: Visit, back: Link) {
+    self.title = title
+    values = FormValues(fields: fields, input: visit.input, isPosted: visit.purpose != .view)
+    here = visit.here
+    origin = back
+  }
+
+  subscript(name: String) -> String { values[name] }
+
+  /// The page with the button that was pressed.
+  private var caller: Link? { values.input.value(Form.backName).flatMap { try? Link(target: $0) } }
+
+  func submits(
+    _ button: String, _ action: @escaping @Sendable (FormValues) async throws -> Outcome
+  ) -> Form {
+    var form = self
+    (form.button, form.action) = (button, action)
+    return form
+  }
+
+  /// For an action after which the visitor goes back.
+  func submits(
+    _ button: String, done notice: String,
+    _ action: @escaping @Sendable (FormValues) async throws -> Void
+  ) -> Form {
+    submits(button) { [origin] values in
+      try await action(values)
+      return .done(notice, at: origin)
+    }
+  }
+
+  /// Sets `preview` from a dry run, or from its refusal.
+  mutating func tryOut(_ visit: Visit, _ dryRun: (FormValues) async throws -> HTML) async throws {
+    guard visit.purpose != .submit else { return }
+    do {
+      preview = try await dryRun(values)
+    } catch {
+      let failure = try HTTPProblem(any: error).failure
+      preview = #"<div class="problem">\#(HTML.failure(failure, in: values["filter"]))</div>"#
+    }
+  }
+
+  /// Answers a POST. Whatever goes wrong, the answer has what was typed.
+  static func handle(_ make: @Sendable (Visit) async throws -> Form, _ visit: Visit) async throws
+    -> Outcome
+  {
+    var problem: HTTPProblem?
+    var visit = visit
+    if visit.purpose == .submit {
+      do {
+        let form = try await make(visit)
+        switch try await form.action?(form.values) {
+        case .done(let notice, let next): return .done(notice, at: form.caller ?? next)
+        case .show(let page): return .show(page)
+        case nil: break
+        }
+      } catch {
+        problem = try HTTPProblem(any: error)
+      }
+      visit.purpose = .preview
+    }
+    do {
+      return .show(try await make(visit).page(problem))
+    } catch {
+      return .show(kept(visit, after: try problem ?? HTTPProblem(any: error)))
+    }
+  }
+
+  func page(_ problem: HTTPProblem? = nil) -> Page {
+    let failure = problem?.failure
+    // A repeat must be recognized while the first try may have taken effect, and only then.
+    let mayRepeat = failure.map { [.unavailable, .deadlineExceeded].contains($0.code) } ?? false
+    let key = mayRepeat ? values.input[Form.keyName] : Client.newIdempotencyKey()
+    var state = [
+      Parameters.Pair(name: Form.keyName, value: key),
+      Parameters.Pair(name: Form.versionName, value: String(version)),
+    ]
+    for field in values.fields {
+      if case .hidden = field.kind { continue }
+      let fingerprint = FormValues.fingerprint(field.initial)
+      state.append(Parameters.Pair(name: FormValues.fingerprintName(field), value: fingerprint))
+    }
+    let derived = """
+      <div id="derived">\(preview.map { #"<div class="preview">\#($0)</div>"# as HTML })\
+      \(command?.html)</div>
+      """ as HTML
+    let submit: HTML = #"<button class="\#(destroys ? "danger" : "main")">\#(button)</button>"#
+    let again: HTML =
+      #"<button class="scriptless" name="\#(Form.previewName)" formnovalidate>Preview</button>"#
+    let form: HTML = """
+      <form class="form" method="post" action="\(here)" data-form>\(Form.hidden(state))\
+      <h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\(failure.map(Form.alert))\
+      \(fields(failure))\(derived)<div class="actions">\(if: action != nil, submit)\
+      \(if: preview != nil, again)\(HTML.link("Back", caller ?? origin))</div></form>
+      """
+    var page = Page(title, refresh: 0, [form])
+    page.status = problem?.status ?? .ok
+    return page
+  }
+
+  private func fields(_ failure: Failure?) -> HTML {
+    var groups: [(title: String, content: HTML, isOpen: Bool)] = []
+    for (place, field) in values.fields.enumerated() {
+      let violations = failure?.violations.filter { field.covers($0.field) } ?? []
+      var remark = HTML(violations.map { "<p>\($0.description)</p>" })
+      if values.conflicts(field) {
+        remark += "<p>Somebody else has set this to:</p><pre>\(field.initial)</pre>"
+      }
+      if groups.last?.title != field.group { groups.append((field.group, "", false)) }
+      groups[groups.count - 1].content += field.html(
+        "field-\(place)", value: values[field.name], offset: values.input[field.name + ".offset"],
+        remark: remark, isWrong: !violations.isEmpty)
+      if !remark.isEmpty || values.typed(field) != nil { groups[groups.count - 1].isOpen = true }
+    }
+    return HTML(
+      groups.map { $0.title.isEmpty ? $0.content : .fold($0.title, isOpen: $0.isOpen, $0.content) })
+  }
+
+  /// For a form that cannot be shown again, because its record is gone or the node does not answer.
+  static func kept(_ visit: Visit, after problem: HTTPProblem) -> Page {
+    let typed = visit.input.pairs.filter { !$0.name.hasPrefix("_") && !$0.value.isEmpty }
+    let shown = HTML.facts(typed.map { ($0.name, #"<pre class="document">\#($0.value)</pre>"#) })
+    let again: HTML = """
+      <form method="post" action="\(visit.here)">\(hidden(visit.input.pairs))\
+      <button>Send it again</button></form>
+      """
+    return Page(problem.failure, problem.status, more: .section("What you sent", shown) + again)
+  }
+
+  static func alert(_ failure: Failure) -> HTML {
+    #"<div role="alert">\#(HTML.callout(.failed, .failure(failure)))</div>"#
+  }
+
+  static func hidden(_ pairs: [Parameters.Pair]) -> HTML {
+    HTML(
+      pairs.map { #"<input type="hidden" name="\#(value: $0.name)" value="\#(value: $0.value)">"# })
+  }
+}

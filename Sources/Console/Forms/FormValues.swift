@@ -1,0 +1,116 @@
+import Messages
+import Units
+
+/// What the fields of a form hold, as text and as the API's types.
+///
+/// Each field is sent with a fingerprint of what it held at first. So an edit changes only what the
+/// person changed, and the other fields follow a record that somebody else has changed meanwhile.
+struct FormValues: Sendable {
+  let fields: [Field]
+  let input: Parameters
+  let isPosted: Bool
+
+  static func fingerprintName(_ field: Field) -> String { "_was." + field.name }
+
+  static func fingerprint(_ value: String) -> String {
+    String(ContentHash(of: Bytes(value.utf8)).description.prefix(16))
+  }
+
+  subscript(name: String) -> String {
+    guard let field = fields.first(where: { $0.name == name }) else { return input[name] }
+    return typed(field) ?? field.initial
+  }
+
+  /// Nil if the person left it as it was.
+  func typed(_ field: Field) -> String? {
+    guard isPosted, let before = input.value(FormValues.fingerprintName(field)) else {
+      return input.value(field.name)
+    }
+    // A box that is not ticked is not sent.
+    let value = input[field.name]
+    return FormValues.fingerprint(value) == before ? nil : value
+  }
+
+  var changed: [String] {
+    fields.filter { typed($0) != nil && self[$0.name] != $0.initial }.map(\.name)
+  }
+
+  /// Whether both the person and somebody else have changed it.
+  func conflicts(_ field: Field) -> Bool {
+    guard let typed = typed(field), let before = input.value(FormValues.fingerprintName(field))
+    else {
+      return false
+    }
+    return typed != field.initial && FormValues.fingerprint(field.initial) != before
+  }
+
+  /// The version of the record that the person saw; 0 asks for none.
+  var version: UInt64 { UInt64(input[Form.versionName]) ?? 0 }
+
+  func text(_ name: String) -> String { self[name].trimmed }
+
+  func flag(_ name: String) -> Bool { self[name] == "true" }
+
+  func bytes(_ name: String) -> Bytes { text(name).isEmpty ? [] : Bytes(self[name].utf8) }
+
+  func list(_ name: String) -> [String] {
+    self[name].split { $0 == "," || $0.isWhitespace }.map(String.init)
+  }
+
+  func choice<Value: WireEnum>(_ name: String) -> Value {
+    Value(protoName: self[name]) ?? Value(rawValue: 0)
+  }
+
+  func number<Value: FixedWidthInteger>(_ name: String) throws(Failure) -> Value? {
+    try read(name, "a whole number from 0 to \(Value.max.grouped)") { Value($0) }
+  }
+
+  func span(_ name: String) throws(Failure) -> Timeout? {
+    try read(name, "a span with a unit, such as 90s, 5m or 1h30m") {
+      Timeout(text: $0.filter { $0 != " " })
+    }
+  }
+
+  /// `KEY=VALUE`, one a line.
+  func labels(_ name: String) throws(Failure) -> [Label] {
+    var labels: [Label] = []
+    for line in self[name].split(separator: "\n").map({ String($0).trimmed }) where !line.isEmpty {
+      guard let sign = line.utf8.firstIndex(of: UInt8(ascii: "=")) else {
+        throw .field(name, .fieldInvalid, "'\(line.prefix(bytes: 60))' is not KEY=VALUE")
+      }
+      let value = String(decoding: line.utf8[sign...].dropFirst(), as: UTF8.self)
+      labels.append(
+        Label(String(decoding: line.utf8[..<sign], as: UTF8.self).trimmed, value.trimmed))
+    }
+    return labels
+  }
+
+  static func text(of labels: [Label]) -> String {
+    labels.map { "\($0.key)=\($0.value)" }.joined(separator: "\n")
+  }
+
+  /// A browser's `2027-03-28T06:00`. `forms.js` adds the minutes by which the viewer's zone is ahead of
+  /// UTC on that date.
+  func moment(_ name: String) throws(Failure) -> Instant? {
+    let offset = Int16(input[name + ".offset"]) ?? 0
+    return try read(name, "a date and time, such as 2027-03-28T06:00") { text in
+      Instant(stamp: text).map { $0 - .minutes(Int64(offset)) }
+    }
+  }
+
+  /// As a `moment` field shows it without an offset.
+  static func text(of time: Instant?) -> String {
+    time.map { String($0.description.prefix(19)) } ?? ""
+  }
+
+  private func read<Value>(_ name: String, _ expected: String, _ parse: (String) -> Value?)
+    throws(Failure) -> Value?
+  {
+    let text = text(name)
+    guard !text.isEmpty else { return nil }
+    guard let value = parse(text) else {
+      throw .field(name, .fieldInvalid, "'\(text.prefix(bytes: 60))' is not \(expected)")
+    }
+    return value
+  }
+}

@@ -1,0 +1,100 @@
+import Messages
+import Units
+
+/// The fields for a payload, made from its job's JSON Schema: one for each property of the object.
+/// They only build the payload. The node checks it.
+struct PayloadFields: Sendable {
+  private enum Kind: Sendable {
+    case string
+    /// The text is JSON: a number, one of the choices, or whatever has no simpler field.
+    case json
+  }
+
+  private struct Property: Sendable {
+    let key: String
+    let kind: Kind
+    let field: Field
+  }
+
+  /// With their fingerprints they stay below the most parameters of a request.
+  private static let most = 100
+
+  private let properties: [Property]
+
+  var fields: [Field] { properties.map(\.field) }
+
+  /// Nil unless the schema describes an object by its properties.
+  init?(schema bytes: Bytes) {
+    guard let root = try? JSON(parsing: bytes) else { return nil }
+    let schema = PayloadFields.resolved(root, in: root)
+    guard case .object(let members)? = schema["properties"],
+      (1...PayloadFields.most).contains(members.count)
+    else { return nil }
+    var required: [JSON] = []
+    if case .array(let names)? = schema["required"] { required = names }
+    properties = members.map { member in
+      PayloadFields.property(
+        member.key, PayloadFields.resolved(member.value, in: root),
+        isRequired: required.contains(.string(member.key)))
+    }
+  }
+
+  /// A field that is left empty gives no property.
+  func payload(_ values: FormValues) throws(Failure) -> Bytes {
+    var members: [JSON.Member] = []
+    for property in properties {
+      let text = values[property.field.name]
+      guard !(property.kind == .string ? text : text.trimmed).isEmpty else { continue }
+      do {
+        let value = property.kind == .string ? .string(text) : try JSON(parsing: text)
+        members.append(JSON.Member(property.key, value))
+      } catch {
+        guard case .lines = property.field.kind else {
+          throw .field(property.field.name, .fieldInvalid, "it is not a number such as 12 or 0.5")
+        }
+        throw error.failure(field: property.field.name)
+      }
+    }
+    return Bytes(JSON.object(members).encoded.utf8)
+  }
+
+  private static func property(_ key: String, _ schema: JSON, isRequired: Bool) -> Property {
+    let type = schema["type"]?.text
+    var choices: [JSON]?
+    if type == "boolean" { choices = [.bool(true), .bool(false)] }
+    if let only = schema["const"] { choices = [only] }
+    if case .array(let values)? = schema["enum"] { choices = values }
+    var (kind, control) = (Kind.json, Field.Kind.lines(3))
+    if let choices {
+      control = .choice([("", "")] + choices.map { ($0.encoded, $0.text ?? $0.encoded) })
+    } else if type == "string" {
+      (kind, control) = (
+        .string, schema["default"]?.text?.contains("\n") == true ? .lines(3) : .text
+      )
+    } else if type == "integer" || type == "number" {
+      control = .text
+    }
+    var hints = [schema["description"]?.text]
+    for (word, name) in [("minimum", "At least"), ("maximum", "At most"), ("pattern", "Matches")] {
+      hints.append(schema[word].map { "\(name) \($0.text ?? $0.encoded)." })
+    }
+    if kind == .json, case .lines = control { hints.append("As JSON.") }
+    let initial = kind == .string ? schema["default"]?.text : schema["default"]?.encoded
+    // The name is the place that a violation names.
+    let pointer = key.replacing("~", with: "~0").replacing("/", with: "~1")
+    var field = Field(
+      "payload/" + pointer, schema["title"]?.text ?? key, control, initial ?? "",
+      hint: hints.compactMap { $0 }.joined(separator: " "))
+    field.isRequired = isRequired
+    return Property(key: key, kind: kind, field: field)
+  }
+
+  /// With the keywords of what `$ref` names, after its own. References may go round in a circle.
+  private static func resolved(_ schema: JSON, in root: JSON, depth: Int = 0) -> JSON {
+    guard depth < 8, case .object(let own) = schema, let reference = schema["$ref"]?.text,
+      reference.hasPrefix("#"), let target = root.value(at: String(reference.dropFirst())),
+      case .object(let others) = resolved(target, in: root, depth: depth + 1)
+    else { return schema }
+    return .object(own + others)
+  }
+}

@@ -1,0 +1,980 @@
+// Made by tools/generate from Sources/Console/Assets; do not edit.
+// swift-format-ignore-file
+
+/// As strings, which compile in a fraction of the time that arrays of bytes take.
+enum AssetFiles {
+  static let all: [(name: String, text: String)] = [
+("console.css", ###"""
+/* Colours and sizes */
+:root {
+  color-scheme: light dark;
+  --page: light-dark(#fff, #101418);
+  --panel: light-dark(#f5f6f8, #1a2027);
+  --line: light-dark(#e1e4e9, #2a323c);
+  --edge: light-dark(#7d8793, #6c7784);
+  --text: light-dark(#1b2026, #e7ebf0);
+  --muted: light-dark(#56606c, #a0abb8);
+  --link: light-dark(#0a58b0, #86b9ff);
+  --failed: light-dark(#b0201a, #ff9a90);
+  --waiting: light-dark(#805000, #edb95a);
+  --done: light-dark(#2b6a41, #86cb9c);
+  --mono: ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace;
+  --row: 32px;
+  --gutter: max(24px, 50% - 680px);
+}
+:root[data-compact] { --row: 24px }
+.done { --tone: var(--done) }
+.running { --tone: var(--link) }
+.waiting, .warning, .paused { --tone: var(--waiting) }
+.failed { --tone: var(--failed) }
+.quiet { --tone: var(--muted) }
+
+/* Text */
+* { box-sizing: border-box }
+body {
+  margin: 0; background: var(--page); color: var(--text);
+  font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; overflow-wrap: anywhere;
+}
+h1, h2, p, pre, dl, dd, ol, ul { margin: 0 }
+h1 { font-size: 20px; line-height: 28px; font-weight: 600 }
+h2 { font-size: 16px; line-height: 24px; font-weight: 600 }
+a { color: var(--link); text-underline-offset: 3px; text-decoration-thickness: 1px }
+a:not(:hover) { text-decoration-color: color-mix(in srgb, currentColor 35%, transparent) }
+h1 a { color: inherit }
+code, pre, kbd, textarea, .id { font: 12px/18px var(--mono) }
+h1 .id { font-size: 14px; white-space: nowrap }
+pre { white-space: pre-wrap; tab-size: 8 }
+mark { background: var(--failed); color: var(--page) }
+time, .id { white-space: nowrap }
+:focus-visible { outline: 2px solid var(--link); outline-offset: 2px }
+main:focus-visible { outline: none }
+.muted, .about, .hint, .empty { color: var(--muted) }
+.small, .hint { font-size: 12px; line-height: 16px }
+.shapes, .about:empty, .pager:empty, .actions:empty, #notice:empty, #connection:empty { display: none }
+.unseen, .skip:not(:focus) {
+  position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%);
+}
+@media (scripting: none) { .scripted, footer { display: none !important } }
+@media (scripting: enabled) { .scriptless { display: none !important } }
+
+/* The frame */
+.bar, #strip, main, footer { padding-inline: var(--gutter) }
+.bar {
+  display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; min-height: 48px;
+  background: var(--panel); border-bottom: 1px solid var(--line);
+}
+.brand { display: flex; gap: 8px; color: inherit; font-weight: 600; text-decoration: none }
+.bar nav { display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
+.bar nav a {
+  padding: 14px 8px; color: var(--muted); text-decoration: none; white-space: nowrap; outline-offset: -4px;
+}
+.bar nav a:hover { color: var(--text) }
+.bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -2px var(--link) }
+#search { width: 160px }
+.health { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 16px; padding-top: 8px }
+.health, .health .badge { font-size: 12px }
+#notice, #connection {
+  margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; background: var(--panel);
+  border-left: 4px solid var(--done);
+}
+#connection { border-color: var(--failed) }
+main { padding-block: 16px }
+footer { padding-block: 8px 24px }
+#keys { padding: 24px; max-width: 440px; border: 1px solid var(--edge); border-radius: 8px }
+#keys { background: var(--page); color: inherit }
+#keys label { display: block; margin-top: 8px }
+#keys .facts { margin-bottom: 16px }
+
+/* Parts of pages */
+section { margin-top: 24px; min-width: 0 }
+.heading, .actions { display: flex; flex-wrap: wrap; align-items: center; gap: 8px }
+.heading { justify-content: space-between; min-height: 32px }
+section > .heading { margin-bottom: 4px }
+.columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr)); gap: 0 32px }
+.verdict { margin: 8px 0 4px; font-size: 16px; line-height: 24px }
+.verdict .badge { font-size: 14px; line-height: 22px }
+.callout {
+  display: flex; flex-wrap: wrap; align-items: center; gap: 8px 16px; margin: 12px 0; padding: 8px 12px;
+  border-left: 4px solid var(--tone); border-radius: 6px; background: var(--panel);
+}
+.callout > :first-child { flex: 1 1 240px; min-width: 0 }
+.callout p + p { margin-top: 4px }
+#strip .callout { margin-bottom: 0 }
+.badge {
+  display: inline-flex; align-items: baseline; gap: 4px; color: var(--tone);
+  font-size: 12px; font-weight: 600; white-space: nowrap;
+}
+.badge.failed { padding: 0 6px 0 4px; border-radius: 4px; background: var(--failed); color: var(--page) }
+.badge svg {
+  flex: none; width: 12px; height: 12px; fill: none; stroke: currentColor; stroke-width: 1.6;
+  stroke-linecap: round; stroke-linejoin: round; align-self: center;
+}
+.tree .badge.warning, .times .badge { white-space: normal }
+.chip { padding: 1px 6px; border-radius: 4px; background: var(--panel); font: 12px/20px var(--mono) }
+.terms { margin-bottom: 8px }
+.terms .chip { display: inline-block; padding-block: 2px; text-decoration: none }
+.tabs { display: flex; flex-wrap: wrap; gap: 4px; margin: 12px 0 }
+.heading .tabs { margin: 0 }
+.tabs a { padding: 4px 10px; border-radius: 6px; color: inherit; text-decoration: none; white-space: nowrap }
+.tabs a:hover, .tabs [aria-current] { background: var(--panel) }
+.tabs [aria-current] { box-shadow: inset 0 0 0 1px var(--edge) }
+.facts { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 4px 24px; margin-top: 8px }
+.facts div { display: grid; grid-column: span 2; grid-template-columns: subgrid }
+dt { color: var(--muted) }
+.figures .facts { display: flex; flex-wrap: wrap; gap: 12px 32px; margin-top: 16px }
+.figures .facts { padding: 12px 16px; border-radius: 8px; background: var(--panel) }
+.figures .facts div { display: block }
+.figures dt { font-size: 12px }
+details { margin-top: 12px }
+summary { width: fit-content; padding: 4px 0; font-weight: 600; cursor: pointer }
+.document, .command, .problem pre, .callout pre {
+  margin: 4px 0; padding: 8px 12px; border-radius: 6px; background: var(--panel); unicode-bidi: plaintext;
+}
+.command { user-select: all }
+del, ins { text-decoration: none }
+del { color: var(--failed) }
+ins { color: var(--done) }
+.empty { padding: 12px 0; border-top: 1px solid var(--line) }
+#stream:has(tbody tr) .empty, #stream:not(:has(tbody tr)) .table { display: none }
+.pager { display: flex; flex-wrap: wrap; gap: 16px; margin-top: 12px }
+progress, meter { width: 80px; height: 8px; vertical-align: 1px }
+progress { appearance: none; overflow: hidden; border: 0; border-radius: 4px; background: var(--line) }
+progress::-webkit-progress-bar { background: var(--line) }
+progress::-webkit-progress-value { background: var(--link) }
+progress::-moz-progress-bar { background: var(--link) }
+.chart { display: block; width: 100%; height: 72px; border-bottom: 1px solid var(--edge) }
+.chart rect { fill: var(--tone) }
+.chart .done { opacity: .55 }
+.chart a:hover rect { opacity: 1 }
+.axis { display: flex; justify-content: space-between; color: var(--muted); font-size: 12px }
+.keys { display: flex; flex-wrap: wrap; gap: 0 16px; margin-top: 4px }
+.key::before {
+  content: ""; display: inline-block; width: 8px; height: 8px; margin-right: 6px; background: var(--tone);
+}
+.due-times { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 16px; padding: 0; list-style: none }
+.due-times li { display: grid; flex: 1; padding: 8px 12px; border-radius: 6px; background: var(--panel) }
+.due-times .badge { justify-self: start }
+.due-times .now {
+  flex: none; align-content: center; padding: 0 8px; border-radius: 0; border-left: 2px solid var(--link);
+  background: none; color: var(--link); font-size: 12px;
+}
+.tree ul { padding: 0; list-style: none }
+.tree ul ul { margin-left: 10px; padding-left: 10px; border-left: 1px solid var(--edge) }
+.tree li > div { width: fit-content; padding: 3px 6px; border-radius: 4px }
+.tree [aria-current] { background: var(--panel); font-weight: 600 }
+
+/* Tables */
+.table { position: relative; margin-top: 8px }
+table { width: 100%; border-collapse: collapse }
+th { color: var(--muted); font-size: 12px; font-weight: 400; text-align: left }
+th, td { padding: 0 16px 0 0; white-space: nowrap }
+th { height: 28px }
+td { height: var(--row); border-top: 1px solid var(--line); unicode-bidi: isolate }
+td:not(.wide, .actions) { max-width: 320px; overflow: clip; overflow-clip-margin: 4px; text-overflow: ellipsis }
+tr > :last-child { padding-right: 0 }
+tbody tr:hover, tbody tr:focus-within { background: var(--panel) }
+.wide { width: 100%; min-width: 120px; white-space: normal }
+td.wide { padding-block: 2px }
+.number { text-align: right }
+:is(th, td).actions { display: table-cell; text-align: right }
+td.actions > * { display: inline-block; margin-left: 4px }
+td :is(button, .button) { min-height: 24px; padding: 1px 8px; font-size: 12px }
+.arrivals { position: absolute; top: 0; right: 0; min-height: 26px; padding-block: 2px }
+
+/* Controls */
+button, .button, input, select, textarea {
+  min-height: 32px; padding: 5px 12px; border: 1px solid var(--edge); border-radius: 6px;
+  background: var(--page); color: inherit; font: inherit;
+}
+button, .button { display: inline-block; text-decoration: none; white-space: nowrap; cursor: pointer }
+button:hover, .button:hover { background: var(--panel) }
+:is(button, .button):is(.main, .danger) { border-color: transparent; color: var(--page); font-weight: 600 }
+:is(button, .button).main { background: var(--link) }
+button.danger { background: var(--failed) }
+button.plain { padding-inline: 0; border: 0; background: none; color: var(--muted); font-size: 12px }
+input, select, textarea { max-width: 100%; padding-inline: 8px }
+input[type=checkbox] { min-height: 0; margin: 0 4px 0 0; vertical-align: -1px }
+textarea { font: 12px/18px var(--mono); resize: vertical }
+::placeholder { color: var(--muted) }
+[aria-invalid] { border-color: var(--failed); box-shadow: 0 0 0 1px var(--failed) }
+.filter { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin: 12px 0 }
+.filter > input { flex: 1 1 140px; min-width: 0; font-family: var(--mono); font-size: 12px }
+.form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; max-width: 640px }
+.form.narrow { max-width: 400px; margin: 48px auto }
+.form .callout, .form details { margin: 0 }
+.form .actions { gap: 16px }
+.form details .field { margin-top: 12px }
+.field { display: grid; grid-template-columns: minmax(0, 1fr); gap: 4px }
+.field > label[for] { font-weight: 600 }
+.field label .muted { font-size: 12px; font-weight: 400 }
+.field select, .field .short { justify-self: start; min-width: 160px }
+.field [data-cron], .cron input { font-family: var(--mono) }
+.cron { display: grid; grid-template-columns: repeat(5, minmax(0, 1fr)); gap: 8px; font-size: 12px }
+.cron input { width: 100%; font-size: 14px }
+.problem, output.wrong { color: var(--failed) }
+.problem pre { color: var(--text) }
+.preview:not(:empty) { margin-bottom: 16px }
+.count { font-size: 20px; line-height: 28px; font-weight: 600 }
+.times { margin-top: 4px; padding: 0; columns: 240px; color: var(--muted); list-style: none }
+
+/* The log. Its reversed column starts at the end, and stays there while lines are added. */
+#log {
+  display: flex; flex-direction: column-reverse; max-height: max(320px, 100vh - 400px); overflow: auto;
+  border: 1px solid var(--line); border-radius: 6px; background: var(--panel);
+}
+#log > div { flex: none; padding: 8px 0 }
+#lines:empty::before { content: "No output so far."; padding: 0 12px; color: var(--muted) }
+#lines pre { content-visibility: auto; contain-intrinsic-block-size: auto 9000px }
+#lines pre:last-child { content-visibility: visible }
+#lines pre > span { display: block; padding: 0 12px 0 calc(12px + 14ch); text-indent: -14ch }
+#lines time { margin-right: 2ch; color: var(--muted); cursor: pointer; user-select: none }
+#output:has(#wrap:not(:checked)) pre { width: max-content; min-width: 100%; white-space: pre }
+#lines .stderr { box-shadow: inset 3px 0 var(--failed) }
+#lines :is(.system, .remark) { color: var(--waiting); font-style: italic }
+#lines :is(:target, .target) { background: color-mix(in srgb, var(--waiting) 18%, transparent) }
+#earlier { display: block; padding: 4px 12px }
+#log-state, #stream-state { color: var(--muted); font-size: 12px }
+.c1 { color: var(--failed) }
+.c2 { color: var(--done) }
+.c3 { color: var(--waiting) }
+.c4 { color: var(--link) }
+.c5 { color: light-dark(#8a2a9c, #e2a5f0) }
+.c6 { color: light-dark(#0b6570, #7ad0da) }
+.c0, .c7 { color: var(--muted) }
+
+/* Fingers and narrow screens */
+@media (pointer: coarse) {
+  :root { --row: 44px }
+  button, .button, td :is(button, .button), select, input:not([type=checkbox]) {
+    min-height: 44px; align-content: center;
+  }
+}
+@media (max-width: 1100px) {
+  .minor { display: none }
+  .bar nav { order: 1; flex-basis: 100%; margin-inline: -8px }
+  .bar [role=search] { margin: 8px 0 0 auto }
+  .bar .brand, .bar form + form { margin-top: 8px }
+  td:not(.wide, .actions) { max-width: 200px }
+}
+@media (max-width: 860px) {
+  :root { --gutter: 12px }
+  .bar nav { flex-wrap: wrap; padding-block: 4px }
+  .bar nav a { padding-block: 8px }
+  .bar form + form .muted { display: none }
+  #search { width: 140px }
+  table, tbody { display: block }
+  thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
+  tbody tr {
+    display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; padding: 8px 0;
+    border-top: 1px solid var(--line);
+  }
+  td, td.wide { height: auto; padding: 0; border: 0 }
+  td:not(.wide, .actions) { max-width: 100% }
+  td:empty { display: none }
+  td.wide { order: 1; width: auto; flex: 1 1 60% }
+  td.actions { order: 2; margin-left: auto }
+  td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
+  .arrivals { position: static; margin-bottom: 8px }
+  .facts { column-gap: 12px }
+  .due-times .now { display: none }
+  #lines pre > span { padding-left: 12px; text-indent: 0 }
+}
+
+"""###),
+("cron.js", ###"""
+// Five boxes and the expression edit each other. What it means is for the node to say.
+
+import { element } from "./dom.js";
+
+const names = ["Minute", "Hour", "Day", "Month", "Weekday"];
+
+export function buildCron(expression) {
+  const boxes = names.map(() => element("input", { spellcheck: false, autocapitalize: "off" }));
+  // Six fields begin with the seconds, which have no box.
+  const split = () => {
+    const fields = expression.value.trim().split(/\s+/);
+    return fields.length === 6 ? [fields.slice(0, 1), fields.slice(1)] : [[], fields];
+  };
+  const fill = () => {
+    const [, fields] = split();
+    boxes.forEach((box, place) => (box.value = fields.length === 5 ? fields[place] : ""));
+  };
+  for (const box of boxes) {
+    box.addEventListener("input", () => {
+      const fields = boxes.map(({ value }) => value.replace(/\s/g, "") || "*");
+      expression.value = [...split()[0], ...fields].join(" ");
+    });
+  }
+  expression.addEventListener("input", fill);
+  fill();
+  const labels = names.map((name, place) => element("label", {}, name, boxes[place]));
+  expression.parentElement.before(element("div", { className: "cron" }, ...labels));
+}
+
+"""###),
+("dom.js", ###"""
+// Markup from the node becomes elements here, and nowhere else.
+
+// Each string that gets here was written by the node's HTML type, which escapes what users typed.
+const policy = window.trustedTypes?.createPolicy("carillon", { createHTML: (markup) => markup });
+
+export function parse(markup) {
+  const template = document.createElement("template");
+  template.innerHTML = policy ? policy.createHTML(markup) : markup;
+  return template.content;
+}
+
+export function element(tag, properties = {}, ...children) {
+  const made = Object.assign(document.createElement(tag), properties);
+  made.append(...children);
+  return made;
+}
+
+export const sleep = (milliseconds) => new Promise((wake) => setTimeout(wake, milliseconds));
+
+export function announce(text) {
+  document.getElementById("announcer").textContent = text;
+}
+
+export const keyOf = (node) => node.dataset?.key ?? (node.id || undefined);
+
+// Makes `old` equal to `fresh` by changing only what differs, so that focus and selection survive.
+// `intercept` may take an element over by returning true.
+export function patch(old, fresh, intercept) {
+  if (old.nodeType !== Node.ELEMENT_NODE) {
+    if (old.nodeValue !== fresh.nodeValue) old.nodeValue = fresh.nodeValue;
+    return;
+  }
+  if (old.hasAttribute("data-keep") || intercept?.(old, fresh) || old.isEqualNode(fresh)) return;
+  for (const { name } of [...old.attributes]) {
+    // Whether a fold is open is the reader's choice.
+    if (name !== "open" && !fresh.hasAttribute(name)) old.removeAttribute(name);
+  }
+  for (const { name, value } of fresh.attributes) {
+    if (name !== "open" && old.getAttribute(name) !== value) old.setAttribute(name, value);
+  }
+  patchChildren(old, fresh, intercept);
+}
+
+export function patchChildren(old, fresh, intercept) {
+  const wanted = new Set([...fresh.childNodes].map(keyOf));
+  const keyed = new Map();
+  for (const child of [...old.childNodes]) {
+    const key = keyOf(child);
+    if (key === undefined) continue;
+    if (wanted.has(key)) keyed.set(key, child);
+    else child.remove();
+  }
+  let next = old.firstChild;
+  for (const child of [...fresh.childNodes]) {
+    const key = keyOf(child);
+    let match = keyed.get(key);
+    keyed.delete(key);
+    if (key === undefined && next && keyOf(next) === undefined) match = next;
+    // An element that moves loses its focus and scroll position, so what stands before it goes instead.
+    while (match && next && next !== match && keyOf(next) === undefined) {
+      const passed = next;
+      next = next.nextSibling;
+      passed.remove();
+    }
+    if (match?.nodeName !== child.nodeName) {
+      old.insertBefore(child, next);
+      continue;
+    }
+    if (match === next) next = next.nextSibling;
+    else old.insertBefore(match, next);
+    patch(match, child, intercept);
+  }
+  while (next) {
+    const passed = next;
+    next = next.nextSibling;
+    passed.remove();
+  }
+}
+
+"""###),
+("events.js", ###"""
+// Puts new events on top of the list. While somebody points at it or works in it, they wait.
+
+import { element, parse } from "./dom.js";
+import { follow } from "./stream.js";
+import { localize } from "./time.js";
+
+const stream = document.getElementById("stream");
+const body = stream.querySelector("tbody");
+const mostRows = 200;
+const waiting = element("tbody");
+const label = element("span");
+const pause = element("button", {}, "Pause");
+let isPaused = "still" in document.documentElement.dataset;
+let isLost = false;
+let held = 0;
+
+function trim(rows) {
+  while (rows.childElementCount > mostRows) {
+    rows.lastElementChild.remove();
+    // The next page would no longer continue this one.
+    if (rows === body) document.getElementById("pager").replaceChildren();
+  }
+}
+
+function show() {
+  const selection = getSelection();
+  const isSelected = !selection.isCollapsed && body.contains(selection.anchorNode);
+  if (!isPaused && !isSelected && !body.matches(":hover, :focus-within")) {
+    body.prepend(...waiting.children);
+    trim(body);
+    held = 0;
+  }
+  label.textContent = isLost ? "Reconnecting… " : held ? `${held} new ` : isPaused ? "" : "● Live ";
+  pause.textContent = isPaused ? "Go on" : "Pause";
+}
+
+pause.onclick = () => {
+  isPaused = !isPaused;
+  show();
+};
+document.getElementById("stream-state").append(label, pause);
+setInterval(() => held && show(), 500);
+follow(stream, {
+  receive(markup) {
+    const rows = localize(parse(markup));
+    held += rows.childElementCount;
+    waiting.prepend(rows);
+    trim(waiting);
+    show();
+  },
+  onState(news) {
+    isLost = news === "lost";
+    show();
+  },
+});
+
+"""###),
+("forms.js", ###"""
+// What a form gains with scripts: a preview while typing, times in the viewer's zone, uploads.
+
+import { buildCron } from "./cron.js";
+import { element, parse, patch } from "./dom.js";
+import { localize } from "./time.js";
+
+const form = document.querySelector("[data-form]");
+const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+let timer;
+let latest = 0;
+
+async function preview() {
+  const body = new URLSearchParams(new FormData(form));
+  body.set("_preview", "1");
+  const number = (latest += 1);
+  try {
+    const response = await fetch(form.getAttribute("action"), { method: "POST", body });
+    const fresh = localize(parse(await response.text())).getElementById("derived");
+    if (fresh && number === latest) patch(document.getElementById("derived"), fresh);
+  } catch {
+    // Sending the form says what is wrong.
+  }
+}
+
+// The offset is that of the chosen date, which a change of clocks may part from today's.
+function placeMoment(input) {
+  const offset = form.elements[`${input.name}.offset`];
+  const note = () => (offset.value = input.value ? -new Date(input.value).getTimezoneOffset() : 0);
+  let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
+  if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
+    date = new Date();
+    if (date.getHours() >= 6) date.setDate(date.getDate() + 1);
+    date.setHours(6, 0, 0, 0);
+  }
+  if (date) {
+    offset.value = -date.getTimezoneOffset();
+    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
+    // The field's first value was in UTC, so it cannot stand for "unchanged".
+    form.elements[`_was.${input.name}`].value = "";
+    preview();
+  }
+  input.nextElementSibling.textContent = zone;
+  input.addEventListener("input", note);
+}
+
+async function upload(input) {
+  const [file] = input.files;
+  const output = input.nextElementSibling;
+  const fill = (fields) => {
+    for (const name of ["bundle", "manifest"]) form.elements[name].value = fields[name] ?? "";
+  };
+  fill({});
+  output.className = "";
+  output.value = file ? "Uploading…" : "";
+  let answer = {};
+  try {
+    if (file) answer = await (await fetch(input.dataset.upload, { method: "POST", body: file })).json();
+  } catch {
+    answer = { error: "the node did not take it; it must have at most 64 MiB, and you must be signed in" };
+  }
+  if (file !== input.files[0]) return;
+  output.className = answer.error ? "wrong" : "";
+  output.value = answer.error ? `${file.name}: ${answer.error}` : "";
+  fill(answer);
+  preview();
+}
+
+form.querySelectorAll("[data-cron]").forEach(buildCron);
+form.querySelectorAll("[type=datetime-local]").forEach(placeMoment);
+for (const input of form.querySelectorAll("[data-suggests=zones]")) {
+  const zones = new Set([zone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+  const options = [...zones].map((value) => element("option", { value }));
+  input.after(element("datalist", { id: "zones" }, ...options));
+  input.setAttribute("list", "zones");
+}
+form.addEventListener("input", ({ target }) => {
+  clearTimeout(timer);
+  if (target.dataset.upload) upload(target);
+  else timer = setTimeout(preview, 200);
+});
+form.addEventListener("submit", () => clearTimeout(timer));
+form.querySelector("[aria-invalid]")?.focus();
+
+"""###),
+("icon.svg", ###"""
+<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 20 20"><rect width="20" height="20" rx="5" fill="#0a58b0"/><path d="M10 3.5c-2.5 0-3.7 2-3.7 4.5 0 3-1.1 4-2 5h11.4c-.9-1-2-2-2-5 0-2.5-1.2-4.5-3.7-4.5zM8.2 14.3a1.8 1.8 0 0 0 3.6 0z" fill="#fff"/></svg>
+
+"""###),
+("keys.js", ###"""
+// Keys, and the settings that this browser keeps.
+
+const root = document.documentElement;
+const places = {
+  o: "/", j: "/jobs", x: "/executions", s: "/schedules", e: "/events", q: "/queues", w: "/workers",
+  m: "/modules", c: "/cluster",
+};
+let isGoing = false;
+
+function step(by) {
+  const rows = [...document.querySelectorAll("main tbody tr:has(a)")];
+  const place = rows.indexOf(document.activeElement.closest("tr"));
+  const row = rows[place < 0 ? 0 : place + by];
+  (row?.querySelector("a.id") ?? row?.querySelector("a"))?.focus();
+}
+
+function onKey(event) {
+  const isTyping = event.target.matches("input:not([type=checkbox]), textarea, select");
+  if (isTyping || event.ctrlKey || event.metaKey || event.altKey || "nokeys" in root.dataset) return;
+  const actions = {
+    "/": () => document.getElementById("search").focus(),
+    "?": () => document.getElementById("keys").togglePopover(),
+    f: () => document.querySelector(".filter input:not([type=hidden])")?.focus(),
+    j: () => step(1),
+    k: () => step(-1),
+  };
+  const place = isGoing && places[event.key];
+  isGoing = event.key === "g";
+  if (!place && !actions[event.key]) return;
+  event.preventDefault();
+  if (place) location.assign(place);
+  else actions[event.key]();
+}
+
+export function listenToKeys() {
+  document.addEventListener("keydown", onKey);
+  for (const box of document.querySelectorAll("[data-setting]")) {
+    const name = box.dataset.setting;
+    const apply = () => root.toggleAttribute(`data-${name}`, box.checked);
+    box.addEventListener("change", apply);
+    try {
+      box.checked = localStorage.getItem(name) === "true";
+      box.addEventListener("change", () => localStorage.setItem(name, box.checked));
+    } catch {
+      // Without storage, a setting lasts as long as the page.
+    }
+    apply();
+  }
+}
+
+"""###),
+("live.js", ###"""
+// The page fetches itself again and patches what has changed.
+
+import { announce, element, keyOf, parse, patch, patchChildren, sleep } from "./dom.js";
+import { localize } from "./time.js";
+
+const main = document.querySelector("main");
+const connection = document.getElementById("connection");
+// A page whose content stands still, such as a form, takes only the lines above it from this one.
+const stripOnly = "/search";
+let tag;
+
+// Rows stay put while somebody reads. Those that come and go wait behind a button.
+function holdRows(old, fresh) {
+  if (old.dataset.changes !== "held") return false;
+  const [body, freshBody] = [old.querySelector("tbody"), fresh.querySelector("tbody")];
+  const rows = new Map([...body.rows].map((row) => [keyOf(row), row]));
+  let arrived = 0;
+  for (const row of freshBody.rows) {
+    const key = keyOf(row);
+    if (rows.has(key)) patch(rows.get(key), row.cloneNode(true));
+    else arrived += 1;
+    rows.delete(key);
+  }
+  let button = old.querySelector(".arrivals");
+  if (arrived + rows.size === 0) {
+    button?.remove();
+    return true;
+  }
+  if (!button) old.prepend((button = element("button", { className: "arrivals main" })));
+  const more = arrived === freshBody.rows.length && arrived >= 50 ? "+" : "";
+  button.textContent = arrived ? `${arrived}${more} new` : `${rows.size} gone`;
+  button.onclick = () => {
+    patchChildren(body, freshBody);
+    button.remove();
+    body.querySelector("a")?.focus();
+  };
+  return true;
+}
+
+function apply(fresh) {
+  patch(document.getElementById("strip"), fresh.getElementById("strip"));
+  if (main.dataset.refresh === "0") return;
+  const state = () => main.querySelector("[data-state]")?.dataset.state;
+  const before = state();
+  patch(main, fresh.querySelector("main"), holdRows);
+  document.title = `${main.dataset.title} · Carillon`;
+  if (state() !== before) announce(main.querySelector("[data-state]")?.textContent ?? "");
+}
+
+function report(kind, ...content) {
+  if (connection.dataset.kind !== kind) connection.replaceChildren(...content);
+  connection.dataset.kind = kind;
+}
+
+function reportLoss() {
+  const here = location.pathname + location.search + location.hash;
+  const links = [...document.querySelectorAll("#strip data")]
+    .filter((node) => /^https?:\/\//.test(node.value))
+    .flatMap((node) => [" ", element("a", { href: node.value + here }, node.textContent)]);
+  const others = links.length ? [" The same page at", ...links] : [];
+  report("lost", "This node does not answer, so the page is as it last was.", ...others);
+}
+
+// Returns whether the node answered.
+async function refresh() {
+  const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
+  const headers = { "Carillon-Refresh": "1", ...(tag && { "If-None-Match": tag }) };
+  const signal = AbortSignal.timeout(20000);
+  const response = await fetch(address, { headers, cache: "no-store", signal });
+  if (response.status === 401) {
+    const next = encodeURIComponent(location.pathname + location.search);
+    const link = element("a", { href: `/sign-in?next=${next}` }, "Sign in again");
+    const isForm = main.querySelector("[data-form]");
+    report("out", "Your session has ended. ", isForm ? "Send the form to sign in again." : link);
+  } else if (response.ok || response.status === 304) {
+    if (response.ok) apply(localize(parse(await response.text())));
+    tag = response.headers.get("ETag");
+    report("");
+    return true;
+  } else {
+    const why = parse(await response.text()).querySelector(".callout p")?.textContent;
+    report(`${response.status}`, `The page is as it last was: ${why ?? response.statusText}`);
+  }
+  return false;
+}
+
+export async function keepCurrent() {
+  for (let failures = 0; ; ) {
+    const seconds = Number(main.dataset.refresh) || 5;
+    await sleep(1000 * Math.max(seconds, Math.min(failures, 10)));
+    if (document.hidden || "still" in document.documentElement.dataset) continue;
+    try {
+      failures = (await refresh()) ? 0 : failures + 2;
+    } catch {
+      if ((failures += 1) > 1) reportLoss();
+    }
+  }
+}
+
+"""###),
+("log.js", ###"""
+// Completes the log of an execution's page: earlier lines above, new ones below.
+
+import { element, parse } from "./dom.js";
+import { follow } from "./stream.js";
+
+const log = document.getElementById("log");
+const lines = document.getElementById("lines");
+const state = document.getElementById("log-state");
+const blockLines = 500;
+const lineHeight = 18;
+// A log of 16 MiB has fewer lines unless they are very short. The download has them all.
+const mostLines = 400000;
+const offset = -new Date(log.dataset.time || Date.now()).getTimezoneOffset();
+const arrived = [];
+let count = lines.querySelectorAll("time").length;
+let attempt = `a${log.dataset.attempt}:`;
+let connection = "";
+
+const nextFrame = () => new Promise(requestAnimationFrame);
+
+function shiftTimes(root) {
+  if (offset === 0) return root;
+  const two = (number) => String(number).padStart(2, "0");
+  for (const { firstChild: text } of root.querySelectorAll("time")) {
+    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + offset + 1440) % 1440;
+    text.replaceData(0, 5, `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`);
+  }
+  return root;
+}
+
+// A block out of view is not laid out, and takes about the room that its lines would.
+function sized(block) {
+  block.style.containIntrinsicBlockSize = `auto ${block.childElementCount * lineHeight}px`;
+  return block;
+}
+
+function showState() {
+  const words = { live: "● Following", lost: "Reconnecting…", end: "" };
+  const isFull = count >= mostLines && connection !== "end";
+  const text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  if (state.textContent !== text) state.textContent = text;
+}
+
+function append(markup) {
+  const fresh = shiftTimes(parse(markup));
+  count += fresh.childElementCount;
+  for (const line of fresh.lastElementChild.id.startsWith(attempt) ? [] : [...fresh.children]) {
+    if (!line.id || line.id.startsWith(attempt)) continue;
+    attempt = line.id.slice(0, line.id.indexOf(":") + 1);
+    line.before(element("span", { className: "remark" }, `Attempt ${attempt.slice(1, -1)}\n`));
+  }
+  let block = lines.lastElementChild;
+  if (!block || block.childElementCount + fresh.childElementCount > blockLines) {
+    lines.append((block = element("pre")));
+  }
+  block.append(fresh);
+  sized(block);
+}
+
+// Some milliseconds in each frame, so that a burst does not freeze the page.
+async function drain() {
+  while (arrived.length) {
+    await nextFrame();
+    const deadline = performance.now() + 6;
+    do append(arrived.shift());
+    while (arrived.length && performance.now() < deadline);
+    showState();
+  }
+}
+
+function showTarget() {
+  const target = /^#a\d+:\d+$/.test(location.hash) && document.getElementById(location.hash.slice(1));
+  if (!target || target.classList.contains("target")) return;
+  mark(target);
+  target.scrollIntoView({ block: "center" });
+}
+
+function mark(line) {
+  lines.querySelector(".target")?.classList.remove("target");
+  line.classList.add("target");
+}
+
+// The browser's search and selection work over the whole log only if all of it is in the page.
+async function loadEarlier(link) {
+  let address = link.dataset.more;
+  while (address && count < mostLines) {
+    const response = await fetch(address);
+    if (!response.ok || response.redirected) return;
+    const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);
+    for (const markup of blocks.reverse()) {
+      await nextFrame();
+      const block = shiftTimes(parse(markup)).firstElementChild;
+      count += block.childElementCount;
+      lines.prepend(sized(block));
+    }
+    showTarget();
+    address = response.headers.get("Link")?.match(/<(.*)>/)[1];
+    if (address) link.search = new URL(address, location).search;
+  }
+  if (!address) link.remove();
+}
+
+// A line's address names its attempt, which need not be the one that the page shows.
+const wanted = location.hash.match(/^#a(\d+):/)?.[1];
+if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.has("attempt")) {
+  location.replace(`?attempt=${wanted}${location.hash}`);
+}
+shiftTimes(lines);
+for (const block of lines.children) sized(block);
+showTarget();
+lines.addEventListener("click", ({ target }) => {
+  if (target.nodeName !== "TIME") return;
+  mark(target.parentElement);
+  history.replaceState(null, "", `#${target.parentElement.id}`);
+});
+if (log.dataset.follow) {
+  follow(log, {
+    receive: (markup) => arrived.push(markup) === 1 && drain(),
+    isWanted: () => count < mostLines && arrived.length < 200,
+    onState: (news) => {
+      connection = news;
+      showState();
+    },
+  });
+}
+const earlier = document.getElementById("earlier");
+// If that fails, the link stays and leads to the rest.
+if (earlier) loadEarlier(earlier).catch(() => {});
+
+"""###),
+("main.js", ###"""
+// Starts what the page has use for. Every page can be read without any of it.
+
+import { listenToKeys } from "./keys.js";
+import { keepCurrent } from "./live.js";
+import { localize } from "./time.js";
+
+// `clusterctl console` puts a ticket after the `#`, which browsers send to no server and no log.
+function signIn(form) {
+  const ticket = new URLSearchParams(location.hash.slice(1)).get("ticket");
+  if (!ticket) {
+    // So that a link to a line of a log still leads there.
+    form.action += location.hash;
+    return;
+  }
+  history.replaceState(null, "", location.pathname + location.search);
+  form.elements._token.value = ticket;
+  form.submit();
+}
+
+async function copyLink({ target }) {
+  if (!target.matches("[data-copy-link]")) return;
+  await navigator.clipboard.writeText(location.href);
+  document.getElementById("notice").textContent = "The link is copied.";
+}
+
+localize(document);
+document.querySelectorAll("[data-sign-in]").forEach(signIn);
+if (document.getElementById("strip")) {
+  listenToKeys();
+  keepCurrent();
+  document.addEventListener("click", copyLink);
+}
+if (document.getElementById("log")) import("./log.js");
+if (document.querySelector("#stream[data-follow]")) import("./events.js");
+if (document.querySelector("[data-form]")) import("./forms.js");
+
+"""###),
+("stream.js", ###"""
+// Follows a stream of the node from a position, without gap or repeat; LiveStream.swift is the other end.
+
+import { sleep } from "./dom.js";
+
+// A browser has six connections to a node for all its tabs. Only so many pages keep one. The others ask
+// for a moment's worth each second.
+const slots = ["stream-1", "stream-2", "stream-3"];
+const hiddenTime = 5000;
+
+async function withSlot(use) {
+  for (const name of navigator.locks ? slots : []) {
+    const end = await navigator.locks.request(name, { ifAvailable: true }, (lock) => lock && use(true));
+    if (end) return end;
+  }
+  return use(false);
+}
+
+function whenVisible() {
+  if (!document.hidden) return undefined;
+  return new Promise((wake) => document.addEventListener("visibilitychange", wake, { once: true }));
+}
+
+// Resolves with why it has ended: `end`, `pause`, `refused` or `error`.
+function open(address, onOpen, onMessage) {
+  return new Promise((resolve) => {
+    const source = new EventSource(address);
+    const listeners = new AbortController();
+    let timer;
+    const close = (why) => {
+      source.close();
+      listeners.abort();
+      clearTimeout(timer);
+      resolve(why);
+    };
+    const watch = () => {
+      clearTimeout(timer);
+      if (document.hidden) timer = setTimeout(close, hiddenTime, "pause");
+    };
+    document.addEventListener("visibilitychange", watch, { signal: listeners.signal });
+    addEventListener("pagehide", () => close("pause"), { signal: listeners.signal });
+    source.onopen = onOpen;
+    source.onmessage = (event) => onMessage(event) === false && close("pause");
+    for (const why of ["end", "pause", "refused", "error"]) source.addEventListener(why, () => close(why));
+  });
+}
+
+// `receive` gets markup. While `isWanted` says no, nothing is read. `onState` hears `live`, `lost`, `end`.
+export async function follow(holder, { receive, onState, isWanted = () => true }) {
+  const address = new URL(holder.dataset.follow, location);
+  let position = holder.dataset.position;
+  let failures = 0;
+  const onOpen = () => onState("live");
+  const onMessage = (event) => {
+    if (!isWanted()) return false;
+    failures = 0;
+    position = event.lastEventId;
+    if (event.data) receive(event.data);
+    return true;
+  };
+  for (;;) {
+    await whenVisible();
+    const why = !isWanted()
+      ? "pause"
+      : await withSlot((mayKeep) => {
+          address.searchParams.set("position", position);
+          address.searchParams.set("brief", mayKeep ? "0" : "1");
+          return open(address, onOpen, onMessage);
+        });
+    if (why === "end") return onState("end");
+    if (why !== "pause") onState("lost");
+    await sleep(why === "pause" ? 700 : Math.min(250 * 2 ** (failures += 1), 10000));
+  }
+}
+
+"""###),
+("time.js", ###"""
+// The node writes times in UTC. Here they become the viewer's, or a schedule's own.
+
+const formats = new Map();
+
+function partsOf(date, timeZone) {
+  if (!formats.has(timeZone)) {
+    const [day, hour, minute, second] = ["numeric", "2-digit", "2-digit", "2-digit"];
+    const fields = { weekday: "short", year: "numeric", month: "short", day, hour, minute, second };
+    const options = { ...fields, hourCycle: "h23", timeZoneName: "short", timeZone };
+    formats.set(timeZone, new Intl.DateTimeFormat("en-GB", options));
+  }
+  const parts = formats.get(timeZone).formatToParts(date);
+  return Object.fromEntries(parts.map(({ type, value }) => [type, value]));
+}
+
+// `02:30:12` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them.
+export function timeText(date, zone, now = new Date()) {
+  const [at, today] = [partsOf(date, zone), partsOf(now, zone)];
+  const clock = `${at.hour}:${at.minute}${at.second === "00" ? "" : `:${at.second}`}`;
+  let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
+  if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
+  return day + clock + (zone ? ` ${at.timeZoneName}` : "");
+}
+
+export function localize(root) {
+  for (const time of root.querySelectorAll("time[datetime]:not([title])")) {
+    time.title = time.textContent;
+    try {
+      time.textContent = timeText(new Date(time.dateTime), time.dataset.zone);
+    } catch {
+      // The browser does not know the zone, and UTC is not wrong.
+    }
+  }
+  return root;
+}
+
+"""###),
+  ]
+}

@@ -1,0 +1,48 @@
+import Messages
+import Units
+
+extension Failure {
+  func entry(_ key: String) -> String? { metadata.first { $0.key == key }?.value }
+
+  /// What a person can do about it, where the message does not say.
+  var wayOut: String {
+    if let hint = hint ?? entry("hint"), !hint.isEmpty { return hint }
+    if entry("outcome") == "unknown" {
+      return "Look whether it happened. Sending this form again does not do it twice."
+    }
+    switch code {
+    case .aborted where reason == .versionMismatch:
+      return "Somebody changed it meanwhile, so nothing was done. Your input is kept, and the rest "
+        + "shows how it is. Check it and send it again."
+    case .unavailable, .deadlineExceeded: return "Try again. The Cluster page shows who is up."
+    default: return ""
+    }
+  }
+
+  /// The characters of an expression or a filter that are wrong.
+  func mistake(in filter: String) -> (text: String, range: Range<Int>)? {
+    if let text = entry("expression"), let column = entry("column").flatMap({ UInt16($0) }) {
+      let length = entry("length").flatMap { UInt16($0) } ?? 1
+      return (text, Int(column)..<Int(column) + Int(length))
+    }
+    guard reason == .filterSyntax, let found = message.firstRange(of: "at character "),
+      let place = Int(message[found.upperBound...].prefix(5).prefix(while: \.isNumber)), place > 0
+    else { return nil }
+    return (filter, place - 1..<place)
+  }
+}
+
+extension HTML {
+  /// The message, the place where there is one, and the way out.
+  static func failure(_ failure: Failure, in filter: String = "") -> HTML {
+    var html: HTML = "<p>\(failure.message)</p>"
+    if let (text, range) = failure.mistake(in: filter), !text.isEmpty {
+      let wrong = String(text.dropFirst(range.lowerBound).prefix(range.count))
+      html += """
+        <pre>\(String(text.prefix(range.lowerBound)))<mark>\(wrong.isEmpty ? " " : wrong)</mark>\
+        \(String(text.dropFirst(range.upperBound)))</pre>
+        """
+    }
+    return html + "\(if: !failure.wayOut.isEmpty, "<p>\(failure.wayOut)</p>")"
+  }
+}

@@ -1,0 +1,62 @@
+import Units
+
+/// Writes filters in the API's syntax.
+enum FilterText {
+  /// `field = "value"`; empty if the value is.
+  static func term(_ field: String, _ value: String, _ relation: String = "=") -> String {
+    guard !value.isEmpty else { return "" }
+    var quoted = Bytes()
+    for byte in value.utf8 {
+      if byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") { quoted += "\\".utf8 }
+      quoted.append(byte)
+    }
+    return "\(field) \(relation) \"\(String(decoding: quoted, as: UTF8.self))\""
+  }
+
+  /// OR binds tighter than AND, so the terms need no parentheses.
+  static func all(_ terms: [String]) -> String {
+    terms.filter { !$0.isEmpty }.joined(separator: " AND ")
+  }
+
+  static let waiting = "state = PENDING OR state = DELAYED"
+  static let unsuccessful = "state = FAILED OR state = TIMEOUT OR state = EXPIRED"
+
+  /// The parts of a filter between its outermost ANDs.
+  static func terms(of filter: String) -> [String] {
+    let bytes = Bytes(filter.utf8)
+    var (terms, start, place, depth) = ([String](), 0, 0, 0)
+    var quote: UInt8?
+    while place < bytes.count {
+      let byte = bytes[place]
+      if quote != nil {
+        if byte == UInt8(ascii: "\\") { place += 1 } else if byte == quote { quote = nil }
+      } else if "\"'".utf8.contains(byte) {
+        quote = byte
+      } else if "()".utf8.contains(byte) {
+        depth += byte == UInt8(ascii: "(") ? 1 : -1
+      } else if depth == 0, bytes[place...].starts(with: " AND ".utf8) {
+        terms.append(String(decoding: bytes[start..<place], as: UTF8.self))
+        start = place + 5
+        place += 4
+      }
+      place += 1
+    }
+    terms.append(String(decoding: bytes[start...], as: UTF8.self))
+    return terms.map(\.trimmed).filter { !$0.isEmpty }
+  }
+
+  /// The filter with `state` in place of what it asked of the state before.
+  static func replacingState(in filter: String, with state: String) -> String {
+    let others = terms(of: filter).filter { term in
+      !term.split(separator: " OR ").allSatisfy {
+        $0.hasPrefix("state =") || $0.hasPrefix("dead_letter =")
+      }
+    }
+    return all(others + [state])
+  }
+
+  /// A bare word in a list's search box stands for a part of `field`.
+  static func search(_ text: String, in field: String) -> String {
+    text.utf8.contains(where: "=:<>".utf8.contains) ? text : term(field, text.trimmed, ":")
+  }
+}

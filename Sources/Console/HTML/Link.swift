@@ -1,0 +1,68 @@
+import Gateway
+import Units
+
+/// An address within the console. It cannot lead to another site or scheme.
+struct Link: Hashable, Sendable {
+  private(set) var segments: [String]
+  private(set) var query = Parameters()
+
+  init(_ segments: String...) { self.init(segments: segments) }
+
+  init(segments: [String], query: Parameters = Parameters()) {
+    self.segments = segments.filter { !$0.isEmpty }
+    self.query = query
+  }
+
+  /// Reads the path and query of a request.
+  init(target text: String) throws {
+    let target = try RequestTarget(text)
+    self.init(segments: try target.segments(), query: Parameters(target.parameters))
+  }
+
+  var text: String {
+    let path = "/" + segments.map { RequestTarget.encode($0.utf8) }.joined(separator: "/")
+    return query.isEmpty ? path : path + "?" + query.encoded
+  }
+
+  var withoutQuery: Link { Link(segments: segments) }
+
+  static func / (link: Link, segment: String) -> Link { Link(segments: link.segments + [segment]) }
+
+  /// An empty value takes the parameter away.
+  func with(_ name: String, _ value: String) -> Link {
+    var link = self
+    link.query.set(name, value.isEmpty ? nil : value)
+    return link
+  }
+}
+
+extension Link {
+  static let overview = Link()
+  static let executions = Link("executions")
+  static let deadLetters = executions(where: "dead_letter = true")
+  static let jobs = Link("jobs")
+  static let schedules = Link("schedules")
+  static let forecast = Link("schedules", "-", "coming")
+  static let events = Link("events")
+  static let queues = Link("queues")
+  static let workers = Link("workers")
+  static let modules = Link("modules")
+  static let operations = Link("operations")
+  static let freezes = Link("freezes")
+  static let cluster = Link("cluster")
+  static let access = Link("cluster", "access")
+  static let audit = Link("cluster", "audit")
+  static let signIn = Link("sign-in")
+
+  static func execution(_ id: String) -> Link { executions / id }
+  static func job(_ name: String) -> Link { jobs / name }
+  static func schedule(_ job: String, _ name: String) -> Link { schedules / job / name }
+  static func event(_ id: String) -> Link { events / id }
+  static func queue(_ name: String) -> Link { queues / name }
+  static func module(_ name: String) -> Link { modules / name }
+  static func operation(_ id: String) -> Link { operations / id }
+
+  static func executions(where terms: String...) -> Link {
+    Link("executions").with("filter", FilterText.all(terms))
+  }
+}

@@ -1,0 +1,73 @@
+import Gateway
+import Messages
+import Units
+
+/// What the pages of lists share: the filter in the address, its box, and paging.
+struct Listing {
+  static let pageSize: UInt32 = 50
+
+  private let here: Link
+  /// As it was typed.
+  let typed: String
+  /// For the API.
+  let filter: String
+  let pageToken: String
+  private var problem: Failure?
+
+  /// - Parameter field: what a bare word is looked for in.
+  init(_ visit: Visit, searching field: String) {
+    here = visit.here
+    typed = visit.input["filter"].trimmed
+    filter = FilterText.search(typed, in: field)
+    pageToken = visit.input["page"]
+  }
+
+  var isRefused: Bool { problem != nil }
+
+  /// A filter or page that the node cannot read gives an empty list, with the reason beside the box.
+  mutating func read<Answer: WireMessage>(
+    _ method: Messages.Method, _ request: some WireMessage, _ visit: Visit
+  ) async throws -> Answer {
+    do {
+      return try await visit.read(method, request)
+    } catch let refusal as HTTPProblem where refusal.failure.code == .invalidArgument {
+      problem = refusal.failure
+      return Answer()
+    }
+  }
+
+  func box(example: String) -> HTML {
+    let kept = here.query.pairs.filter { $0.name != "filter" && $0.name != "page" }
+    let state: HTML = isRefused ? #" aria-invalid="true" aria-describedby="filter-problem""# : ""
+    return """
+      <form class="filter" id="filter" action="\(here.withoutQuery)" data-keep>\(Form.hidden(kept))\
+      <input name="filter" aria-label="Filter" value="\(value: typed)" placeholder="\(example)" \
+      spellcheck="false" autocapitalize="off"\(state)><button>Filter</button></form>\(refusal)
+      """
+  }
+
+  var refusal: HTML {
+    guard let problem else { return "" }
+    return #"<div class="problem" id="filter-problem">\#(HTML.failure(problem, in: filter))</div>"#
+  }
+
+  func pager(_ next: String, _ note: ListNote? = nil) -> HTML {
+    var parts: [HTML] = []
+    if !pageToken.isEmpty { parts.append(.link("First page", here.with("page", ""))) }
+    if !next.isEmpty {
+      let hasStopped = note?.stoppedEarly == true
+      if let note, hasStopped {
+        parts.append(.muted("The search stopped after examining \(note.scanned.grouped)."))
+      }
+      parts.append(.link(hasStopped ? "Search further" : "Next page", here.with("page", next)))
+    }
+    return #"<p class="pager" id="pager">\#(HTML(parts, separator: " "))</p>"#
+  }
+
+  /// What an empty list says.
+  func nothing(_ noun: String, otherwise hint: HTML) -> HTML {
+    if isRefused { return "Correct the filter, or \(HTML.link("show all", here.withoutQuery))." }
+    if typed.isEmpty && pageToken.isEmpty { return hint }
+    return "No \(noun) on this page matches. \(HTML.link("Show all", here.withoutQuery))"
+  }
+}

@@ -1,0 +1,108 @@
+import HTTPTypes
+import Messages
+import Units
+
+/// What a page shows within the frame that all pages share.
+struct Page: Sendable {
+  var title: String
+  var content: HTML
+  /// Seconds after which the page fetches itself again; 0 leaves its content alone.
+  var refresh = 1
+  var status = HTTPResponse.Status.ok
+
+  init(_ title: String, refresh: Int = 1, _ parts: [HTML]) {
+    self.title = title
+    self.refresh = refresh
+    content = HTML(parts)
+  }
+
+  init(_ failure: Failure, _ status: HTTPResponse.Status, more: HTML = "") {
+    let title =
+      switch failure.code {
+      case .notFound: "Not found"
+      case .permissionDenied: "Not permitted"
+      case .unavailable, .deadlineExceeded: "No answer"
+      default: "Refused"
+      }
+    self.init(
+      title, refresh: 0, [.heading(.text(title)), .callout(.failed, .failure(failure)), more])
+    self.status = status
+  }
+}
+
+extension Page {
+  private static let places: [(name: String, target: Link)] = [
+    ("Overview", .overview), ("Jobs", .jobs), ("Executions", .executions),
+    ("Schedules", .schedules), ("Events", .events), ("Queues", .queues), ("Workers", .workers),
+    ("Modules", .modules), ("Cluster", .cluster),
+  ]
+
+  var main: HTML {
+    #"<main id="main" tabindex="-1" data-title="\#(title)" data-refresh="\#(refresh)">\#(content)</main>"#
+  }
+
+  func document(for visit: Visit, strip: HTML, notice: String) -> HTML {
+    let links = Page.places.map { place -> HTML in
+      let isCurrent = place.target.segments.first == visit.here.segments.first
+      return
+        #"<a href="\#(place.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(place.name)</a>"#
+    }
+    let person: HTML = """
+      <form method="post" action="/sign-out"><span class="muted">\(visit.identity.principal)</span> \
+      <button>Sign out</button></form>
+      """
+    return frame(
+      """
+      <header><a class="skip" href="#main">Skip to the content</a><div class="bar">\(Page.brand)\
+      <nav aria-label="Pages">\(links)</nav><form role="search" action="/search">\
+      <input id="search" name="q" type="search" aria-label="Search" placeholder="Search  /"></form>\
+      \(if: visit.identity.accessEnabled, person)</div>\(strip)\
+      <div id="connection" role="alert"></div><div id="notice" role="status">\(notice)</div></header>\
+      \(main)\(Page.footer)
+      """)
+  }
+
+  /// For somebody who is not signed in, and so learns nothing about the cluster.
+  var bareDocument: HTML {
+    frame(#"<header><div class="bar">\#(Page.brand)</div></header>\#(main)"#)
+  }
+
+  /// For a request under a foreign name, which would not get the styles either.
+  var plainDocument: HTML {
+    """
+    <!doctype html><html lang="en"><meta charset="utf-8"><title>\(title) · Carillon</title>\
+    <link rel="icon" href="data:,">\(main)</html>
+    """
+  }
+
+  private func frame(_ body: HTML) -> HTML {
+    """
+    <!doctype html><html lang="en"><head><meta charset="utf-8">\
+    <meta name="viewport" content="width=device-width,initial-scale=1">\
+    <title>\(title) · Carillon</title><link rel="stylesheet" href="\(Assets.link("console.css"))">\
+    <link rel="icon" href="\(Assets.link("icon.svg"))">\
+    <script type="module" src="\(Assets.link("main.js"))"></script></head>\
+    <body>\(Badge.shapes)\(body)</body></html>
+    """
+  }
+
+  private static let brand: HTML = """
+    <a class="brand" href="/"><img src="\(Assets.link("icon.svg"))" alt="" width="20" height="20">\
+    Carillon</a>
+    """
+
+  private static let footer: HTML = """
+    <footer><button class="plain" popovertarget="keys">Keys and display</button>\
+    <div id="keys" popover><h2>Keys</h2><dl class="facts">\
+    <div><dt><kbd>/</kbd></dt><dd>search</dd></div>\
+    <div><dt><kbd>f</kbd></dt><dd>filter this list</dd></div>\
+    <div><dt><kbd>j</kbd> <kbd>k</kbd></dt><dd>next and previous row</dd></div>\
+    <div><dt><kbd>g</kbd>, then a letter</dt><dd>go to <b>o</b>verview, <b>j</b>obs, e<b>x</b>ecutions, \
+    <b>s</b>chedules, <b>e</b>vents, <b>q</b>ueues, <b>w</b>orkers, <b>m</b>odules, <b>c</b>luster\
+    </dd></div><div><dt><kbd>?</kbd></dt><dd>this list</dd></div></dl><h2>In this browser</h2>\
+    <label><input type="checkbox" data-setting="nokeys"> Turn these keys off</label>\
+    <label><input type="checkbox" data-setting="compact"> Compact rows</label>\
+    <label><input type="checkbox" data-setting="still"> Do not refresh pages</label></div>\
+    <div id="announcer" class="unseen" aria-live="polite"></div></footer>
+    """
+}

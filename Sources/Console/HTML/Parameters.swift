@@ -1,0 +1,55 @@
+import Gateway
+import Units
+
+/// The fields of a query or of a posted form, in their order.
+struct Parameters: Hashable, Sendable {
+  struct Pair: Hashable, Sendable {
+    var name: String
+    var value: String
+  }
+
+  private(set) var pairs: [Pair] = []
+
+  var isEmpty: Bool { pairs.isEmpty }
+
+  init() {}
+
+  /// Browsers send each line end as CR LF, whatever was typed.
+  init(_ parameters: [RequestTarget.Parameter]) {
+    for parameter in parameters { set(parameter.name, parameter.value.withPlainLineEnds) }
+  }
+
+  func value(_ name: String) -> String? { pairs.first { $0.name == name }?.value }
+
+  /// Empty if it is absent.
+  subscript(name: String) -> String { value(name) ?? "" }
+
+  mutating func set(_ name: String, _ value: String?) {
+    pairs.removeAll { $0.name == name }
+    if let value { pairs.append(Pair(name: name, value: value)) }
+  }
+
+  var encoded: String {
+    pairs.map { RequestTarget.encode($0.name.utf8) + "=" + RequestTarget.encode($0.value.utf8) }
+      .joined(separator: "&")
+  }
+}
+
+extension String {
+  var withPlainLineEnds: String {
+    guard utf8.contains(13) else { return self }
+    var (bytes, last) = (Bytes(), UInt8(0))
+    for byte in utf8 {
+      if byte != 10 || last != 13 { bytes.append(byte == 13 ? 10 : byte) }
+      last = byte
+    }
+    return String(decoding: bytes, as: UTF8.self)
+  }
+
+  /// Without the white space at both ends, which pasting brings along.
+  var trimmed: String {
+    var rest = drop(while: \.isWhitespace)
+    while rest.last?.isWhitespace == true { rest.removeLast() }
+    return String(rest)
+  }
+}

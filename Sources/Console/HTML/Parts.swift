@@ -1,0 +1,101 @@
+import Messages
+import Units
+
+/// What pages are put together from.
+extension HTML {
+  /// The page's heading with its buttons, and a line about it.
+  static func heading(_ title: HTML, about: HTML = "", actions: [HTML] = []) -> HTML {
+    """
+    <div class="heading"><h1>\(title)</h1><div class="actions">\(actions)</div></div>\
+    <p class="about">\(about)</p>
+    """
+  }
+
+  /// Left out if it has no content.
+  static func section(_ title: String, aside: HTML = "", _ content: HTML) -> HTML {
+    guard !content.isEmpty else { return "" }
+    return """
+      <section data-key="\(title)"><div class="heading"><h2>\(title)</h2><div>\(aside)</div></div>\
+      \(content)</section>
+      """
+  }
+
+  static func columns(_ parts: HTML...) -> HTML { #"<div class="columns">\#(parts)</div>"# }
+
+  /// Names and values; those without a value are left out.
+  static func facts(_ facts: [(String, HTML?)]) -> HTML {
+    var list = HTML()
+    for case (let name, let value?) in facts where !value.isEmpty {
+      list += "<div><dt>\(name)</dt><dd>\(value)</dd></div>"
+    }
+    return list.isEmpty ? "" : #"<dl class="facts">\#(list)</dl>"#
+  }
+
+  /// Closed until somebody opens it; left out if it has no content.
+  static func fold(_ title: String, isOpen: Bool = false, _ content: HTML) -> HTML {
+    guard !content.isEmpty else { return "" }
+    return """
+      <details data-key="\(title)"\(if: isOpen, " open")><summary>\(title)</summary>\(content)</details>
+      """
+  }
+
+  static func callout(_ look: Badge.Look, _ content: HTML, actions: HTML = "") -> HTML {
+    guard !content.isEmpty else { return "" }
+    return """
+      <div class="callout \(look.rawValue)"><div>\(content)</div>\
+      <div class="actions">\(actions)</div></div>
+      """
+  }
+
+  static func warnings(_ warnings: [String]) -> HTML {
+    HTML(warnings.map { callout(.warning, text($0)) })
+  }
+
+  /// Links to the views of one page.
+  static func tabs(_ name: String, _ tabs: [(label: HTML, target: Link, isCurrent: Bool)]) -> HTML {
+    let links = tabs.map { tab -> HTML in
+      #"<a href="\#(tab.target)"\#(if: tab.isCurrent, #" aria-current="true""#)>\#(tab.label)</a>"#
+    }
+    return #"<nav class="tabs" aria-label="\#(name)">\#(links)</nav>"#
+  }
+
+  static func progress(_ done: some BinaryInteger, of all: some BinaryInteger) -> HTML {
+    #"<progress aria-label="Progress" value="\#(done)" max="\#(max(1, all))"></progress>"#
+  }
+
+  static func labels(_ labels: [Label], link target: ((Label) -> Link)? = nil) -> HTML {
+    let chips = labels.map { label -> HTML in
+      let text = excerpt("\(label.key)=\(label.value)")
+      return #"<span class="chip">\#(target.map { link(markup: text, $0(label)) } ?? text)</span>"#
+    }
+    return HTML(chips, separator: " ")
+  }
+
+  /// `by night-shift, 02:10: until the disk is replaced`.
+  static func author(of pause: Pause?) -> HTML {
+    guard let pause else { return "" }
+    let who: HTML = pause.author.isEmpty ? "" : "by \(excerpt(pause.author))"
+    let when = HTML([who, time(pause.startTime)], separator: ", ")
+    return HTML([when, excerpt(pause.note, bytes: 400)], separator: ": ")
+  }
+}
+
+/// Buttons, which are left out for those whose role does not permit the action.
+extension Visit {
+  /// Leads to a form.
+  func button(
+    _ label: String, _ target: Link, for role: Access.Role = .operator, isMain: Bool = false
+  ) -> HTML {
+    guard may(role) else { return "" }
+    return #"<a class="button\#(if: isMain, " main")" href="\#(target)">\#(label)</a>"#
+  }
+
+  /// Acts at once and comes back to this page: for what needs no input and can be undone.
+  func post(_ label: String, _ target: Link, for role: Access.Role = .operator) -> HTML {
+    guard may(role) else { return "" }
+    return """
+      <form method="post" action="\(target.with(Form.backName, here.text))">\
+      <button>\(label)</button></form>
+      """
+  }
+}

@@ -1,0 +1,106 @@
+import Glibc
+import Units
+
+extension Instant {
+  static var now: Instant {
+    var time = timespec()
+    unsafe clock_gettime(CLOCK_REALTIME, &time)
+    return Instant(seconds: Int64(time.tv_sec)) + .microseconds(Int64(time.tv_nsec / 1_000))
+  }
+
+  /// Reads `stamp`, or its beginning down to the minute.
+  init?(stamp: String) {
+    let text = stamp.hasSuffix("Z") ? stamp.dropLast() : stamp[...]
+    let parts =
+      text.split(whereSeparator: "-T:.".contains).map { Int64($0.prefix(6)) ?? 0 } + [0, 0]
+    guard parts.count >= 7, (1...9_999).contains(parts[0]), (1...12).contains(parts[1]) else {
+      return nil
+    }
+    let date = CivilDate(year: parts[0], month: Int(parts[1]), day: Int(parts[2]))
+    let seconds = date.daysSinceEpoch * 86_400 + parts[3] * 3_600 + parts[4] * 60 + parts[5]
+    self.init(microseconds: seconds * 1_000_000 + parts[6])
+    // Whatever is out of range has become another time.
+    guard [16, 19, 26].contains(text.count), description.hasPrefix(text) else { return nil }
+  }
+
+  /// RFC 3339, with a fraction only if there is one.
+  var stamp: String {
+    microseconds % 1_000_000 == 0 ? description.dropLast(8) + "Z" : description
+  }
+
+  /// `2027-03-28 01:30:00 UTC`.
+  var utc: String {
+    let text = description
+    return "\(text.prefix(10)) \(text.dropFirst(11).prefix(8)) UTC"
+  }
+}
+
+extension Timeout {
+  private static let units: [(name: String, size: Int64)] = [
+    ("d", 86_400_000_000), ("h", 3_600_000_000), ("m", 60_000_000), ("s", 1_000_000),
+    ("ms", 1_000), ("us", 1),
+  ]
+
+  /// Rounded for reading: `12 ms`, `1.5 s`, `14 m`, `3 h 20 m`.
+  var brief: String {
+    let seconds = max(0, milliseconds) / 1_000
+    switch seconds {
+    case 0: return microseconds < 1_000 ? "<1 ms" : "\(milliseconds) ms"
+    case ..<10: return "\(seconds).\(milliseconds / 100 % 10) s"
+    case ..<120: return "\(seconds) s"
+    case ..<3_600: return "\(seconds / 60) m"
+    case ..<172_800:
+      return "\(seconds / 3_600) h" + (seconds % 3_600 < 60 ? "" : " \(seconds / 60 % 60) m")
+    default: return "\(seconds / 86_400) d"
+    }
+  }
+
+  /// Exact, as `init(text:)` reads it: `1h30m`.
+  var exact: String {
+    var (text, rest) = ("", microseconds)
+    for unit in Timeout.units where rest >= unit.size {
+      text += "\(rest / unit.size)\(unit.name)"
+      rest %= unit.size
+    }
+    return text.isEmpty ? "0s" : text
+  }
+}
+
+extension BinaryInteger {
+  /// `12,345`.
+  var grouped: String {
+    var digits = Array(String(self))
+    for place in stride(from: digits.count - 3, to: self < 0 ? 1 : 0, by: -3) {
+      digits.insert(",", at: place)
+    }
+    return String(digits)
+  }
+
+  /// `1 job`, `12 jobs`.
+  func of(_ noun: String) -> String { "\(grouped) \(noun)\(self == 1 ? "" : "s")" }
+}
+
+extension HTML {
+  /// In UTC; `time.js` rewrites it for `zone`, or for the viewer's.
+  static func time(_ time: Instant?, zone: String = "") -> HTML {
+    guard let time else { return "" }
+    let stamp = String(time.description.dropLast(4)) + "Z"
+    let place: HTML = zone.isEmpty ? "" : #" data-zone="\#(zone)""#
+    return #"<time datetime="\#(stamp)"\#(place)>\#(time.utc)</time>"#
+  }
+
+  static func span(_ span: Timeout?) -> HTML { text(span?.brief ?? "") }
+
+  /// A count as a link to what it counts. Zero stays quiet.
+  static func count(_ count: some BinaryInteger, _ target: Link) -> HTML {
+    count == 0 ? muted("0") : link(count.grouped, target)
+  }
+
+  /// The end of an id, which is where ids differ.
+  static func id(_ id: String, _ target: Link) -> HTML {
+    id.isEmpty
+      ? "" : #"<a class="id" href="\#(target)" title="\#(id)">…\#(String(id.suffix(7)))</a>"#
+  }
+
+  static func execution(_ id: String) -> HTML { self.id(id, .execution(id)) }
+}

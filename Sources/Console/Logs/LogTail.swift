@@ -1,0 +1,56 @@
+import Messages
+import Units
+
+/// The last lines of an attempt's log before some place, and the place before them.
+struct LogTail {
+  /// A page of ListLogs, without the lines from `below` on. Pages are whole chunks, which may have far
+  /// more lines than a first view should.
+  struct Place: Hashable {
+    var token = ""
+    var below: UInt64?
+
+    init(token: String = "", below: UInt64? = nil) { (self.token, self.below) = (token, below) }
+
+    init(_ input: Parameters) { self.init(token: input["before"], below: UInt64(input["below"])) }
+
+    func added(to link: Link) -> Link {
+      link.with("before", token).with("below", below.map { String($0) } ?? "")
+    }
+  }
+
+  private(set) var lines: [LogLine] = []
+  /// Nil if the log begins with `lines`.
+  private(set) var earlier: Place?
+  private(set) var followPosition = ""
+
+  /// Reads until it has `most` lines or `bytes` of text, in a few calls at most.
+  init(
+    before place: Place, most: Int, bytes: Int,
+    list: (_ token: String, _ chunks: UInt32) async throws -> ListLogsResponse
+  ) async throws {
+    var (place, room) = (place, bytes)
+    // A chunk has one line or a thousand.
+    for chunks: UInt32 in [2, 16, 200] {
+      let page = try await list(place.token, chunks)
+      if followPosition.isEmpty { followPosition = page.followPosition }
+      let wanted = page.lines.filter { $0.offset < place.below ?? .max }
+      var start = wanted.count
+      while start > 0, lines.count + wanted.count - start < most, room > 0 {
+        start -= 1
+        room -= wanted[start].text.utf8.count
+      }
+      // Lines that share an offset cannot be told apart by it, so they stay together.
+      while start > 0, start < wanted.count, wanted[start - 1].offset >= wanted[start].offset {
+        start -= 1
+      }
+      lines.insert(contentsOf: wanted[start...], at: 0)
+      if start > 0 {
+        earlier = Place(token: place.token, below: lines.first?.offset)
+        return
+      }
+      place.token = page.nextPageToken
+      earlier = place.token.isEmpty ? nil : place
+      if earlier == nil || lines.count >= most || room <= 0 { return }
+    }
+  }
+}

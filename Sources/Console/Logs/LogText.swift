@@ -1,0 +1,99 @@
+import Messages
+import Units
+
+/// Log lines as markup. Of a terminal's escape sequences, colours and bold become classes, and the others
+/// are dropped.
+enum LogText {
+  /// Browsers lay out only the blocks that are in view.
+  static let blockLines = 500
+
+  static func blocks(_ lines: [LogLine]) -> HTML {
+    HTML(
+      stride(from: 0, to: lines.count, by: blockLines).map {
+        "<pre>\(lines[$0...].prefix(blockLines).map(line))</pre>"
+      })
+  }
+
+  /// Its id, `a2:18234`, is the attempt and the offset of its first byte.
+  static func line(_ line: LogLine) -> HTML {
+    let look: HTML =
+      line.stream == .stderr
+      ? #" class="stderr""# : line.stream == .system ? #" class="system""# : ""
+    let gap: HTML =
+      line.droppedBytes == 0 ? "" : remark("\(line.droppedBytes.of("byte")) were dropped here")
+    return """
+      \(gap)<span id="a\(line.attempt):\(line.offset)"\(look)><time>\(clock(line.time))</time>\
+      \(coloured(line.text))\n</span>
+      """
+  }
+
+  static func remark(_ text: String) -> HTML { "<span class=\"remark\">\(text)\n</span>" }
+
+  /// `02:01:12.120` in UTC; `log.js` shifts it to the viewer's zone.
+  static func clock(_ time: Instant?) -> String {
+    let milliseconds = Int(max(0, time?.microseconds ?? 0) / 1_000 % 86_400_000)
+    var text = Bytes("00:00:00.000".utf8)
+    let parts = [
+      (1, milliseconds / 3_600_000), (4, milliseconds / 60_000 % 60),
+      (7, milliseconds / 1_000 % 60),
+      (11, milliseconds % 1_000),
+    ]
+    for var (place, value) in parts {
+      while value > 0 {
+        text[place] += UInt8(value % 10)
+        (place, value) = (place - 1, value / 10)
+      }
+    }
+    return String(decoding: text, as: UTF8.self)
+  }
+
+  static func coloured(_ text: String) -> HTML {
+    var rest = Bytes(text.utf8)[...]
+    while rest.last == 10 || rest.last == 13 { rest.removeLast() }
+    var (html, style) = (HTML(), Style())
+    while !rest.isEmpty {
+      let plain = rest[..<(rest.firstIndex(of: 0x1B) ?? rest.endIndex)]
+      html += style.html(String(decoding: plain, as: UTF8.self))
+      rest = rest.dropFirst(plain.count)
+      guard rest.popFirst() != nil else { break }
+      // ECMA-48, 5.4: ESC [, parameter and intermediate bytes, and a final byte.
+      let parameters = rest.dropFirst().prefix { (0x20...0x3F).contains($0) }
+      guard rest.first == UInt8(ascii: "["), let final = rest.dropFirst(parameters.count + 1).first,
+        (0x40...0x7E).contains(final)
+      else {
+        html += .text("\u{1B}")
+        continue
+      }
+      if final == UInt8(ascii: "m") { style.apply(parameters) }
+      rest = rest.dropFirst(parameters.count + 2)
+    }
+    return html
+  }
+
+  private struct Style {
+    var colour: Int?
+    var isBold = false
+
+    mutating func apply(_ parameters: ArraySlice<UInt8>) {
+      var codes = parameters.split(separator: UInt8(ascii: ";"), omittingEmptySubsequences: false)
+        .map { $0.isEmpty ? 0 : Int(String(decoding: $0, as: UTF8.self)) ?? -1 }[...]
+      while let code = codes.popFirst() {
+        switch code {
+        case 0: self = Style()
+        case 1, 22: isBold = code == 1
+        case 30...37, 90...97: colour = code % 10
+        case 39: colour = nil
+        // One of 256 colours, or red, green and blue: their numbers are no codes.
+        case 38, 48: codes = codes.dropFirst(codes.first == 5 ? 2 : 4)
+        default: break
+        }
+      }
+    }
+
+    func html(_ text: String) -> HTML {
+      guard !text.isEmpty else { return "" }
+      let inner: HTML = isBold ? "<b>\(text)</b>" : .text(text)
+      return colour.map { #"<span class="c\#($0)">\#(inner)</span>"# } ?? inner
+    }
+  }
+}

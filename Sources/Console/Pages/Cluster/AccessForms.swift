@@ -1,0 +1,91 @@
+import Messages
+import Units
+
+/// Gives and takes roles and tokens.
+enum AccessForms {
+  static func grant(_ visit: Visit) async throws -> Form {
+    let roles = Access.Role.grantable.reversed().map { (value: $0.word, label: $0.name) }
+    let narrowings = [
+      ("modules", "Modules"), ("queues", "Queues"), ("names", "Names, with * for any text"),
+    ]
+    let fields =
+      [
+        Field("principal", "Principal", hint: "The name of a person or program.").required,
+        Field("role", "Role", .choice(roles), "VIEWER"),
+        Field(
+          "lifetime", "A new token, valid for so many days", .number, "90",
+          hint: "Empty makes no token."),
+      ]
+      + narrowings.map { Field($0, $1, hint: "With commas between them.").under("Only over some") }
+    var form = Form("Grant a role", fields, visit, back: .access)
+    form.about = "It replaces the principal's binding of the same role."
+    form.command = Command("access grant", form["principal"], form["role"].lowercased())
+      .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
+      .options("name", form.values.list("names")).option("days", form["lifetime"])
+    return form.submits("Grant") { values in
+      let binding = Binding(
+        principal: values.text("principal"), role: values.choice("role"),
+        modules: values.list("modules"),
+        names: values.list("names"), queues: values.list("queues"))
+      guard let days: UInt16 = try values.number("lifetime"), days > 0 else {
+        try await visit.perform(
+          Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))
+        return .done("Granted.", at: .access)
+      }
+      var random = SystemRandomNumberGenerator()
+      let token = AccessToken(using: &random)
+      try await visit.perform(
+        Methods.AccessService.createToken,
+        CreateTokenRequest(
+          token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
+          secretHash: token.hash.bytes,
+          binding: binding))
+      let shown: HTML = """
+        <div class="form"><h1>The token of \(binding.principal)</h1>\
+        <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
+        <pre class="command" id="secret">\(token.secret)</pre><p>\(HTML.link("Back to Access", .access))</p></div>
+        """
+      return .show(Page("New token", refresh: 0, [shown]))
+    }
+  }
+
+  static func revoke(_ visit: Visit) async throws -> Form {
+    let list: ListTokensResponse = try await visit.read(
+      Methods.AccessService.listTokens, ListTokensRequest(pageSize: 1_000, filter: owner(visit)))
+    guard let token = list.tokens.first(where: { $0.id == visit.name }) else {
+      throw Failure.notFound("token", visit.name)
+    }
+    var form = Form("Revoke a token of \(token.principal)", [], visit, back: .access)
+    form.about = "\(HTML.code(token.id)) stops working at once, with its sign-ins and open streams."
+    form.destroys = true
+    form.command = Command("access revoke", token.principal).option("id", token.id)
+    return form.submits("Revoke", done: "Revoked.") { _ in
+      try await visit.perform(
+        Methods.AccessService.revokeToken, RevokeTokenRequest(token: token.id))
+    }
+  }
+
+  static func unbind(_ visit: Visit) async throws -> Form {
+    let list: ListBindingsResponse = try await visit.read(
+      Methods.AccessService.listBindings, ListBindingsRequest(pageSize: 1_000, filter: owner(visit))
+    )
+    guard let binding = list.bindings.first(where: { $0.id == visit.name }) else {
+      throw Failure.notFound("binding", visit.name)
+    }
+    var form = Form(
+      "Take the role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
+    form.about = "The principal keeps its tokens and its other roles."
+    (form.destroys, form.version) = (true, binding.version)
+    form.command = Command("access revoke", binding.principal).option("binding", binding.name)
+    return form.submits("Remove", done: "Removed.") { values in
+      try await visit.perform(
+        Methods.AccessService.deleteBinding,
+        DeleteBindingRequest(binding: binding.id, expectedVersion: values.version))
+    }
+  }
+
+  /// The API reads tokens and bindings only as lists, so the address names their principal.
+  private static func owner(_ visit: Visit) -> String {
+    FilterText.term("principal", visit.input["of"])
+  }
+}

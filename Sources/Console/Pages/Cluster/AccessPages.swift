@@ -1,0 +1,118 @@
+import Messages
+import Units
+
+/// `/cluster/access` and `/cluster/audit`: who may do what, and who did what.
+enum AccessPages {
+  static func access(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "principal")
+    let bindings: ListBindingsResponse = try await listing.read(
+      Methods.AccessService.listBindings,
+      ListBindingsRequest(pageSize: 200, filter: listing.filter), visit)
+    let tokens: ListTokensResponse = try await listing.read(
+      Methods.AccessService.listTokens, ListTokensRequest(pageSize: 200, filter: listing.filter),
+      visit)
+    var roles = Table(
+      "bindings", ["Principal", "Role", .init("Over", .wide), .init("Granted", .minor), .actions])
+    for binding in bindings.bindings {
+      let remove = Link.access / "bindings" / binding.id / "remove"
+      roles.add(
+        binding.id,
+        [
+          principal(binding.principal), .text(binding.role.name), scope(binding),
+          .time(binding.createTime),
+          visit.button("Remove…", remove.with("of", binding.principal), for: .admin),
+        ])
+    }
+    var proofs = Table(
+      "tokens", ["Principal", "Id", .init("Kind", .wide), .init("Ends", .named), .actions])
+    for token in tokens.tokens {
+      let kind: HTML =
+        !token.subject.isEmpty
+        ? "certificate \(HTML.code(token.subject))" : token.parent.isEmpty ? "token" : "sign-in"
+      let revoke = Link.access / "tokens" / token.id / "revoke"
+      proofs.add(
+        token.id,
+        [
+          principal(token.principal), .code(token.id), kind, .time(token.expireTime),
+          visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
+        ])
+    }
+    let open = HTML.callout(
+      .warning,
+      """
+      Access control is off: whoever reaches a node may do anything. Grant everybody a role, then run \
+      <code>clusterctl access enable</code>.
+      """)
+    let isCut = !bindings.nextPageToken.isEmpty || !tokens.nextPageToken.isEmpty
+    return Page(
+      "Access", refresh: 5,
+      [
+        ClusterPage.heading(
+          actions: [visit.button("Grant a role…", .access / "grant", for: .admin, isMain: true)],
+          visit),
+        visit.identity.accessEnabled ? "" : open,
+        listing.box(example: "A part of a principal's name"),
+        .section(
+          "Roles", roles.html(ifEmpty: listing.nothing("role", otherwise: "Nobody has one yet."))),
+        .section(
+          "Tokens", proofs.html(ifEmpty: listing.nothing("token", otherwise: "There are none yet."))
+        ),
+        isCut
+          ? #"<p class="pager">These are the newest 200. The filter finds the others.</p>"# : "",
+      ])
+  }
+
+  static func audit(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "principal")
+    let list: ListAuditEventsResponse = try await listing.read(
+      Methods.AccessService.listAuditEvents,
+      ListAuditEventsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "audit", changes: .held,
+      ["Time", "Who", "Did", .init("To", .wide), "Outcome", .init("From", .minor)])
+    for event in list.events {
+      func narrowing(_ field: String, _ value: String) -> HTML {
+        .link(
+          value,
+          Link.audit.with(
+            "filter", FilterText.all([listing.filter, FilterText.term(field, value)])))
+      }
+      table.add(
+        event.id,
+        [
+          .time(event.time), narrowing("principal", event.principal),
+          narrowing("method", event.method),
+          .line(
+            .excerpt(event.subject), .muted(.excerpt(event.note)),
+            event.count > 1 ? "\(event.count) times" : nil),
+          event.code == 0
+            ? Badge.html("done", .done)
+            : Badge.html(event.reason.isEmpty ? "refused" : event.reason, .warning),
+          .muted(.excerpt(event.peer)),
+        ])
+    }
+    let nothing = listing.nothing(
+      "event", otherwise: "None yet. Changes are recorded while access control is on.")
+    return Page(
+      "Audit", refresh: 2,
+      [
+        ClusterPage.heading(visit),
+        listing.box(example: "A part of a principal's name, or code != 0 for refusals"),
+        table.html(ifEmpty: nothing), listing.pager(list.nextPageToken, list.note),
+      ])
+  }
+
+  private static func principal(_ name: String) -> HTML {
+    .link(name, Link.audit.with("filter", FilterText.term("principal", name)))
+  }
+
+  private static func scope(_ binding: Binding) -> HTML {
+    let parts = [
+      ("modules", binding.modules), ("queues", binding.queues), ("names", binding.names),
+    ]
+    .filter { !$0.1.isEmpty }.map {
+      "\($0.0) \(HTML($0.1.map(HTML.code), separator: ", "))" as HTML
+    }
+    return parts.isEmpty ? "everything" : HTML(parts, separator: "; ")
+  }
+}

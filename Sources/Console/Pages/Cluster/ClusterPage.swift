@@ -1,0 +1,98 @@
+import Messages
+import Units
+
+/// `/cluster`: is it safe?
+enum ClusterPage {
+  static let members = Link.cluster / "members"
+
+  static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
+    let views: [(HTML, Link)] =
+      [("Members", .cluster)] + (visit.may(.admin) ? [("Access", .access), ("Audit", .audit)] : [])
+    return .heading("Cluster", about: about, actions: actions)
+      + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
+  }
+
+  static func render(_ visit: Visit) async throws -> Page {
+    let status = try await visit.status()
+    var table = Table(
+      "members",
+      [
+        "Member", "Role", "Address", .init("Remarks", .wide), .init("Lag", .number),
+        .init("Disk free", .number),
+        .init("Up for", .number), .init("Release", .minor), .actions,
+      ])
+    for member in status.members {
+      table.add(
+        member.name,
+        [
+          "<b>\(member.name)</b>", role(member), .code(member.address), remarks(member, status),
+          member.up ? .text(member.lag.grouped) : "",
+          member.up ? .text(ByteCount(member.freeBytes).description) : "",
+          member.up ? .span(member.uptime) : "",
+          .text(member.version), actions(member, visit),
+        ])
+    }
+    let spare =
+      status.leader.isEmpty
+      ? "Without a majority of the voters there is no leader, and nothing is written or started."
+      : status.tolerates == 0
+        ? "The loss of one more voter stops the cluster."
+        : "It outlives the loss of \(status.tolerates.of("voter"))."
+    let add = visit.button("Add a member…", members / "-" / "add", for: .admin)
+    return Page(
+      "Cluster",
+      [
+        heading(actions: [add], visit),
+        #"<p class="verdict" data-state="\#(status.leader)">\#(StatusStrip.health(status))</p>"#,
+        #"<p class="about">\#(spare)</p>"#, .warnings(status.warnings),
+        table.html,
+        .section(
+          "Details",
+          .facts([
+            ("Cluster", .line(.text(status.clusterName), .code(status.cluster))),
+            ("Term", .text(status.term.grouped)),
+            ("Leader since", .time(status.leaderSinceTime)),
+            ("Committed entries", .text(status.committed.grouped)),
+            ("Machine version", "\(status.machineVersion)"),
+            ("Time zone data", .text(status.zones)),
+            ("REST API", #"<a href="/api/v1/openapi.json">openapi.json</a>"#),
+          ])),
+      ])
+  }
+
+  private static func role(_ member: ClusterMember) -> HTML {
+    if member.role == .announced { return Badge.html("ANNOUNCED", .waiting) }
+    guard member.up else { return Badge.html("DOWN", .failed) }
+    return Badge.html(
+      member.role.word,
+      member.role == .leader ? .running : member.role == .follower ? .done : .waiting)
+  }
+
+  private static func remarks(_ member: ClusterMember, _ status: ClusterStatus) -> HTML {
+    if member.role == .announced {
+      let others = status.members.filter(\.up).map(\.address).joined(separator: ",")
+      let line =
+        "clusterd --name \(member.name) --listen \(member.address) --data DIR --join \(others)"
+      return "Start it: \(HTML.code(line))"
+    }
+    let isLow = member.disk == .low || member.disk == .critical
+    return .line(
+      member.name == status.node ? .muted("serves this page") : nil,
+      member.up ? nil : member.seenTime.map { "last seen \(HTML.time($0))" },
+      isLow ? Badge.html("disk \(member.disk.word)", .warning) : nil,
+      member.draining ? "is stopping" : nil,
+      member.snapshotPercent > 0 ? "gets a snapshot, \(member.snapshotPercent) %" : nil,
+      member.workers > 0
+        ? .muted("\(member.workersBusy) of \(member.workers.of("slot")) busy") : nil)
+  }
+
+  private static func actions(_ member: ClusterMember, _ visit: Visit) -> HTML {
+    let link = members / member.name
+    return HTML([
+      member.up && member.role == .follower
+        ? visit.button("Make leader…", link / "lead", for: .admin) : "",
+      member.role == .learner ? visit.button("Promote…", link / "promote", for: .admin) : "",
+      visit.button("Remove…", link / "remove", for: .admin),
+    ])
+  }
+}

@@ -1,0 +1,46 @@
+import Messages
+import Units
+
+/// The tree of causes around an event or an execution.
+enum Trace {
+  /// Empty if it stands alone.
+  static func html(of id: String, _ visit: Visit) async throws -> HTML {
+    let trace: TraceEventResponse? = try await visit.readIfServed(
+      Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
+    guard let trace, trace.nodes.count > 1 else { return "" }
+    let more: HTML =
+      "<p>\(HTML.muted("\(trace.more.grouped) more. A step further down shows its own."))</p>"
+    return #"<div class="tree">\#(tree(trace.nodes, around: id))</div>\#(if: trace.more > 0, more)"#
+  }
+
+  /// Parents come before their children, so the nodes are taken from the end: no recursion, no cycle.
+  static func tree(_ nodes: [TraceEventResponse.Node], around id: String) -> HTML {
+    var children: [String: HTML] = [:]
+    var roots = HTML()
+    for (place, node) in nodes.enumerated().reversed() {
+      let below = children.removeValue(forKey: node.id).map { "<ul>\($0)</ul>" as HTML }
+      let mark: HTML = node.id == id ? #" aria-current="true""# : ""
+      let item: HTML = "<li><div\(mark)>\(step(node))</div>\(below)</li>"
+      if !node.parent.isEmpty, nodes[..<place].contains(where: { $0.id == node.parent }) {
+        children[node.parent] = item + (children[node.parent] ?? "")
+      } else {
+        roots = item + roots
+      }
+    }
+    return "<ul>\(roots)</ul>"
+  }
+
+  private static func step(_ node: TraceEventResponse.Node) -> HTML {
+    switch node.kind {
+    case .event(let event) where !event.name.isEmpty:
+      "\(HTML.muted("event")) \(HTML.link(event.name, .event(node.id))) \(HTML.muted(.excerpt(event.key)))"
+    case .execution(let execution) where !execution.job.isEmpty:
+      """
+      \(Badge.html(state: execution.state)) \(HTML.link(execution.job, .execution(node.id))) \
+      \(HTML.muted(.line(.span(execution.duration), .excerpt(execution.error))))
+      """
+    case .stopped(let why): Badge.html(why, .warning)
+    default: .muted("a step that you may not see, or that is not kept any more")
+    }
+  }
+}

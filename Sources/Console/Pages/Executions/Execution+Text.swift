@@ -1,0 +1,82 @@
+import Messages
+import Units
+
+extension Execution.State {
+  var hasEnded: Bool { [.completed, .failed, .timeout, .cancelled, .expired].contains(self) }
+}
+
+extension Execution {
+  var badge: HTML {
+    cancelling && state == .running ? Badge.html("CANCELLING", .waiting) : Badge.html(state)
+  }
+
+  /// How long it ran, has run, or has waited.
+  func age(at now: Instant) -> Timeout? {
+    if state.hasEnded { return duration }
+    return (state == .running ? startTime : state == .pending ? dueTime : nil).map { now - $0 }
+  }
+
+  /// Why it is in its state, for a row.
+  var why: HTML {
+    if let waiting {
+      let end = waiting.reason == .notBefore ? waiting.untilTime : nil
+      return end.map { "not before \(HTML.time($0))" }
+        ?? "\(HTML.code(waiting.reason.word)) \(HTML.excerpt(waiting.detail))"
+    }
+    if state == .running, let progress {
+      return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
+    }
+    let next: HTML? = requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(requeuedAs))"
+    return .line(state == .completed ? nil : .excerpt(error.isEmpty ? endReason : error), next)
+  }
+
+  /// What brought it about.
+  var source: HTML {
+    if let due { return "schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))" }
+    switch origin {
+    case .requeue: return "requeue of \(HTML.execution(requeuedFrom))"
+    case .event: return "event \(HTML.id(causation, .event(causation)))"
+    case .handler: return "execution \(HTML.execution(causation))"
+    default: return creator.isEmpty ? "a call" : .excerpt(creator)
+    }
+  }
+}
+
+extension Visit {
+  func execution(_ id: String? = nil, withPayload: Bool = false) async throws -> Execution {
+    try await read(
+      Methods.ExecutionService.getExecution,
+      GetExecutionRequest(execution: id ?? name, omitPayload: !withPayload))
+  }
+
+  func executions(
+    _ terms: String..., most: UInt32, oldestFirst: Bool = false
+  ) async throws -> ListExecutionsResponse {
+    try await read(
+      Methods.ExecutionService.listExecutions,
+      ListExecutionsRequest(
+        pageSize: most, filter: FilterText.all(terms), orderBy: oldestFirst ? "create_time asc" : ""
+      ))
+  }
+
+  /// Lists do not say why an execution waits. One of each job and queue is asked, for up to eight, and
+  /// stands for the others unless its reason is its own place in the line.
+  func withReasons(_ executions: [Execution]) async throws -> [Execution] {
+    var (executions, reasons) = (executions, [[String]: Waiting?]())
+    for place in executions.indices where executions[place].state == .pending {
+      let key = [executions[place].job, executions[place].queue]
+      if let known = reasons[key] {
+        executions[place].waiting =
+          known?.reason == .behind
+          ? Waiting(reason: .behind, detail: "others are before it") : known
+      } else if reasons.count < 8 {
+        let one: Execution? = try await readIfServed(
+          Methods.ExecutionService.getExecution,
+          GetExecutionRequest(execution: executions[place].id, omitPayload: true))
+        executions[place].waiting = one?.waiting
+        reasons.updateValue(one?.waiting, forKey: key)
+      }
+    }
+    return executions
+  }
+}

@@ -1,0 +1,73 @@
+import Messages
+import Units
+
+/// Actions on one execution.
+enum ExecutionForms {
+  static func requeue(_ visit: Visit) async throws -> Form {
+    let execution = try await visit.execution(withPayload: true)
+    let isEditable = execution.payload.count <= 256 << 10
+    let stored = isEditable ? Payload(execution.payload).text?.withPlainLineEnds : nil
+    var fields = [
+      Field("keep_definition", "Use the job as it was then, not as it is", .checkbox)
+    ]
+    if let stored { fields.insert(Field("payload", "Payload", .lines(8), stored), at: 0) }
+    var form = Form("Requeue \(execution.job)", fields, visit, back: .execution(execution.id))
+    form.about = """
+      A new execution gets all its tries. \(HTML.execution(execution.id)) stays as it ended.\
+      \(if: !execution.requeuedAs.isEmpty, " It was requeued before, as \(HTML.execution(execution.requeuedAs)).")\
+      \(if: stored == nil, " Its payload is too large to edit here, or is no text.")
+      """
+    let isEdited = form.values.changed.contains("payload")
+    form.preview = isEdited ? Payload.difference(from: stored ?? "", to: form["payload"]) : ""
+    form.command =
+      isEdited
+      ? Command("execution run", execution.job).option("payload", form["payload"])
+      : Command("execution requeue", execution.id)
+        .flag("keep-definition", if: form.values.flag("keep_definition"))
+    return form.submits("Requeue") { values in
+      var request = RequeueExecutionsRequest(
+        selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"))
+      if isEdited {
+        (request.payload, request.contentType) = (values.bytes("payload"), execution.contentType)
+        guard !request.payload.isEmpty else {
+          throw Failure.field(
+            "payload", .fieldInvalid, "a requeue cannot take it away: write {} or null")
+        }
+      }
+      let answer: RequeueExecutionsResponse = try await visit.write(
+        Methods.ExecutionService.requeueExecutions, request)
+      return .done("Requeued.", at: .execution(answer.items.first?.requeuedAs ?? execution.id))
+    }
+  }
+
+  static func cancel(_ visit: Visit) async throws -> Form {
+    let execution = try await visit.execution()
+    var form = Form(
+      "Cancel \(execution.job)", [Field("reason", "Why")], visit, back: .execution(execution.id))
+    form.about = """
+      \(HTML.execution(execution.id)) is \(execution.badge). A running handler gets SIGTERM, and SIGKILL \
+      if it does not end.
+      """
+    form.destroys = true
+    form.command = Command("execution cancel", execution.id).option("reason", form["reason"])
+    return form.submits("Cancel the execution", done: "It is being cancelled.") { values in
+      try await visit.perform(
+        Methods.ExecutionService.cancelExecution,
+        CancelExecutionRequest(execution: execution.id, reason: values.text("reason")))
+    }
+  }
+
+  static func delete(_ visit: Visit) async throws -> Form {
+    let execution = try await visit.execution()
+    var form = Form(
+      "Delete an execution of \(execution.job)", [], visit, back: .execution(execution.id))
+    form.about = "\(HTML.execution(execution.id)) is deleted for good, with its log and its result."
+    form.destroys = true
+    form.command = Command("execution delete", execution.id)
+    return form.submits("Delete") { _ in
+      try await visit.perform(
+        Methods.ExecutionService.deleteExecution, DeleteExecutionRequest(execution: execution.id))
+      return .done("Deleted.", at: .executions(where: FilterText.term("job", execution.job)))
+    }
+  }
+}

@@ -1,0 +1,124 @@
+import HummingbirdCore
+import Messages
+import Units
+
+/// `/executions/ID`: the verdict in one sentence, then the log.
+enum ExecutionPage {
+  static func render(_ visit: Visit) async throws -> Page {
+    let execution = try await visit.execution(withPayload: true)
+    let link = Link.execution(execution.id)
+    let attempt = min(max(1, UInt32(visit.input["attempt"]) ?? .max), max(1, execution.attempt))
+    var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
+    if execution.state.hasEnded {
+      actions.insert(
+        visit.button("Requeue…", link / "requeue", isMain: execution.deadLetter), at: 0)
+      actions.append(visit.button("Delete…", link / "delete"))
+    } else {
+      actions.insert(visit.button("Cancel…", link / "cancel"), at: 0)
+    }
+    let title: HTML = """
+      \(HTML.link(execution.job, .job(execution.job))) <span class="id muted">\(execution.id)</span>
+      """
+    return Page(
+      "\(execution.job) \(execution.state.word)", refresh: execution.state.hasEnded ? 5 : 1,
+      [
+        .heading(title, actions: actions), verdict(execution, visit.now),
+        #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
+        attempts(execution, shown: attempt, visit),
+        try await LogRequests.section(execution, attempt: attempt, visit),
+        .fold("Payload", Payload(execution.payload).html(download: link / "payload")),
+        .fold("Result", Payload(execution.result).html(download: link / "result")),
+        .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
+        .fold("Details", details(execution)),
+      ])
+  }
+
+  static func payload(_ visit: Visit) async throws -> Response {
+    .download("\(visit.name).payload", try await visit.execution(withPayload: true).payload)
+  }
+
+  static func result(_ visit: Visit) async throws -> Response {
+    .download("\(visit.name).result", try await visit.execution(withPayload: true).result)
+  }
+
+  static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
+    let age = HTML.span(execution.age(at: now))
+    let reason = HTML(
+      [.code(execution.endReason), .excerpt(execution.error, bytes: 2_000)], separator: " ")
+    let tries =
+      execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
+    let sentence: HTML =
+      switch execution.state {
+      case .completed: "in \(age)\(if: execution.attempt > 1, ", at attempt \(execution.attempt)")"
+      case .running: "for \(age) \(execution.why)"
+      case .pending: "for \(age)"
+      case .delayed: execution.why
+      default: "\(tries)\(if: !reason.isEmpty, ": \(reason)")"
+      }
+    return
+      #"<p class="verdict" data-state="\#(execution.state.word)">\#(execution.badge) \#(sentence)</p>"#
+  }
+
+  private static func story(_ execution: Execution) -> HTML {
+    var due: HTML = "Due \(HTML.time(execution.dueTime))"
+    if let start = execution.attempts.first?.startTime, let time = execution.dueTime {
+      due += ", started \(HTML.span(start - time)) later"
+    }
+    let missed = execution.due?.standsFor ?? 0
+    return .line(
+      due, execution.worker.isEmpty ? nil : "on \(HTML.link(execution.worker, .workers))",
+      "from \(execution.source)", missed > 1 ? "stands for \(missed.of("due time"))" : nil,
+      execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))",
+      execution.deadLetter ? .link("a dead letter", .deadLetters) : nil)
+  }
+
+  private static func attempts(_ execution: Execution, shown: UInt32, _ visit: Visit) -> HTML {
+    guard execution.attempt > 1 || execution.state == .delayed && execution.attempt > 0 else {
+      return ""
+    }
+    let base = Link.execution(execution.id).with("stream", visit.input["stream"])
+    let tabs = execution.attempts.suffix(20).map { attempt -> (HTML, Link, Bool) in
+      let badge =
+        attempt.outcome == .unspecified ? Badge.html(state: "RUNNING") : Badge.html(attempt.outcome)
+      return (
+        "\(attempt.number) \(badge) \(HTML.muted(.span(attempt.duration)))",
+        base.with("attempt", String(attempt.number)), attempt.number == shown
+      )
+    }
+    let error = execution.attempts.first { $0.number == shown }?.error ?? ""
+    let remark: HTML =
+      error.isEmpty || error == execution.error && execution.state.hasEnded
+      ? "" : "<p>Attempt \(shown): \(HTML.excerpt(error, bytes: 2_000))</p>"
+    return .tabs("Attempts", tabs) + remark
+  }
+
+  private static func details(_ execution: Execution) -> HTML {
+    let last = execution.attempts.last
+    return .facts([
+      ("Queue", .link(execution.queue, .queue(execution.queue))),
+      ("Priority", "\(execution.priority)"),
+      ("Handler", .code(execution.handler)),
+      ("Module", .link(execution.module, .module(execution.module))),
+      ("Version of the job", "\(execution.jobVersion)"),
+      (
+        "Attempts",
+        "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
+      ),
+      ("Exit code", last?.exitCode.map { "\($0)" }),
+      (
+        "Labels",
+        .labels(execution.labels) {
+          .executions(where: FilterText.term("labels.\($0.key)", $0.value))
+        }
+      ),
+      ("Deduplication key", .code(execution.dedupKey)), ("Created", .time(execution.createTime)),
+      ("Created by", .excerpt(execution.creator)), ("Ended", .time(execution.endTime)),
+      ("Log", .text(ByteCount(execution.logBytes).description)),
+      (
+        "Dropped from the log",
+        execution.logDroppedBytes == 0 ? nil : .text(execution.logDroppedBytes.of("byte"))
+      ),
+      ("Trace", .code(execution.trace?.traceparent ?? "")),
+    ])
+  }
+}

@@ -1,0 +1,89 @@
+import Messages
+import Units
+
+/// `/operations`: long work on many executions.
+enum OperationPages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "subject")
+    let list: ListOperationsResponse = try await listing.read(
+      Methods.OperationService.listOperations,
+      ListOperationsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    let nothing = listing.nothing(
+      "operation", otherwise: "None yet. An action on all executions that a filter matches is one.")
+    return Page(
+      "Operations",
+      [
+        .heading("Operations"), listing.box(example: "state = RUNNING AND kind = REQUEUE"),
+        table(list.operations).html(ifEmpty: nothing), listing.pager(list.nextPageToken),
+      ])
+  }
+
+  static func table(_ operations: [Operation]) -> Table {
+    var table = Table(
+      "operations",
+      ["State", "Operation", .init("What", .wide), "Done", .init("By", .minor), "Started"])
+    for operation in operations {
+      table.add(
+        operation.id,
+        [
+          Badge.html(operation.state), .id(operation.id, .operation(operation.id)),
+          .excerpt(operation.description, bytes: 300), progress(operation),
+          .excerpt(operation.creator),
+          .time(operation.createTime),
+        ])
+    }
+    return table
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let operation = try await find(visit)
+    let isRunning = operation.state == .running
+    let filter = operation.selection?.filter ?? ""
+    let errors = ([operation.error].compactMap { $0 } + operation.itemErrors).map(\.message)
+    let verdict: HTML = """
+      <p class="verdict" data-state="\(operation.state.word)">\(Badge.html(operation.state)) \
+      \(progress(operation))</p>
+      """
+    return Page(
+      "Operation \(operation.state.word)", refresh: isRunning ? 1 : 5,
+      [
+        .heading(
+          #"\#(HTML.link("Operation", .operations)) <span class="id muted">\#(operation.id)</span>"#,
+          about: .text(operation.description),
+          actions: isRunning ? [visit.post("Stop", .operation(operation.id) / "stop")] : []),
+        verdict, .warnings(errors),
+        .facts([
+          ("Filter", .link(filter, .executions(where: filter))),
+          ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
+          ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
+          ("Time left", isRunning ? .span(operation.estimate) : nil),
+          ("Started", "\(HTML.time(operation.createTime)) by \(HTML.excerpt(operation.creator))"),
+          ("Ended", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
+        ]),
+      ])
+  }
+
+  static func stop(_ visit: Visit) async throws -> Form {
+    let operation = try await find(visit)
+    var form = Form("Stop the operation", [], visit, back: .operation(operation.id))
+    form.about = "\(operation.description). What is done stays done."
+    form.command = Command("operation cancel", operation.id)
+    return form.submits("Stop", done: "Stopped. What is done stays done.") { _ in
+      try await visit.perform(
+        Methods.OperationService.cancelOperation, CancelOperationRequest(operation: operation.id))
+    }
+  }
+
+  private static func find(_ visit: Visit) async throws -> Operation {
+    try await visit.read(
+      Methods.OperationService.getOperation, GetOperationRequest(operation: visit.name))
+  }
+
+  private static func progress(_ operation: Operation) -> HTML {
+    if operation.counting { return "counting: \(operation.total.grouped) so far" }
+    let bar = HTML.progress(
+      operation.done + operation.skipped + operation.failed, of: operation.total)
+    return
+      "\(if: operation.state == .running, bar + " ")\(operation.done.grouped) of \(operation.total.grouped)"
+  }
+}

@@ -1,0 +1,108 @@
+import Messages
+import Units
+
+extension Module {
+  var link: Link { .module(name) }
+}
+
+extension Visit {
+  func module() async throws -> Module {
+    try await read(Methods.ModuleService.getModule, GetModuleRequest(module: name))
+  }
+}
+
+/// `/modules`.
+enum ModulePages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListModulesResponse = try await listing.read(
+      Methods.ModuleService.listModules,
+      ListModulesRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "modules",
+      [
+        "Module", "Version", "State", .init("About", .wide), .init("Has", .minor),
+        .init("Changed", .named),
+      ])
+    for module in list.modules {
+      table.add(
+        module.name,
+        [
+          .link(module.name, module.link), .excerpt(module.moduleVersion), Badge.html(module.state),
+          module.disabled == nil
+            ? .muted(.excerpt(module.description)) : .author(of: module.disabled),
+          "\(module.handlers.count.of("handler")), \(module.listeners.count.of("listener"))",
+          .time(module.updateTime),
+        ])
+    }
+    let nothing = listing.nothing(
+      "module",
+      otherwise: "None yet. A module is a folder with handlers and a <code>module.json</code>.")
+    return Page(
+      "Modules",
+      [
+        .heading("Modules", actions: [visit.button("Upload…", ModuleUpload.link, isMain: true)]),
+        listing.box(example: "A part of the name, or enabled = false"),
+        table.html(ifEmpty: nothing),
+        listing.pager(list.nextPageToken),
+      ])
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let module = try await visit.module()
+    let isEnabled = module.state == .enabled
+    var jobs = Table("handlers", ["Job", "Handler", .init("Runs", .wide)])
+    for handler in module.handlers.prefix(200) {
+      jobs.add(
+        handler.name,
+        [
+          .link(handler.name, .job(handler.name)), .code(handler.path),
+          handler.schedule.isEmpty ? .muted("when asked") : .code(handler.schedule),
+        ])
+    }
+    for listener in module.listeners.prefix(200) {
+      jobs.add(
+        listener.job + " " + listener.event,
+        [
+          .link(listener.job, .job(listener.job)), .code(listener.handler),
+          "on \(HTML.link(listener.event, Link.events.with("name", listener.event)))",
+        ])
+    }
+    var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
+    for (place, version) in module.history.enumerated() {
+      let back = (module.link / "rollback").with("module_version", version.version)
+      history.add(
+        String(place),
+        [
+          .excerpt(version.version), .time(version.applyTime), .excerpt(version.author),
+          visit.button("Roll back…", back),
+        ])
+    }
+    let actions =
+      isEnabled
+      ? [
+        visit.button("Upload a version…", ModuleUpload.link),
+        visit.button("Disable…", module.link / "disable"),
+      ]
+      : [visit.button("Delete…", module.link / "delete", for: .admin)]
+    let standstill = HTML.callout(
+      .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
+      actions: visit.post("Enable", module.link / "enable"))
+    return Page(
+      "Module \(module.name)", refresh: 2,
+      [
+        .heading(
+          "\(module.name) \(HTML.muted(.excerpt(module.moduleVersion)))",
+          about: .line(
+            .excerpt(module.description, bytes: 4_000), "changed \(HTML.time(module.updateTime))"),
+          actions: actions), isEnabled ? "" : standstill,
+        .section(
+          "Jobs",
+          aside: .link(
+            "With their outcomes", Link.jobs.with("filter", FilterText.term("module", module.name))),
+          jobs.html(ifEmpty: "It has none.")),
+        .section("Earlier versions", history.html(ifEmpty: "This is its first version.")),
+        .fold("Manifest", Payload(module.manifest).html()),
+      ])
+  }
+}

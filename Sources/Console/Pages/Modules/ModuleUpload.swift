@@ -1,0 +1,128 @@
+import Archives
+import Client
+import Gateway
+import HTTPTypes
+import HummingbirdCore
+import Messages
+import NIOCore
+import NIOPosix
+import Units
+
+/// A deploy in two steps: `forms.js` sends the archive and puts its hash and manifest into the form, which
+/// shows the dry run and applies it.
+enum ModuleUpload {
+  static let link = Link.modules / "-" / "apply"
+  /// As the node's.
+  private static let mostBytes = 64 << 20
+  private static let mostManifestBytes = 1 << 20
+  private static let manifestName = "module.json"
+
+  static func apply(_ visit: Visit) async throws -> Form {
+    let enable = Field("enable", "Enable it, also if somebody has disabled it", .checkbox)
+    let archive = Field(
+      "archive", "Archive", .file(.modules / "-" / "upload"), hint: "tar czf module.tgz -C FOLDER ."
+    )
+    var form = Form(
+      "Upload a module", [archive, .hidden("bundle"), .hidden("manifest"), enable], visit,
+      back: .modules)
+    form.about =
+      "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
+    form.command = Command("module apply", "FOLDER")
+    let request = ApplyModuleRequest(
+      manifest: form.values.bytes("manifest"), bundle: form["bundle"],
+      enable: form.values.flag("enable"))
+    try await form.tryOut(visit) { _ in
+      guard !request.bundle.isEmpty else { return "" }
+      var dryRun = request
+      dryRun.validateOnly = true
+      let answer: ApplyModuleResponse = try await visit.write(
+        Methods.ModuleService.applyModule, dryRun)
+      return """
+        <p>Dry run of <b>\(answer.module?.name ?? "") \(answer.module?.moduleVersion ?? "")</b></p>\
+        \(HTML.warnings(answer.warnings))\(ModuleForms.changes(answer.changes))
+        """
+    }
+    return form.submits("Apply") { _ in
+      guard !request.bundle.isEmpty else {
+        throw Failure.field("archive", .fieldInvalid, "choose a file first")
+      }
+      let answer: ApplyModuleResponse = try await visit.write(
+        Methods.ModuleService.applyModule, request)
+      return .done("Applied.", at: answer.module?.link ?? .modules)
+    }
+  }
+
+  /// Answers with JSON: the fields for the form, or `error`.
+  static func receive(_ visit: Visit, _ request: Request) async throws -> Response {
+    var (members, status) = ([JSON.Member](), HTTPResponse.Status.ok)
+    do {
+      // Before 64 MiB are read and unpacked for somebody whom the node would refuse.
+      guard visit.may(.operator) else {
+        throw Failure(.permissionDenied, .permissionDenied, "only an operator may upload a module")
+      }
+      members = try await visit.node.access.withBody(of: request, most: mostBytes) { archive in
+        let pool = NIOThreadPool.singleton
+        let manifest = try await pool.runIfActive { try ModuleUpload.manifest(in: archive) }
+        let hash = try await pool.runIfActive { ContentHash(of: archive).description }
+        try await upload(archive, hash, visit)
+        return [JSON.Member("bundle", .string(hash)), JSON.Member("manifest", .string(manifest))]
+      }
+    } catch {
+      let problem = try HTTPProblem(any: error)
+      (members, status) = ([JSON.Member("error", .string(problem.failure.message))], problem.status)
+    }
+    var response = Body(Bytes(JSON.object(members).encoded.utf8))
+      .response(type: "application/json", status: status, to: request.headers)
+    if status != .ok { response.headers[.connection] = "close" }
+    return response
+  }
+
+  static func manifest(in archive: Bytes) throws(Failure) -> String {
+    func refusal(_ why: String) -> Failure { .field("archive", .fieldInvalid, why) }
+    var (found, nested): (Bytes?, String?)
+    do {
+      try BundleReader.read(archive) { reader in
+        while let entry = try reader.next() {
+          if entry.path.hasSuffix("/" + manifestName) { nested = nested ?? entry.path }
+          var content = Bytes()
+          // Of two entries with one name the later counts, as when it is unpacked.
+          while case let piece = try reader.piece(), !piece.isEmpty {
+            if entry.path == manifestName, content.count <= mostManifestBytes { content += piece }
+          }
+          if entry.path == manifestName { found = content }
+        }
+      }
+    } catch {
+      throw refusal("\(error)")
+    }
+    guard let found else {
+      let hint = nested.map {
+        ", only \($0.prefix(bytes: 200)): pack the folder's contents, not the folder"
+      }
+      throw refusal("it has no \(manifestName) at its top\(hint ?? "")")
+    }
+    guard found.count <= mostManifestBytes else {
+      throw refusal("its \(manifestName) has more than 1 MiB")
+    }
+    do {
+      return String(decoding: try TextFileDecoder.utf8(found), as: UTF8.self)
+    } catch {
+      throw refusal("\(manifestName), \(error)")
+    }
+  }
+
+  private static func upload(_ archive: Bytes, _ hash: String, _ visit: Visit) async throws {
+    let known: Bundle? = try await visit.readIfServed(
+      Methods.ModuleService.getBundle, GetBundleRequest(hash: hash))
+    guard known?.complete != true else { return }
+    let (first, step) = (min(archive.count, Int(clamping: known?.received ?? 0)), 256 << 10)
+    let starts = AsyncStream<Int> { starts in
+      for start in stride(from: first, to: archive.count, by: step) { starts.yield(start) }
+      starts.finish()
+    }
+    _ = try await visit.node.access.upload(
+      starts.map { ByteBuffer(bytes: archive[$0...].prefix(step)) },
+      as: UploadBundleRequest(hash: hash, size: UInt64(archive.count), offset: UInt64(first)),
+      visit.node.options(isRead: false, within: NodeAccess.uploadTime))
+  }
+}

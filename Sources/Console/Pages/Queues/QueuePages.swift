@@ -1,0 +1,104 @@
+import Messages
+import Units
+
+extension Visit {
+  func queue() async throws -> Queue {
+    try await read(Methods.QueueService.getQueue, GetQueueRequest(queue: name))
+  }
+}
+
+/// `/queues`: where is it stuck?
+enum QueuePages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListQueuesResponse = try await listing.read(
+      Methods.QueueService.listQueues,
+      ListQueuesRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "queues",
+      [
+        "Queue", .init("Running", .number), .init("Waiting", .number),
+        .init("Why they wait", .wide),
+        .init("Oldest", .number), .init("Workers", .number), .actions,
+      ])
+    for queue in list.queues {
+      let reasons = queue.depths.map { "\($0.count.grouped) \(HTML.code($0.reason))" as HTML }
+      table.add(
+        queue.name,
+        [
+          .link(queue.name, .queue(queue.name)), running(queue), waiting(queue),
+          .line(paused(queue), HTML(reasons, separator: ", ")),
+          .span(queue.oldestPendingTime.map { visit.now - $0 }),
+          .count(queue.workers, .workers), pauseButton(queue, visit),
+        ])
+    }
+    return Page(
+      "Queues",
+      [
+        .heading("Queues", actions: [FreezePages.button(visit)]),
+        listing.box(example: "A part of the name, or paused = true"),
+        table.html(
+          ifEmpty: listing.nothing("queue", otherwise: "A queue appears with its first job.")),
+        listing.pager(list.nextPageToken, list.note),
+      ])
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let queue = try await visit.queue()
+    let (link, scope) = (Link.queue(queue.name), FilterText.term("queue", queue.name))
+    var depths = Table(
+      "depths", ["Reason", .init("Executions", .number), .init("The oldest waits since", .wide)])
+    for depth in queue.depths {
+      depths.add(
+        depth.reason, [.code(depth.reason), .text(depth.count.grouped), .time(depth.oldestTime)])
+    }
+    let oldest = try await visit.executions(scope, FilterText.waiting, most: 10, oldestFirst: true)
+      .executions
+    let front = ExecutionsPage.table(
+      try await visit.withReasons(oldest), within: scope, changes: .shown, visit)
+    let actions = [
+      queue.pause == nil ? pauseButton(queue, visit) : "", visit.button("Edit…", link / "edit"),
+      visit.button("Change priorities…", link / "reprioritize"),
+      visit.button("Purge…", link / "purge"),
+    ]
+    let figures = HTML.facts([
+      ("Running", running(queue)), ("Waiting", waiting(queue)),
+      ("Workers", .count(queue.workers, .workers)),
+      ("Holds at most", .text(queue.depthLimit.grouped)), ("Labels", .labels(queue.labels)),
+    ])
+    return Page(
+      "Queue \(queue.name)",
+      [
+        .heading(
+          "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions),
+        .callout(.paused, paused(queue), actions: pauseButton(queue, visit)),
+        #"<div class="figures">\#(figures)</div>"#,
+        .section("Why they wait", depths.isEmpty ? "" : depths.html),
+        .section(
+          "Waiting longest", aside: .link("All", .executions(where: scope, FilterText.waiting)),
+          front.html(ifEmpty: "Nothing waits.")),
+      ])
+  }
+
+  private static func running(_ queue: Queue) -> HTML {
+    let count = HTML.count(
+      queue.running, .executions(where: FilterText.term("queue", queue.name), "state = RUNNING"))
+    return "\(count)\(if: queue.concurrency > 0, " of \(queue.concurrency.grouped)")"
+  }
+
+  private static func waiting(_ queue: Queue) -> HTML {
+    .count(
+      queue.pending + queue.delayed,
+      .executions(where: FilterText.term("queue", queue.name), FilterText.waiting))
+  }
+
+  private static func paused(_ queue: Queue) -> HTML {
+    queue.pause.map { "\(Badge.html(state: "PAUSED")) \(HTML.author(of: $0))" } ?? ""
+  }
+
+  private static func pauseButton(_ queue: Queue, _ visit: Visit) -> HTML {
+    let link = Link.queue(queue.name)
+    return queue.pause == nil
+      ? visit.button("Pause…", link / "pause") : visit.post("Resume", link / "resume")
+  }
+}

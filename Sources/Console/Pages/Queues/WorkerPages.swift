@@ -1,0 +1,86 @@
+import Messages
+import Units
+
+/// `/workers`: who has room, and what keeps the others busy.
+enum WorkerPages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListWorkersResponse = try await listing.read(
+      Methods.WorkerService.listWorkers,
+      ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "workers",
+      ["Worker", "State", "Slots", .init("Serves", .wide), "Runs", .init("Host", .minor), .actions])
+    for (place, worker) in list.workers.enumerated() {
+      // Viewers are not shown the ids of sessions.
+      let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
+      let idle: HTML? = worker.seenTime.map {
+        Badge.html("asks for no work", .warning) + " since \(HTML.time($0))"
+      }
+      let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
+      table.add(
+        worker.id.isEmpty ? String(place) : worker.id,
+        [
+          .excerpt(worker.name), Badge.html(worker.state),
+          #"<meter aria-label="Busy" value="\#(worker.busy)" max="\#(max(1, worker.capacity))"></meter> \#(worker.busy) of \#(worker.capacity) busy"#,
+          .line(idle, serves(worker), .labels(Array(worker.labels.prefix(6)))),
+          leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
+          .muted(.excerpt(worker.host)),
+          worker.state == .active
+            ? visit.button("Drain…", link / "drain") : visit.post("Resume", link / "resume"),
+        ])
+    }
+    let free = list.workers.filter { $0.state == .active }.reduce(0) {
+      $0 + max(0, Int($1.capacity) - Int($1.busy))
+    }
+    let nothing = listing.nothing(
+      "worker",
+      otherwise:
+        "No worker is connected, so nothing runs. Start a node with <code>--workers 4</code>.")
+    return Page(
+      "Workers",
+      [
+        .heading("Workers", about: table.isEmpty ? "" : "\(free.of("idle slot")) among these"),
+        listing.box(example: "A part of the name, or draining = true"),
+        table.html(ifEmpty: nothing),
+        listing.pager(list.nextPageToken, list.note),
+      ])
+  }
+
+  static func serves(_ worker: Worker) -> HTML {
+    func some(_ names: [String]) -> HTML {
+      HTML(names.prefix(5).map { .code($0.prefix(bytes: 80)) }, separator: ", ")
+        + (names.count > 5 ? ", …" : "")
+    }
+    let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
+    return queues
+      + (worker.handlers.isEmpty ? "" : "; handlers \(some(worker.handlers.map(\.name)))")
+  }
+
+  static func drain(_ visit: Visit) async throws -> Form {
+    let worker = try await find(visit)
+    var form = Form("Drain the worker \(worker.name)", [.note], visit, back: .workers)
+    form.about =
+      "It finishes its \(worker.busy.of("execution")) and gets no new ones until it is resumed."
+    form.command = Command("worker drain", worker.name).option("note", form["note"])
+    return form.submits("Drain", done: "\(worker.name) drains.") { values in
+      try await visit.perform(
+        Methods.WorkerService.drainWorker,
+        DrainWorkerRequest(worker: visit.name, note: values.text("note")))
+    }
+  }
+
+  static func resume(_ visit: Visit) async throws -> Form {
+    let worker = try await find(visit)
+    var form = Form("Resume the worker \(worker.name)", [], visit, back: .workers)
+    form.command = Command("worker drain", worker.name).flag("undo")
+    return form.submits("Resume", done: "\(worker.name) takes work again.") { _ in
+      try await visit.perform(
+        Methods.WorkerService.drainWorker, DrainWorkerRequest(worker: visit.name, undo: true))
+    }
+  }
+
+  private static func find(_ visit: Visit) async throws -> Worker {
+    try await visit.read(Methods.WorkerService.getWorker, GetWorkerRequest(worker: visit.name))
+  }
+}

@@ -1,0 +1,118 @@
+import Messages
+import Units
+
+/// Actions on a schedule.
+enum ScheduleForms {
+  private static func form(_ verb: String, _ fields: [Field] = [], _ visit: Visit) -> Form {
+    Form("\(verb) \(visit.schedulePath)", fields, visit, back: visit.scheduleLink)
+  }
+
+  static func pause(_ visit: Visit) async throws -> Form {
+    var form = form("Pause", [.note], visit)
+    form.about = "It does not fire until it is resumed. Its live executions go on."
+    form.command = Command("schedule pause", visit.schedulePath).option("note", form["note"])
+    return form.submits("Pause", done: "\(visit.schedulePath) is paused.") { values in
+      try await visit.perform(
+        Methods.ScheduleService.pauseSchedule,
+        PauseScheduleRequest(schedule: visit.schedulePath, note: values.text("note")))
+    }
+  }
+
+  static func resume(_ visit: Visit) async throws -> Form {
+    var form = form("Resume", [], visit)
+    form.about = "It fires again from its next due time on."
+    form.command = Command("schedule resume", visit.schedulePath)
+    return form.submits("Resume", done: "\(visit.schedulePath) fires again.") { _ in
+      try await visit.perform(
+        Methods.ScheduleService.resumeSchedule, ResumeScheduleRequest(schedule: visit.schedulePath))
+    }
+  }
+
+  static func trigger(_ visit: Visit) async throws -> Form {
+    var form = form("Run", [Field("anyway", "Also if it is still running", .checkbox)], visit)
+    form.about = "Runs it once with the schedule's payload. No due time is used up or moved."
+    form.command = Command("schedule trigger", visit.schedulePath)
+    return form.submits("Run now") { values in
+      let answer: TriggerScheduleResponse = try await visit.write(
+        Methods.ScheduleService.triggerSchedule,
+        TriggerScheduleRequest(
+          schedule: visit.schedulePath, overlap: values.flag("anyway") ? .allow : .unspecified))
+      guard answer.execution.isEmpty else { return .done("", at: .execution(answer.execution)) }
+      let notice = answer.skipped ? "It was left out" : "It waits for its turn"
+      return .done("\(notice), since the schedule has a live execution.", at: visit.scheduleLink)
+    }
+  }
+
+  static func skip(_ visit: Visit) async throws -> Form {
+    guard let due = Instant(stamp: visit.input["due"]) else {
+      throw Failure.field("due", .fieldInvalid, "the address names no due time")
+    }
+    let isUndo = visit.input["undo"] == "true"
+    let verb = isUndo ? "Unskip" : "Skip"
+    var form = form("\(verb) a due time of", [], visit)
+    form.about = "The due time is \(HTML.time(due))."
+    form.command = Command("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
+      "undo", if: isUndo)
+    let notice = isUndo ? "That due time will run." : "That due time will be skipped."
+    return form.submits(verb, done: notice) { _ in
+      if isUndo { try await nameCountedSkips(visit) }
+      try await visit.perform(
+        Methods.ScheduleService.skipDueTimes,
+        SkipDueTimesRequest(schedule: visit.schedulePath, dueTimes: [due], undo: isUndo))
+    }
+  }
+
+  /// "The next three" cannot lose its second. So the count is turned into the times that it stands for.
+  private static func nameCountedSkips(_ visit: Visit) async throws {
+    let schedule = try await visit.schedule()
+    guard schedule.skipNext > 0 else { return }
+    let most = min(1_000, schedule.skipNext + UInt32(schedule.skippedTimes.count))
+    let times = try await SchedulePage.coming(schedule, most: most, visit).filter(\.skipped)
+      .compactMap(\.dueTime)
+    guard !times.isEmpty else { return }
+    try await visit.perform(
+      Methods.ScheduleService.skipDueTimes,
+      SkipDueTimesRequest(schedule: schedule.id, dueTimes: times))
+    try await visit.perform(
+      Methods.ScheduleService.skipDueTimes,
+      SkipDueTimesRequest(schedule: schedule.id, count: schedule.skipNext, undo: true))
+  }
+
+  static func backfill(_ visit: Visit) async throws -> Form {
+    let range = [
+      Field("range.start_time", "From", .moment, FormValues.text(of: visit.now - .hours(24)))
+        .required,
+      Field("range.end_time", "Until, not including", .moment, FormValues.text(of: visit.now))
+        .required,
+    ]
+    var form = form("Backfill", range, visit)
+    form.about =
+      "Runs each due time of a past range, one after the other, whether it ran then or not."
+    let times = range.map { ((try? form.values.moment($0.name)) ?? nil)?.stamp ?? "" }
+    form.command = Command("schedule backfill", visit.schedulePath).option("from", times[0]).option(
+      "until", times[1])
+    return try await BulkForms.counted(form, "Run", of: "due time", visit) { values, isDryRun in
+      let range = TimeRange(
+        startTime: try values.moment("range.start_time"),
+        endTime: try values.moment("range.end_time"))
+      return try await visit.write(
+        Methods.ScheduleService.backfillSchedule,
+        BackfillScheduleRequest(schedule: visit.schedulePath, range: range, validateOnly: isDryRun))
+    }
+  }
+
+  static func delete(_ visit: Visit) async throws -> Form {
+    let schedule = try await visit.schedule()
+    var form = form("Delete", [], visit)
+    form.about =
+      "The schedule, \(schedule.when), is deleted for good. The job and its executions stay."
+    (form.destroys, form.version) = (true, schedule.version)
+    form.command = Command("schedule delete", schedule.path)
+    return form.submits("Delete") { values in
+      try await visit.perform(
+        Methods.ScheduleService.deleteSchedule,
+        DeleteScheduleRequest(schedule: schedule.id, expectedVersion: values.version))
+      return .done("\(schedule.path) is deleted.", at: .job(schedule.job))
+    }
+  }
+}

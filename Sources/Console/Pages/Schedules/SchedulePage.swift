@@ -1,0 +1,179 @@
+import Messages
+import Units
+
+/// `/schedules/JOB/NAME`: every due time answers for itself.
+enum SchedulePage {
+  private static let mostPast: UInt32 = 15
+
+  /// A due time that is decided, or a range of them.
+  struct Decision {
+    var key: String
+    var time: Instant
+    var badge: HTML
+    var story: HTML
+    var action = HTML()
+  }
+
+  static func render(_ visit: Visit) async throws -> Page {
+    let schedule = try await visit.schedule()
+    let past = try await past(schedule, visit)
+    let coming = try await coming(schedule, most: 10, visit)
+    let preview: PreviewScheduleResponse? = try? await visit.read(
+      Methods.ScheduleService.previewSchedule,
+      PreviewScheduleRequest(schedule: schedule.id, count: 1))
+    var ahead = Table("coming", ["Due", "State", .init("Remarks", .wide), .actions])
+    for item in coming {
+      ahead.add(
+        item.dueTime?.stamp ?? "",
+        [
+          .time(item.dueTime, zone: schedule.zone), item.badge, .text(item.note),
+          item.skipButton(visit),
+        ])
+    }
+    var behind = Table("past", ["Due", "State", .init("What happened", .wide), .actions])
+    for decision in past {
+      behind.add(
+        decision.key,
+        [
+          .time(decision.time, zone: schedule.zone), decision.badge, decision.story,
+          decision.action,
+        ])
+    }
+    let actions = [
+      visit.button("Run now…", schedule.link / "trigger"),
+      schedule.pause == nil ? SchedulesPage.pauseButton(schedule, visit) : "",
+      visit.button("Edit…", schedule.link / "edit"),
+      visit.button("Backfill…", schedule.link / "backfill"),
+      visit.button("Delete…", schedule.link / "delete"),
+    ]
+    let runs = Link.executions(
+      where: FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name))
+    return Page(
+      schedule.path,
+      [
+        .heading(
+          "\(HTML.link(schedule.job, .job(schedule.job)))/\(schedule.name)",
+          about: .line(
+            .text(preview?.words ?? ""), schedule.when, .excerpt(schedule.description, bytes: 1_000)
+          ),
+          actions: actions),
+        .callout(
+          .paused, schedule.standstill,
+          actions: schedule.pause == nil ? "" : SchedulesPage.pauseButton(schedule, visit)),
+        .warnings(schedule.warnings), strip(past, coming, zone: schedule.zone),
+        .section(
+          "Past", aside: .link("All executions", runs),
+          behind.html(ifEmpty: "No due time has come yet.")),
+        .section("Coming", ahead.html(ifEmpty: "It has no further due time.")),
+        .section("Definition", definition(schedule)),
+        .fold("Payload", Payload(schedule.payload).html()),
+      ])
+  }
+
+  private static func strip(_ past: [Decision], _ coming: [ForecastResponse.Item], zone: String)
+    -> HTML
+  {
+    let before = past.prefix(3).reversed().map {
+      "<li>\(HTML.time($0.time, zone: zone))\($0.badge)</li>" as HTML
+    }
+    let after = coming.prefix(3).map {
+      "<li>\(HTML.time($0.dueTime, zone: zone))\($0.badge)</li>" as HTML
+    }
+    return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
+  }
+
+  static func coming(_ schedule: Schedule, most: UInt32, _ visit: Visit) async throws
+    -> [ForecastResponse.Item]
+  {
+    // A forecast leaves out what is paused or disabled, unless the filter names that.
+    let filter = FilterText.all([
+      FilterText.term("job", schedule.job), FilterText.term("name", schedule.name),
+      "paused = \(schedule.pause != nil)", "enabled = \(schedule.enabled != false)",
+    ])
+    let forecast: ForecastResponse? = try await visit.readIfServed(
+      Methods.ScheduleService.forecast,
+      ForecastRequest(
+        range: TimeRange(endTime: visit.now + .hours(24 * 1_000)), filter: filter, pageSize: most))
+    return forecast?.items ?? []
+  }
+
+  /// Newest first.
+  private static func past(_ schedule: Schedule, _ visit: Visit) async throws -> [Decision] {
+    let runs = try await visit.executions(
+      FilterText.term("job", schedule.job), FilterText.term("schedule", schedule.name),
+      most: mostPast)
+    let skips: ListSkipsResponse? = try await visit.readIfServed(
+      Methods.ScheduleService.listSkips, ListSkipsRequest(pageSize: mostPast, schedule: schedule.id)
+    )
+    let all =
+      try await visit.withReasons(runs.executions).map(decision)
+      + (skips?.skips ?? []).map { decision($0, of: schedule, visit) }
+    return Array(all.sorted { $0.time > $1.time }.prefix(Int(mostPast)))
+  }
+
+  static func decision(_ execution: Execution) -> Decision {
+    let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
+    var how: HTML? = execution.due?.fireTime.map { "\(HTML.span($0 - due)) late" }
+    if execution.origin == .manual { how = "triggered by \(HTML.excerpt(execution.creator))" }
+    if execution.origin == .requeue { how = execution.source }
+    if let backfill = execution.due?.backfill, !backfill.isEmpty {
+      how = "made up by the backfill \(HTML.id(backfill, .operation(backfill)))"
+    }
+    let missed = execution.due?.standsFor ?? 0
+    let story = HTML.line(
+      .execution(execution.id), execution.duration.map { "ran \(HTML.span($0))" }, how,
+      missed > 1 ? "stands for \(missed.of("due time"))" : nil, execution.why)
+    return Decision(key: execution.id, time: due, badge: execution.badge, story: story)
+  }
+
+  static func decision(_ skip: Skip, of schedule: Schedule, _ visit: Visit) -> Decision {
+    let start = skip.range?.startTime ?? .epoch
+    let end = skip.range?.endTime ?? start
+    let because: HTML =
+      switch skip.reason {
+      case .overlap: "\(skip.on.isEmpty ? "an execution" : HTML.execution(skip.on)) was still live"
+      case .bufferFull: "too many due times were waiting already"
+      case .queueFull: "its queue was full"
+      case .paused: "the schedule was paused, until \(HTML.time(end, zone: schedule.zone))"
+      case .missed: "the cluster could not decide it in time"
+      case .frozen: "of a \(HTML.link("freeze", .freezes))"
+      case .asked: "somebody asked for it"
+      case .disabled: "the job was disabled"
+      case .held: "the cluster was held after a restore"
+      default: .code(skip.reason.word)
+      }
+    let last = end - .microseconds(1)
+    let story = HTML.line(
+      "because \(because)",
+      skip.count > 1
+        ? "\(skip.count.of("due time")), up to \(HTML.time(last, zone: schedule.zone))" : nil,
+      skip.madeUpBy.isEmpty ? nil : "made up by \(HTML.execution(skip.madeUpBy))")
+    let backfill = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
+      .with("range.end_time", FormValues.text(of: last + .seconds(1)))
+    return Decision(
+      key: "skip \(start.stamp)", time: start,
+      badge: skip.reason == .missed
+        ? Badge.html("MISSED", .warning) : Badge.html("SKIPPED", .quiet), story: story,
+      action: skip.madeUpBy.isEmpty ? visit.button("Make up…", backfill) : "")
+  }
+
+  private static func definition(_ schedule: Schedule) -> HTML {
+    .facts([
+      ("If still running", .text(ScheduleEditor.label(of: schedule.overlap))),
+      ("If missed", .text(ScheduleEditor.label(of: schedule.catchUp))),
+      (
+        "So far",
+        "\(schedule.runs.of("run")), \(schedule.skips.grouped) skipped, \(schedule.missed.grouped) missed"
+      ),
+      (
+        "Waiting their turn", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("due time"))
+      ),
+      ("At most", schedule.maxRuns == 0 ? nil : .text(schedule.maxRuns.of("run"))),
+      ("From", .time(schedule.startTime, zone: schedule.zone)),
+      ("Until", .time(schedule.endTime, zone: schedule.zone)),
+      ("Jitter", .span(schedule.jitter)), ("Spread", .span(schedule.spread)),
+      ("Labels", .labels(schedule.labels)),
+      ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),
+    ])
+  }
+}

@@ -1,0 +1,34 @@
+import GRPC
+import HTTPTypes
+import HummingbirdCore
+import Units
+
+/// The files of `Assets`, under an address that changes with their content, so that browsers keep them.
+enum Assets {
+  private static let version = String(
+    ContentHash(of: AssetFiles.all.flatMap(\.text.utf8)).description.prefix(12))
+
+  private static let bodies = Dictionary(
+    uniqueKeysWithValues: AssetFiles.all.map { ($0.name, Body(Bytes($0.text.utf8))) })
+
+  private static let types: [Substring?: String] = [
+    "css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8",
+    "svg": "image/svg+xml",
+  ]
+
+  static func link(_ name: String) -> Link { Link("-", "assets", version, name) }
+
+  /// Nil if the address is not that of a file. Behind one name, a node of another release may get the
+  /// request: it answers with its own file, which must not be kept.
+  static func response(to link: Link, _ headers: HTTPFields) -> Response? {
+    guard link.segments.count == 4, link.segments.starts(with: ["-", "assets"]),
+      let body = bodies[link.segments[3]],
+      let type = types[link.segments[3].split(separator: ".").last]
+    else { return nil }
+    var response = body.response(type: type, to: headers)
+    if link.segments[2] == version {
+      response.headers[.cacheControl] = "max-age=31536000, immutable"
+    }
+    return response
+  }
+}

@@ -1,0 +1,61 @@
+import GRPC
+import HTTPTypes
+import HummingbirdCore
+import NIOCore
+import Units
+
+/// The body of an answer, compressed once for all who get it.
+struct Body: Sendable {
+  private let plain: ByteBuffer
+  private let compressed: ByteBuffer?
+  let tag: String
+
+  /// - Parameter compresses: false for a page with a secret, which the compressed size would hint at.
+  init(_ bytes: Bytes, compresses: Bool = true) {
+    plain = ByteBuffer(bytes: bytes)
+    let isWorthIt = compresses && bytes.count >= Gzip.minimumSize
+    compressed = isWorthIt ? ByteBuffer(bytes: Gzip.compress(bytes)) : nil
+    tag = "W/\"\(bytes.count)-\(CRC32C(bytes).value)\""
+  }
+
+  func response(
+    type: String = "text/html; charset=utf-8", status: HTTPResponse.Status = .ok,
+    to request: HTTPFields
+  ) -> Response {
+    var headers: HTTPFields = [
+      .contentType: type, .vary: "Accept-Encoding", .cacheControl: "no-store",
+    ]
+    let accepted = request[.acceptEncoding]?.split { $0 == "," || $0 == " " } ?? []
+    guard let compressed, accepted.contains("gzip") else {
+      return Response(status: status, headers: headers, body: ResponseBody(byteBuffer: plain))
+    }
+    headers[.contentEncoding] = "gzip"
+    return Response(status: status, headers: headers, body: ResponseBody(byteBuffer: compressed))
+  }
+}
+
+extension Response {
+  /// After a POST, so that reloading the next page repeats nothing.
+  static func redirect(to link: Link, notice: String = "") -> Response {
+    var response = Response(status: .seeOther, headers: [.location: link.text])
+    if !notice.isEmpty { response.headers.append(Cookie.notice.set(notice)) }
+    return response
+  }
+
+  /// A file that the browser saves and never shows.
+  static func download(_ name: String, type: String, _ body: ResponseBody) -> Response {
+    let safe = String(
+      name.filter { $0.isASCII && ($0.isLetter || $0.isNumber || "._-".contains($0)) })
+    return Response(
+      status: .ok,
+      headers: [
+        .contentType: type, .contentDisposition: "attachment; filename=\"\(safe)\"",
+        .cacheControl: "no-store",
+      ], body: body)
+  }
+
+  static func download(_ name: String, _ bytes: Bytes) -> Response {
+    download(
+      name, type: "application/octet-stream", ResponseBody(byteBuffer: ByteBuffer(bytes: bytes)))
+  }
+}

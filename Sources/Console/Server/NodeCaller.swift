@@ -1,0 +1,51 @@
+import Client
+import GRPC
+import Gateway
+import Messages
+import Units
+
+/// Calls the node in a visitor's name.
+struct NodeCaller: Sendable {
+  let access: NodeAccess
+  var token: AccessToken?
+  /// Whether reads ask only for what this node knows.
+  var isStale = false
+
+  func options(isRead: Bool, within timeout: Timeout = .seconds(15)) -> CallOptions {
+    var options = CallOptions(gatewayRead: isRead)
+    options.timeout = timeout
+    if let token {
+      options.metadata.add("authorization", "Bearer " + token.secret, isVolatile: true)
+    }
+    if isRead, isStale { options.metadata.add("carillon-read", "stale") }
+    return options
+  }
+
+  func read<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
+    async throws -> Answer
+  {
+    try Answer(
+      decoding: await access.unary(method, request.encoded(), options(isRead: true)).message)
+  }
+
+  /// - Parameter form: identifies the form that was sent. The same form with the same content is
+  ///   carried out once, however often it arrives.
+  func write<Answer: WireMessage>(
+    _ method: Messages.Method, _ request: some WireMessage, form: String = ""
+  ) async throws -> Answer {
+    let message = request.encoded()
+    var options = options(isRead: false)
+    options.idempotencyKey =
+      form.isEmpty
+      ? Client.newIdempotencyKey()
+      : ContentHash(of: Bytes((form + method.path).utf8) + message).description
+    return try Answer(decoding: await access.unary(method, message, options).message)
+  }
+
+  /// Who the caller is, and the index of the last entry that the node has applied.
+  func identify(within timeout: Timeout) async throws -> (identity: WhoAmIResponse, index: String) {
+    let answer = try await access.unary(
+      Methods.AccessService.whoAmI, [], options(isRead: true, within: timeout))
+    return (try WhoAmIResponse(decoding: answer.message), answer.trailers["carillon-index"] ?? "")
+  }
+}

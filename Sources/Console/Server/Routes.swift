@@ -1,0 +1,101 @@
+import HummingbirdCore
+
+/// Every address of the console. `*` stands for a name or an id; `-` is neither.
+enum Routes {
+  enum Handler: Sendable {
+    case page(@Sendable (Visit) async throws -> Page)
+    /// GET shows it and changes nothing; POST carries it out.
+    case form(@Sendable (Visit) async throws -> Form)
+    /// A stream, a file or a part of a page.
+    case data(@Sendable (Visit) async throws -> Response)
+    /// A POST whose body is a file.
+    case upload(@Sendable (Visit, Request) async throws -> Response)
+  }
+
+  private static let all: [(String, Handler)] = [
+    ("", .page(OverviewPage.render)),
+    ("search", .page(SearchPage.render)),
+    ("executions", .page(ExecutionsPage.render)),
+    ("executions/-/requeue", .form(BulkForms.requeue)),
+    ("executions/-/cancel", .form(BulkForms.cancel)),
+    ("executions/-/discard", .form(BulkForms.discard)),
+    ("executions/*", .page(ExecutionPage.render)),
+    ("executions/*/payload", .data(ExecutionPage.payload)),
+    ("executions/*/result", .data(ExecutionPage.result)),
+    ("executions/*/log", .data(LogRequests.download)),
+    ("executions/*/log/earlier", .data(LogRequests.earlier)),
+    ("executions/*/log/follow", .data(LogRequests.follow)),
+    ("executions/*/requeue", .form(ExecutionForms.requeue)),
+    ("executions/*/cancel", .form(ExecutionForms.cancel)),
+    ("executions/*/delete", .form(ExecutionForms.delete)),
+    ("operations", .page(OperationPages.list)),
+    ("operations/*", .page(OperationPages.one)),
+    ("operations/*/stop", .form(OperationPages.stop)),
+    ("jobs", .page(JobPages.list)),
+    ("jobs/-/new", .form(JobEditor.create)),
+    ("jobs/*", .page(JobPages.one)),
+    ("jobs/*/edit", .form(JobEditor.edit)),
+    ("jobs/*/run", .form(JobForms.run)),
+    ("jobs/*/enable", .form(JobForms.enable)),
+    ("jobs/*/disable", .form(JobForms.disable)),
+    ("jobs/*/delete", .form(JobForms.delete)),
+    ("schedules", .page(SchedulesPage.render)),
+    ("schedules/-/coming", .page(ForecastPage.render)),
+    ("schedules/-/new", .form(ScheduleEditor.create)),
+    ("schedules/*/*", .page(SchedulePage.render)),
+    ("schedules/*/*/edit", .form(ScheduleEditor.edit)),
+    ("schedules/*/*/pause", .form(ScheduleForms.pause)),
+    ("schedules/*/*/resume", .form(ScheduleForms.resume)),
+    ("schedules/*/*/trigger", .form(ScheduleForms.trigger)),
+    ("schedules/*/*/skip", .form(ScheduleForms.skip)),
+    ("schedules/*/*/backfill", .form(ScheduleForms.backfill)),
+    ("schedules/*/*/delete", .form(ScheduleForms.delete)),
+    ("events", .page(EventsPage.render)),
+    ("events/-/follow", .data(EventsPage.follow)),
+    ("events/-/publish", .form(EventPage.publish)),
+    ("events/*", .page(EventPage.render)),
+    ("events/*/payload", .data(EventPage.payload)),
+    ("queues", .page(QueuePages.list)),
+    ("queues/*", .page(QueuePages.one)),
+    ("queues/*/edit", .form(QueueForms.edit)),
+    ("queues/*/pause", .form(QueueForms.pause)),
+    ("queues/*/resume", .form(QueueForms.resume)),
+    ("queues/*/purge", .form(BulkForms.purge)),
+    ("queues/*/reprioritize", .form(BulkForms.reprioritize)),
+    ("freezes", .page(FreezePages.list)),
+    ("freezes/-/new", .form(FreezePages.freeze)),
+    ("freezes/*/unfreeze", .form(FreezePages.unfreeze)),
+    ("workers", .page(WorkerPages.list)),
+    ("workers/*/drain", .form(WorkerPages.drain)),
+    ("workers/*/resume", .form(WorkerPages.resume)),
+    ("modules", .page(ModulePages.list)),
+    ("modules/-/apply", .form(ModuleUpload.apply)),
+    ("modules/-/upload", .upload(ModuleUpload.receive)),
+    ("modules/*", .page(ModulePages.one)),
+    ("modules/*/enable", .form(ModuleForms.enable)),
+    ("modules/*/disable", .form(ModuleForms.disable)),
+    ("modules/*/rollback", .form(ModuleForms.rollBack)),
+    ("modules/*/delete", .form(ModuleForms.delete)),
+    ("cluster", .page(ClusterPage.render)),
+    ("cluster/members/-/add", .form(MemberForms.add)),
+    ("cluster/members/*/lead", .form(MemberForms.transfer)),
+    ("cluster/members/*/promote", .form(MemberForms.promote)),
+    ("cluster/members/*/remove", .form(MemberForms.remove)),
+    ("cluster/access", .page(AccessPages.access)),
+    ("cluster/access/grant", .form(AccessForms.grant)),
+    ("cluster/access/tokens/*/revoke", .form(AccessForms.revoke)),
+    ("cluster/access/bindings/*/remove", .form(AccessForms.unbind)),
+    ("cluster/audit", .page(AccessPages.audit)),
+  ]
+
+  private static let patterns = all.map { ($0.split(separator: "/").map(String.init), $1) }
+
+  static func find(_ path: [String]) -> (handler: Handler, names: [String])? {
+    for (pattern, handler) in patterns where pattern.count == path.count {
+      let pairs = zip(pattern, path)
+      guard pairs.allSatisfy({ $0 == $1 || $0 == "*" && $1 != "-" }) else { continue }
+      return (handler, pairs.filter { $0.0 == "*" }.map(\.1))
+    }
+    return nil
+  }
+}

@@ -1,0 +1,75 @@
+import Gateway
+import HTTPTypes
+import HummingbirdCore
+import Messages
+import Units
+
+/// Puts pages into their frame, and shares refreshed ones between those who may see the same.
+final class Views: Sendable {
+  static let refreshHeader = HTTPField.Name.named("Carillon-Refresh")
+
+  private let refreshed = SharedResults<Body>(fresh: .seconds(1), unchanged: .seconds(3), most: 256)
+  private let statuses = SharedResults<ClusterStatus>(
+    fresh: .seconds(1), unchanged: .seconds(2), most: 256)
+
+  func complete(_ visit: Visit, _ admitted: Admission.Admitted) -> Visit {
+    var visit = visit
+    (visit.identity, visit.node) = (admitted.identity, admitted.node)
+    let (key, index, node) = (visit.rights, admitted.index, admitted.node)
+    visit.status = { [statuses] in
+      try await statuses.value(key, at: .now, index: index) {
+        try await node.read(Methods.ClusterService.getStatus, GetStatusRequest())
+      }
+    }
+    return visit
+  }
+
+  /// A whole page. It is never shared, so that people see what they have just done.
+  func show(_ visit: Visit, _ headers: HTTPFields, _ render: () async throws -> Page) async throws
+    -> Response
+  {
+    var page: Page
+    do {
+      page = try await render()
+    } catch {
+      let problem = try HTTPProblem(any: error)
+      page = Page(problem.failure, problem.status)
+    }
+    // Otherwise the first refresh could go back in time.
+    refreshed.forget(Views.key(visit))
+    let notice = Cookie.notice.value(in: headers)
+    let document = page.document(for: visit, strip: await Views.strip(visit), notice: notice ?? "")
+    var response = Body(document.bytes, compresses: visit.purpose == .view)
+      .response(status: page.status, to: headers)
+    if notice != nil { response.headers.append(Cookie.notice.set(nil)) }
+    return response
+  }
+
+  /// The parts of a page that change, or 304.
+  func refresh(
+    _ visit: Visit, at index: String, _ headers: HTTPFields,
+    _ render: @escaping @Sendable () async throws -> (Page, Visit)
+  ) async throws -> Response {
+    let body = try await refreshed.value(Views.key(visit), at: .now, index: index) {
+      let (page, visit) = try await render()
+      return Body((await Views.strip(visit) + page.main).bytes)
+    }
+    var response =
+      headers[.ifNoneMatch] == body.tag
+      ? Response(status: .notModified) : body.response(to: headers)
+    response.headers[.eTag] = body.tag
+    return response
+  }
+
+  /// After a change, which has to show at once.
+  func forgetAll() {
+    refreshed.forgetAll()
+    statuses.forgetAll()
+  }
+
+  private static func key(_ visit: Visit) -> String { visit.here.text + " " + visit.rights }
+
+  private static func strip(_ visit: Visit) async -> HTML {
+    StatusStrip.html(visit.may(.viewer) ? try? await visit.status() : nil, visit)
+  }
+}

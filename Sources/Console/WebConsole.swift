@@ -1,0 +1,216 @@
+package import Gateway
+import HTTPTypes
+package import HummingbirdCore
+import Messages
+import Units
+
+/// The web console: takes the requests outside `/api/`, lets visitors in, and hands them to a page.
+package final class WebConsole: Pages {
+  private static let policy = """
+    default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; \
+    form-action 'self'; base-uri 'none'; frame-ancestors 'none'; require-trusted-types-for 'script'; \
+    trusted-types carillon
+    """
+
+  private let admission = Admission()
+  private let views = Views()
+
+  package init() {}
+
+  package func respond(to request: Request, _ access: NodeAccess) async throws -> Response {
+    var response: Response
+    do {
+      response = try await answer(request, access)
+    } catch {
+      let problem = try HTTPProblem(any: error)
+      let page = Page(problem.failure, problem.status)
+      response = Body(page.bareDocument.bytes).response(status: page.status, to: request.headers)
+      // The body of a POST may be unread.
+      if request.method == .post { response.headers[.connection] = "close" }
+    }
+    response.headers[.contentSecurityPolicy] = WebConsole.policy
+    // Under `no-referrer`, browsers send forms with `Origin: null`, which the gateway refuses.
+    response.headers[.named("Referrer-Policy")] = "same-origin"
+    return response
+  }
+
+  package func refusal(_ problem: HTTPProblem) -> Response {
+    let page = Page(
+      problem.failure, problem.status,
+      more: "<p>Nothing was done. Open the console at its own address, and do it there.</p>")
+    var response = Body(page.plainDocument.bytes).response(status: page.status, to: HTTPFields())
+    response.headers[.contentSecurityPolicy] =
+      "default-src 'none'; img-src data:; frame-ancestors 'none'"
+    return response
+  }
+
+  private func answer(_ request: Request, _ access: NodeAccess) async throws -> Response {
+    let here = try Link(target: request.head.path ?? "/")
+    let isPost = request.method == .post
+    guard isPost || request.head.isRead else { throw WebConsole.notAllowed(request) }
+    if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
+    let route = Routes.find(here.segments)
+    let token = Cookie.session.value(in: request.headers).flatMap { try? AccessToken(checking: $0) }
+    var visit = Visit(
+      here: here, names: route?.names ?? [], input: here.query,
+      node: NodeCaller(access: access, token: token))
+
+    switch route?.handler {
+    case .upload(let receive) where isPost:
+      guard let visit = try await admit(visit) else { throw WebConsole.signedOut }
+      return try await receive(visit, request)
+    case .data(let respond) where !isPost:
+      guard let visit = try await admit(visit) else { return WebConsole.toSignIn(here) }
+      return try await respond(visit)
+    case .form(let make) where isPost:
+      visit.input = try await WebConsole.fields(of: request, here, access)
+      return try await post(make, visit, request.headers)
+    case .page(let render) where request.headers.contains(Views.refreshHeader) && !isPost:
+      return try await refresh(render, visit, request.headers)
+    case nil where here.segments == Link.signIn.segments:
+      if isPost { visit.input = try await WebConsole.fields(of: request, here, access) }
+      return try await signIn(visit, isPost: isPost, request.headers)
+    case nil where here.segments == ["sign-out"] && isPost: return try await signOut(visit)
+    default:
+      guard !isPost else { throw WebConsole.notAllowed(request) }
+      guard let visit = try await admit(visit) else { return WebConsole.toSignIn(here) }
+      return try await views.show(visit, request.headers) {
+        switch route?.handler {
+        case .page(let render): return try await render(visit)
+        case .form(let make): return try await make(visit).page()
+        default: throw Failure(.notFound, .notFound, "there is no page at this address")
+        }
+      }
+    }
+  }
+
+  /// The visit with its visitor; nil if that one has to sign in.
+  private func admit(_ visit: Visit) async throws -> Visit? {
+    try await admission.admit(visit.node).map { views.complete(visit, $0) }
+  }
+
+  private func refresh(
+    _ render: @escaping @Sendable (Visit) async throws -> Page, _ visit: Visit,
+    _ headers: HTTPFields
+  ) async throws -> Response {
+    guard let local = try await admission.admitLocally(visit.node) else {
+      throw WebConsole.signedOut
+    }
+    return try await views.refresh(views.complete(visit, local), at: local.index, headers) {
+      guard var visit = try await self.admit(visit) else { throw WebConsole.signedOut }
+      visit.purpose = .refresh
+      return (try await render(visit), visit)
+    }
+  }
+
+  private func post(
+    _ make: @Sendable (Visit) async throws -> Form, _ visit: Visit, _ headers: HTTPFields
+  ) async throws -> Response {
+    var visit = visit
+    visit.purpose = visit.input.value(Form.previewName) == nil ? .submit : .preview
+    var session: AccessToken?
+    var problem: Failure?
+    // The form went through the sign-in page. It is shown again, and not carried out unseen.
+    if let typed = visit.input.value(SignIn.tokenName) {
+      visit.input.set(SignIn.tokenName, nil)
+      visit.purpose = .preview
+      do {
+        session = try await SignIn.exchange(typed, visit.node.access)
+      } catch {
+        problem = try HTTPProblem(any: error).failure
+      }
+      visit.node.token = session
+    }
+    let admitted: Visit?
+    do {
+      admitted = try await admit(visit)
+    } catch {
+      return WebConsole.bare(Form.kept(visit, after: try HTTPProblem(any: error)), headers)
+    }
+    guard let admitted else {
+      var page = SignIn.page(action: visit.here, kept: visit.input, problem: problem)
+      page.status = .forbidden
+      return WebConsole.bare(page, headers)
+    }
+    var response: Response
+    let outcome = try await Form.handle(make, admitted)
+    if admitted.purpose == .submit { views.forgetAll() }
+    switch outcome {
+    case .done(let notice, let next): response = .redirect(to: next, notice: notice)
+    case .show(let page): response = try await views.show(admitted, headers) { page }
+    }
+    if let session { response.headers.append(Cookie.session.set(session.secret)) }
+    return response
+  }
+
+  private func signIn(_ visit: Visit, isPost: Bool, _ headers: HTTPFields) async throws -> Response
+  {
+    let next = SignIn.next(visit.input)
+    let action = Link.signIn.with("next", next == .overview ? "" : next.text)
+    guard isPost else {
+      // Somebody who is signed in gets the page too: its address may hold a ticket for another principal.
+      let isOpen = try await admit(visit)?.identity.accessEnabled == false
+      return isOpen ? .redirect(to: next) : WebConsole.bare(SignIn.page(action: action), headers)
+    }
+    do {
+      let token = try await SignIn.exchange(visit.input[SignIn.tokenName], visit.node.access)
+      var response = Response.redirect(to: next)
+      response.headers.append(Cookie.session.set(token.secret))
+      return response
+    } catch {
+      var page = SignIn.page(action: action, problem: try HTTPProblem(any: error).failure)
+      page.status = .forbidden
+      return WebConsole.bare(page, headers)
+    }
+  }
+
+  private func signOut(_ visit: Visit) async throws -> Response {
+    var response = Response.redirect(to: .signIn)
+    do {
+      if visit.node.token != nil { try await visit.perform(Methods.AccessService.signOut, Empty()) }
+    } catch let problem as HTTPProblem where problem.failure.code != .unauthenticated {
+      let more: HTML = "<p>This browser has forgotten its token, but the token is not revoked.</p>"
+      response = WebConsole.bare(Page(problem.failure, problem.status, more: more), HTTPFields())
+    } catch is HTTPProblem {
+      // The session had ended already.
+    }
+    response.headers.append(Cookie.session.set(nil))
+    return response
+  }
+
+  private static func fields(of request: Request, _ here: Link, _ access: NodeAccess) async throws
+    -> Parameters
+  {
+    let type = request.headers[.contentType]?.lowercased() ?? ""
+    guard type.hasPrefix("application/x-www-form-urlencoded") else {
+      throw HTTPProblem(
+        .unsupportedMediaType, .field("Content-Type", .fieldInvalid, "this address takes a form"))
+    }
+    return try await access.withBody(of: request) { body in
+      var input = here.query
+      for pair in Parameters(try RequestTarget.parameters(body[...])).pairs {
+        input.set(pair.name, pair.value)
+      }
+      return input
+    }
+  }
+
+  private static func bare(_ page: Page, _ headers: HTTPFields) -> Response {
+    Body(page.bareDocument.bytes, compresses: false).response(status: page.status, to: headers)
+  }
+
+  private static func toSignIn(_ here: Link) -> Response {
+    .redirect(to: Link.signIn.with("next", here == .overview ? "" : here.text))
+  }
+
+  private static let signedOut = HTTPProblem(
+    .unauthorized,
+    Failure(.unauthenticated, .permissionDenied, "your session has ended: sign in again"))
+
+  private static func notAllowed(_ request: Request) -> HTTPProblem {
+    HTTPProblem(
+      .methodNotAllowed,
+      Failure(
+        .unimplemented, .unimplemented, "this address does not take \(request.method.rawValue)"))
+  }
+}
