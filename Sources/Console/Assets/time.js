@@ -16,7 +16,7 @@ function partsOf(date, timeZone) {
 // `02:30:12` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them.
 export function timeText(date, zone, now = new Date()) {
   const [at, today] = [partsOf(date, zone), partsOf(now, zone)];
-  const clock = `${at.hour}:${at.minute}${at.second === "00" ? "" : `:${at.second}`}`;
+  const clock = `${at.hour}:${at.minute}${date % 60000 ? `:${at.second}` : ""}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (zone ? ` ${at.timeZoneName}` : "");

@@ -21,6 +21,18 @@ struct Command: Sendable {
     values.reduce(self) { $0.option(name, $1) }
   }
 
+  /// An option for each field that was changed, also to nothing.
+  func options(changedIn values: FormValues, _ names: KeyValuePairs<String, StaticString>)
+    -> Command
+  {
+    let changed = values.changed
+    return names.filter { changed.contains($0.key) }.reduce(self) { command, pair in
+      let value = values.text(pair.key)
+      guard value.isEmpty else { return command.option(pair.value, value) }
+      return command.adding("--\(pair.value) " + (values.isNumber(pair.key) ? "0" : "''"))
+    }
+  }
+
   func flag(_ name: StaticString, if isSet: Bool = true) -> Command {
     isSet ? adding("--\(name)") : self
   }

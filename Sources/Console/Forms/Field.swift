@@ -100,7 +100,8 @@ struct Field: Sendable {
       control = "<select \(attributes)>\(options)</select>"
     case .moment:
       control = """
-        <div><input type="datetime-local" step="1" \(attributes) value="\(value: value)"> <span>UTC</span>\
+        <div><input type="datetime-local" step="1" \(attributes) value="\(value: value)"> \
+        <span>UTC</span>\
         <input type="hidden" name="\(name).offset" value="\(value: offset)"></div>
         """
     }

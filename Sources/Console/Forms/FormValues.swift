@@ -49,6 +49,10 @@ struct FormValues: Sendable {
 
   func text(_ name: String) -> String { self[name].trimmed }
 
+  func isNumber(_ name: String) -> Bool {
+    if case .number? = fields.first(where: { $0.name == name })?.kind { true } else { false }
+  }
+
   func flag(_ name: String) -> Bool { self[name] == "true" }
 
   func bytes(_ name: String) -> Bytes { text(name).isEmpty ? [] : Bytes(self[name].utf8) }

@@ -27,7 +27,7 @@ enum AssetFiles {
 .running { --tone: var(--link) }
 .waiting, .warning, .paused { --tone: var(--waiting) }
 .failed { --tone: var(--failed) }
-.quiet { --tone: var(--muted) }
+.quiet, .coming { --tone: var(--muted) }
 
 /* Text */
 * { box-sizing: border-box }
@@ -105,7 +105,7 @@ section > .heading { margin-bottom: 4px }
   font-size: 12px; font-weight: 600; white-space: nowrap;
 }
 .badge.failed { padding: 0 6px 0 4px; border-radius: 4px; background: var(--failed); color: var(--page) }
-.badge svg {
+.badge svg, .narrow > svg {
   flex: none; width: 12px; height: 12px; fill: none; stroke: currentColor; stroke-width: 1.6;
   stroke-linecap: round; stroke-linejoin: round; align-self: center;
 }
@@ -179,6 +179,9 @@ td.wide { padding-block: 2px }
 :is(th, td).actions { display: table-cell; text-align: right }
 td.actions > * { display: inline-block; margin-left: 4px }
 td :is(button, .button) { min-height: 24px; padding: 1px 8px; font-size: 12px }
+.narrow { display: inline-block; padding: 2px 6px; color: var(--muted) }
+@media (hover: hover) { tr:not(:hover, :focus-within) .narrow { opacity: 0 } }
+#events td.wide { max-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
 .arrivals { position: absolute; top: 0; right: 0; min-height: 26px; padding-block: 2px }
 
 /* Controls */
@@ -200,7 +203,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 .filter { display: flex; flex-wrap: wrap; align-items: center; gap: 8px; margin: 12px 0 }
 .filter > input { flex: 1 1 140px; min-width: 0; font-family: var(--mono); font-size: 12px }
 .form { display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; max-width: 640px }
-.form.narrow { max-width: 400px; margin: 48px auto }
+.form.slim { max-width: 400px; margin: 48px auto }
 .form .callout, .form details { margin: 0 }
 .form .actions { gap: 16px }
 .form details .field { margin-top: 12px }
@@ -272,6 +275,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td:not(.wide, .actions) { max-width: 100% }
   td:empty { display: none }
   td.wide { order: 1; width: auto; flex: 1 1 60% }
+  #events td.wide { max-width: 100% }
   td.actions { order: 2; margin-left: auto }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
   .arrivals { position: static; margin-bottom: 8px }
@@ -957,7 +961,7 @@ function partsOf(date, timeZone) {
 // `02:30:12` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them.
 export function timeText(date, zone, now = new Date()) {
   const [at, today] = [partsOf(date, zone), partsOf(now, zone)];
-  const clock = `${at.hour}:${at.minute}${at.second === "00" ? "" : `:${at.second}`}`;
+  const clock = `${at.hour}:${at.minute}${date % 60000 ? `:${at.second}` : ""}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (zone ? ` ${at.timeZoneName}` : "");

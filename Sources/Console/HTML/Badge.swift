@@ -3,7 +3,7 @@ import Messages
 /// A state as a shape and a word, so that colour is never the only sign.
 enum Badge {
   enum Look: String, CaseIterable {
-    case done, running, waiting, failed, warning, quiet, paused
+    case done, running, waiting, coming, failed, warning, quiet, paused
   }
 
   static func html(_ word: String, _ look: Look) -> HTML {
@@ -37,8 +37,10 @@ enum Badge {
     <symbol id="i-done" viewBox="0 0 12 12"><path d="M2 6.5 5 9.5 10.5 3"/></symbol>\
     <symbol id="i-running" viewBox="0 0 12 12"><path d="M3 2v8l7-4z"/></symbol>\
     <symbol id="i-waiting" viewBox="0 0 12 12"><circle cx="6" cy="6" r="4"/></symbol>\
+    <symbol id="i-coming" viewBox="0 0 12 12"><path d="m4 2 4 4-4 4"/></symbol>\
     <symbol id="i-failed" viewBox="0 0 12 12"><path d="m2.5 2.5 7 7m0-7-7 7"/></symbol>\
     <symbol id="i-warning" viewBox="0 0 12 12"><path d="M6 1.5 11 10H1z"/></symbol>\
+    <symbol id="i-only" viewBox="0 0 12 12"><path d="M1 2h10L7 6.5V10L5 9V6.5z"/></symbol>\
     <symbol id="i-quiet" viewBox="0 0 12 12"><path d="M2 6h8"/></symbol>\
     <symbol id="i-paused" viewBox="0 0 12 12"><path d="M4 2v8m4-8v8"/></symbol></svg>
     """

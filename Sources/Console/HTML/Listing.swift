@@ -36,6 +36,13 @@ struct Listing {
     }
   }
 
+  /// The API lists the newest first. A list that is complete on one page reads better by name.
+  func sorted<Record>(_ records: [Record], more next: String, by name: (Record) -> String)
+    -> [Record]
+  {
+    pageToken.isEmpty && next.isEmpty ? records.sorted { name($0) < name($1) } : records
+  }
+
   func box(example: String) -> HTML {
     let kept = here.query.pairs.filter { $0.name != "filter" && $0.name != "page" }
     let state: HTML = isRefused ? #" aria-invalid="true" aria-describedby="filter-problem""# : ""

@@ -60,6 +60,7 @@ struct OutcomeChart {
       bars[min(count - 1, Int((time - start).microseconds / step.microseconds))].add(minute)
       total.add(minute)
     }
+    guard total.all > 0 else { return #"<p class="empty">Nothing has ended in this time.</p>"# }
     let most = max(1, bars.map(\.all).max() ?? 0)
     let shapes = bars.indices.filter { bars[$0].all > 0 }.map { shape(bars[$0], $0, most, scope) }
     func sum(_ count: UInt64, _ look: String, _ word: String, _ state: String) -> HTML {
@@ -76,7 +77,7 @@ struct OutcomeChart {
     return """
       <svg class="chart" viewBox="0 0 \(count * 10) \(OutcomeChart.height)" preserveAspectRatio="none" \
       aria-hidden="true">\(shapes)</svg><p class="axis">\(HTML.time(start))\
-      <span>\(if: total.all > 0, "highest \(most.grouped)")</span><span>now</span></p>\
+      <span>highest \(most.grouped)</span><span>now</span></p>\
       <p class="keys">\(sums)</p>
       """
   }

@@ -20,6 +20,11 @@ extension HTML {
       """
   }
 
+  /// A record's kind or name, with its id.
+  static func title(_ name: String, _ target: Link, id: String) -> HTML {
+    #"\#(link(name, target)) <span class="id muted">\#(id)</span>"#
+  }
+
   static func columns(_ parts: HTML...) -> HTML { #"<div class="columns">\#(parts)</div>"# }
 
   /// Names and values; those without a value are left out.
@@ -74,7 +79,7 @@ extension HTML {
   /// `by night-shift, 02:10: until the disk is replaced`.
   static func author(of pause: Pause?) -> HTML {
     guard let pause else { return "" }
-    let who: HTML = pause.author.isEmpty ? "" : "by \(excerpt(pause.author))"
+    let who: HTML = ["", "anonymous"].contains(pause.author) ? "" : "by \(excerpt(pause.author))"
     let when = HTML([who, time(pause.startTime)], separator: ", ")
     return HTML([when, excerpt(pause.note, bytes: 400)], separator: ": ")
   }

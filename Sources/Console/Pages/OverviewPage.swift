@@ -125,14 +125,21 @@ enum OverviewPage {
   }
 
   private static func next(_ visit: Visit) async throws -> HTML {
-    let forecast: ForecastResponse? = try await visit.readIfServed(
-      Methods.ScheduleService.forecast, ForecastRequest(pageSize: 40))
-    var (table, seen) = (Table("next", ["Due", .init("Schedule", .wide)]), Set<[String]>())
-    for item in forecast?.items ?? []
-    where seen.count < 5 && seen.insert([item.job, item.schedule]).inserted {
+    var firsts: [ForecastResponse.Item] = []
+    for _ in 0..<3 where firsts.count < 5 {
+      let forecast: ForecastResponse? = try await visit.readIfServed(
+        Methods.ScheduleService.forecast,
+        ForecastRequest(filter: FilterText.all(firsts.map(\.others)), pageSize: 20))
+      for item in forecast?.items ?? []
+      where !firsts.contains(where: { $0.schedule == item.schedule }) {
+        firsts.append(item)
+      }
+      if forecast?.nextPageToken.isEmpty != false { break }
+    }
+    var table = Table("next", ["Due", .init("Schedule", .wide)])
+    for item in firsts.prefix(5) {
       table.add(
-        "\(item.job)/\(item.schedule)",
-        [.time(item.dueTime), .line(item.link, .muted(.excerpt(item.note)))])
+        item.schedule, [.time(item.dueTime), .line(item.link, .muted(.excerpt(item.note)))])
     }
     return .section(
       "Next", aside: .link("Next 24 hours", .forecast),

@@ -38,7 +38,7 @@ enum SignIn {
       : "Your session has ended, so nothing was done. Sign in, and the form comes back as you filled it."
     let fields = kept?.pairs.filter { $0.name != tokenName } ?? []
     let form: HTML = """
-      <form class="form narrow" method="post" action="\(action)" data-sign-in>\(Form.hidden(fields))\
+      <form class="form slim" method="post" action="\(action)" data-sign-in>\(Form.hidden(fields))\
       <h1>Sign in</h1><p>\(why)</p>\(problem.map(Form.alert))\
       <div class="field"><label for="token">Token</label><input id="token" name="\(tokenName)" \
       type="password" autocomplete="current-password" placeholder="cl_…" required autofocus>\

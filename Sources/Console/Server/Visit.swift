@@ -65,7 +65,7 @@ struct Visit: Sendable {
   func write<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer
   {
-    try await node.write(method, request, form: input[Form.keyName])
+    try await node.write(method, request, form: purpose == .submit ? input[Form.keyName] : "")
   }
 
   /// A write whose answer says nothing new.

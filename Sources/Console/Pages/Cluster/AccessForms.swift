@@ -43,7 +43,8 @@ enum AccessForms {
       let shown: HTML = """
         <div class="form"><h1>The token of \(binding.principal)</h1>\
         <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
-        <pre class="command" id="secret">\(token.secret)</pre><p>\(HTML.link("Back to Access", .access))</p></div>
+        <pre class="command" id="secret">\(token.secret)</pre>\
+        <p>\(HTML.link("Back to Access", .access))</p></div>
         """
       return .show(Page("New token", refresh: 0, [shown]))
     }

@@ -83,7 +83,7 @@ enum ClusterPage {
       member.draining ? "is stopping" : nil,
       member.snapshotPercent > 0 ? "gets a snapshot, \(member.snapshotPercent) %" : nil,
       member.workers > 0
-        ? .muted("\(member.workersBusy) of \(member.workers.of("slot")) busy") : nil)
+        ? .muted(.text(member.workers.of("worker slot"))) : nil)
   }
 
   private static func actions(_ member: ClusterMember, _ visit: Visit) -> HTML {

@@ -71,7 +71,7 @@ enum MemberForms {
       return """
         <p>Afterwards the cluster has \(voters.count.of("voter")), and may lose \
         <b>\(spare == 0 ? "none" : String(spare))</b>.</p>\
-        \(if: visit.name == status.node, "<p>This node serves this page. Go on at another one's console.</p>")
+        \(if: visit.name == status.node, "<p>It serves this page: go on at another node.</p>")
         """
     }
     return form.submits("Remove", done: "\(visit.name) is removed.") { values in

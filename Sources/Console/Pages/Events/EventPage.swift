@@ -11,7 +11,7 @@ enum EventPage {
       event.name, refresh: 2,
       [
         .heading(
-          #"\#(HTML.link(event.name, all.with("name", event.name))) <span class="id muted">\#(event.id)</span>"#,
+          .title(event.name, all.with("name", event.name), id: event.id),
           about: .line(.time(event.time), "offset \(event.offset.grouped)")),
         .warnings(event.stoppedListeners),
         .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),

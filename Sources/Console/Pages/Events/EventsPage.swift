@@ -86,7 +86,9 @@ enum EventsPage {
 
   private static func box(_ wanted: EventFilter) -> HTML {
     func field(_ name: String, _ label: String, _ value: String, _ example: String) -> HTML {
-      #"<input name="\#(name)" aria-label="\#(label)" placeholder="\#(example)" value="\#(value: value)">"#
+      """
+      <input name="\(name)" aria-label="\(label)" placeholder="\(example)" value="\(value: value)">
+      """
     }
     return """
       <form class="filter" action="\(Link.events)">\

@@ -7,10 +7,18 @@ enum Trace {
   static func html(of id: String, _ visit: Visit) async throws -> HTML {
     let trace: TraceEventResponse? = try await visit.readIfServed(
       Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
-    guard let trace, trace.nodes.count > 1 else { return "" }
+    // That an execution has started or ended, its own step says.
+    let parents = Set(trace?.nodes.map(\.parent) ?? [])
+    let nodes = (trace?.nodes ?? []).filter { node in
+      guard case .event(let event) = node.kind, event.name.hasPrefix("execution.") else {
+        return true
+      }
+      return node.id == id || parents.contains(node.id)
+    }
+    guard let trace, nodes.count > 1 else { return "" }
     let more: HTML =
       "<p>\(HTML.muted("\(trace.more.grouped) more. A step further down shows its own."))</p>"
-    return #"<div class="tree">\#(tree(trace.nodes, around: id))</div>\#(if: trace.more > 0, more)"#
+    return #"<div class="tree">\#(tree(nodes, around: id))</div>\#(if: trace.more > 0, more)"#
   }
 
   /// Parents come before their children, so the nodes are taken from the end: no recursion, no cycle.
@@ -33,7 +41,10 @@ enum Trace {
   private static func step(_ node: TraceEventResponse.Node) -> HTML {
     switch node.kind {
     case .event(let event) where !event.name.isEmpty:
-      "\(HTML.muted("event")) \(HTML.link(event.name, .event(node.id))) \(HTML.muted(.excerpt(event.key)))"
+      """
+      \(HTML.muted("event")) \(HTML.link(event.name, .event(node.id))) \
+      \(HTML.muted(.excerpt(event.key)))
+      """
     case .execution(let execution) where !execution.job.isEmpty:
       """
       \(Badge.html(state: execution.state)) \(HTML.link(execution.job, .execution(node.id))) \

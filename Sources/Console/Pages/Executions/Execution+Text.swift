@@ -37,7 +37,7 @@ extension Execution {
     case .requeue: return "requeue of \(HTML.execution(requeuedFrom))"
     case .event: return "event \(HTML.id(causation, .event(causation)))"
     case .handler: return "execution \(HTML.execution(causation))"
-    default: return creator.isEmpty ? "a call" : .excerpt(creator)
+    default: return creator.isEmpty || creator == "anonymous" ? "a call" : .excerpt(creator)
     }
   }
 }

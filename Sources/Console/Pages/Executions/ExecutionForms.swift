@@ -12,18 +12,17 @@ enum ExecutionForms {
     ]
     if let stored { fields.insert(Field("payload", "Payload", .lines(8), stored), at: 0) }
     var form = Form("Requeue \(execution.job)", fields, visit, back: .execution(execution.id))
+    let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
       A new execution gets all its tries. \(HTML.execution(execution.id)) stays as it ended.\
-      \(if: !execution.requeuedAs.isEmpty, " It was requeued before, as \(HTML.execution(execution.requeuedAs)).")\
+      \(if: !earlier.isEmpty, " It was requeued before, as \(earlier).")\
       \(if: stored == nil, " Its payload is too large to edit here, or is no text.")
       """
     let isEdited = form.values.changed.contains("payload")
     form.preview = isEdited ? Payload.difference(from: stored ?? "", to: form["payload"]) : ""
     form.command =
-      isEdited
-      ? Command("execution run", execution.job).option("payload", form["payload"])
-      : Command("execution requeue", execution.id)
-        .flag("keep-definition", if: form.values.flag("keep_definition"))
+      Command("execution requeue", execution.id).option("payload", isEdited ? form["payload"] : "")
+      .flag("keep-definition", if: form.values.flag("keep_definition"))
     return form.submits("Requeue") { values in
       var request = RequeueExecutionsRequest(
         selection: Selection(ids: [execution.id]), keepDefinition: values.flag("keep_definition"))

@@ -16,9 +16,7 @@ enum ExecutionPage {
     } else {
       actions.insert(visit.button("Cancel…", link / "cancel"), at: 0)
     }
-    let title: HTML = """
-      \(HTML.link(execution.job, .job(execution.job))) <span class="id muted">\(execution.id)</span>
-      """
+    let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
       "\(execution.job) \(execution.state.word)", refresh: execution.state.hasEnded ? 5 : 1,
       [
@@ -43,8 +41,10 @@ enum ExecutionPage {
 
   static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
     let age = HTML.span(execution.age(at: now))
+    // The number of attempts says that.
+    let cause = execution.endReason == "OUT_OF_RETRIES" ? "" : execution.endReason
     let reason = HTML(
-      [.code(execution.endReason), .excerpt(execution.error, bytes: 2_000)], separator: " ")
+      [.code(cause), .excerpt(execution.error, bytes: 2_000)], separator: " ")
     let tries =
       execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
     let sentence: HTML =

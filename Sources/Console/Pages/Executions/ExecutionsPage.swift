@@ -56,7 +56,13 @@ enum ExecutionsPage {
         execution.attempt > 1 ? "\(execution.attempt)" : .muted("\(execution.attempt)"),
         .time(execution.createTime), .span(execution.age(at: visit.now)),
       ]
-      if showsJob { cells.insert(.link(execution.job, narrowed("job", execution.job)), at: 1) }
+      if showsJob {
+        let only: HTML = """
+          <a class="narrow" href="\(narrowed("job", execution.job))" title="Only this job" \
+          aria-label="Only \(execution.job)"><svg aria-hidden="true"><use href="#i-only"/></svg></a>
+          """
+        cells.insert("\(HTML.link(execution.job, .execution(execution.id))) \(only)", at: 1)
+      }
       table.add(execution.id, cells)
     }
     return table

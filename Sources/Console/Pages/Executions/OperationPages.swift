@@ -48,7 +48,7 @@ enum OperationPages {
       "Operation \(operation.state.word)", refresh: isRunning ? 1 : 5,
       [
         .heading(
-          #"\#(HTML.link("Operation", .operations)) <span class="id muted">\#(operation.id)</span>"#,
+          .title("Operation", .operations, id: operation.id),
           about: .text(operation.description),
           actions: isRunning ? [visit.post("Stop", .operation(operation.id) / "stop")] : []),
         verdict, .warnings(errors),
@@ -83,7 +83,7 @@ enum OperationPages {
     if operation.counting { return "counting: \(operation.total.grouped) so far" }
     let bar = HTML.progress(
       operation.done + operation.skipped + operation.failed, of: operation.total)
-    return
-      "\(if: operation.state == .running, bar + " ")\(operation.done.grouped) of \(operation.total.grouped)"
+    let count: HTML = "\(operation.done.grouped) of \(operation.total.grouped)"
+    return operation.state == .running ? "\(bar) \(count)" : count
   }
 }

@@ -59,7 +59,8 @@ enum WayOut {
       guard let worker = nearest(list?.workers ?? [], to: execution) else { return "" }
       return """
         <p>It needs the queue \(HTML.code(execution.queue)) and the handler \
-        \(HTML.code(execution.handler)).</p><p>The nearest worker is \(HTML.link(worker.name, .workers)): \
+        \(HTML.code(execution.handler)).</p>\
+        <p>The nearest worker is \(HTML.link(worker.name, .workers)): \
         \(WorkerPages.serves(worker)) \(HTML.labels(worker.labels))</p>
         """
     default: return ""
@@ -69,7 +70,9 @@ enum WayOut {
   /// The worker that lacks least.
   static func nearest(_ workers: [Worker], to execution: Execution) -> Worker? {
     func fit(_ worker: Worker) -> Int {
-      let hasHandler = worker.handlers.contains { $0.name == execution.handler }
+      let hasHandler = worker.handlers.contains {
+        $0.name == execution.handler || $0.name == "*" && !execution.module.isEmpty
+      }
       let hasQueue = worker.queues.isEmpty || worker.queues.contains(execution.queue)
       return (hasHandler ? 4 : 0) + (hasQueue ? 2 : 0) + (worker.state == .active ? 1 : 0)
     }

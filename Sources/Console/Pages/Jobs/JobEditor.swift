@@ -95,18 +95,17 @@ enum JobEditor {
   }
 
   private static func command(_ start: Command, _ values: FormValues) -> Command {
-    let options: [(field: String, option: StaticString)] = [
-      ("handler", "handler"), ("module", "module"), ("description", "description"),
-      ("queue", "queue"),
-      ("priority", "priority"), ("timeouts.attempt", "attempt-timeout"),
-      ("retry.retries", "retries"),
-      ("concurrency.limit", "concurrency"), ("config", "config"),
+    let options: KeyValuePairs<String, StaticString> = [
+      "handler": "handler", "module": "module", "description": "description", "queue": "queue",
+      "priority": "priority", "timeouts.attempt": "attempt-timeout", "retry.retries": "retries",
+      "concurrency.limit": "concurrency", "config": "config",
     ]
+    let labels = (try? values.labels("labels")) ?? []
     let changed = values.changed
-    return options.filter { changed.contains($0.field) }.reduce(start) {
-      $0.option($1.option, values.text($1.field))
-    }
-    .option("payload-schema", changed.contains("payload_schema") ? "SCHEMA.json" : "")
-    .options("index-label", changed.contains("indexed_labels") ? values.list("indexed_labels") : [])
+    return start.options(changedIn: values, options)
+      .options("label", changed.contains("labels") ? labels.map { "\($0.key)=\($0.value)" } : [])
+      .option("payload-schema", changed.contains("payload_schema") ? "SCHEMA.json" : "")
+      .options(
+        "index-label", changed.contains("indexed_labels") ? values.list("indexed_labels") : [])
   }
 }

@@ -69,8 +69,8 @@ enum JobForms {
       "live_executions", "If executions of it wait or run", .choice(choices), "REFUSE")
     var form = Form("Delete \(job.name)", [live], visit, back: job.link)
     form.about = """
-      The job and its schedules are deleted for good. \(job.count("RUNNING").grouped) of its executions run, \
-      and \(job.count("WAITING").grouped) wait.
+      The job and its schedules are deleted for good. \(job.count("RUNNING").grouped) of its \
+      executions run, and \(job.count("WAITING").grouped) wait.
       """
     (form.destroys, form.version) = (true, job.version)
     form.command = Command("job delete", job.name)

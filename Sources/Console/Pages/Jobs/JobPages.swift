@@ -27,7 +27,7 @@ enum JobPages {
         "Job", "Last outcome", .init("About", .wide), .init("Last success", .minor),
         .init("Last failure", .minor), .init("Next run", .named), .actions,
       ])
-    for job in list.jobs {
+    for job in listing.sorted(list.jobs, more: list.nextPageToken, by: \.name) {
       let about =
         job.isEnabled ? .line(live(job), .muted(.excerpt(job.description))) : disabled(job)
       table.add(

@@ -8,8 +8,8 @@ import NIOCore
 import NIOPosix
 import Units
 
-/// A deploy in two steps: `forms.js` sends the archive and puts its hash and manifest into the form, which
-/// shows the dry run and applies it.
+/// A deploy in two steps: `forms.js` sends the archive and puts its hash and manifest into the form,
+/// which shows the dry run and applies it.
 enum ModuleUpload {
   static let link = Link.modules / "-" / "apply"
   /// As the node's.

@@ -53,7 +53,8 @@ enum FreezePages {
     ]
     var form = Form("Freeze", fields, visit, back: .overview)
     form.about = """
-      Nothing starts, and due times are skipped and recorded. Running executions go on, and new ones wait. \
+      Nothing starts, and due times are skipped and recorded. Running executions go on, and new \
+      ones wait. \
       \(HTML.link("Earlier freezes", .freezes))
       """
     let end = (try? form.values.moment("until_time")) ?? nil
@@ -74,8 +75,8 @@ enum FreezePages {
   static func unfreeze(_ visit: Visit) async throws -> Form {
     var form = Form("Unfreeze", [], visit, back: .freezes)
     form.about = """
-      What waits starts at once, and schedules fire from their next due time on. A schedule's page offers to make \
-      up what was skipped.
+      What waits starts at once, and schedules fire from their next due time on. A schedule's \
+      page offers to make up what was skipped.
       """
     form.command = Command("unfreeze", visit.name)
     return form.submits("Unfreeze", done: "The freeze has ended.") { _ in

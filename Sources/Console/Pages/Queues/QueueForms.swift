@@ -37,6 +37,9 @@ enum QueueForms {
     ]
     var form = Form("Edit the queue \(queue.name)", fields, visit, back: .queue(queue.name))
     form.version = queue.version
+    form.command = Command("queue update", queue.name).options(
+      changedIn: form.values,
+      ["concurrency": "concurrency", "depth_limit": "depth-limit", "description": "description"])
     return form.submits("Save", done: "Saved.") { values in
       guard !values.changed.isEmpty else { return }
       let edited = Queue(

@@ -11,9 +11,11 @@ extension Visit {
 enum QueuePages {
   static func list(_ visit: Visit) async throws -> Page {
     var listing = Listing(visit, searching: "name")
+    // The order of queues is that of their names, whatever it is called.
     let list: ListQueuesResponse = try await listing.read(
       Methods.QueueService.listQueues,
-      ListQueuesRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+      ListQueuesRequest(
+        pageToken: listing.pageToken, filter: listing.filter, orderBy: "create_time asc"), visit)
     var table = Table(
       "queues",
       [

@@ -11,18 +11,22 @@ enum WorkerPages {
     var table = Table(
       "workers",
       ["Worker", "State", "Slots", .init("Serves", .wide), "Runs", .init("Host", .minor), .actions])
-    for (place, worker) in list.workers.enumerated() {
+    for (place, worker) in list.workers.sorted(by: { $0.name < $1.name }).enumerated() {
       // Viewers are not shown the ids of sessions.
       let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
       let idle: HTML? = worker.seenTime.map {
         Badge.html("asks for no work", .warning) + " since \(HTML.time($0))"
       }
+      let slots: HTML = """
+        <meter aria-label="Busy" value="\(worker.busy)" max="\(max(1, worker.capacity))"></meter> \
+        \(worker.busy) of \(worker.capacity) busy
+        """
       let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
       table.add(
         worker.id.isEmpty ? String(place) : worker.id,
         [
           .excerpt(worker.name), Badge.html(worker.state),
-          #"<meter aria-label="Busy" value="\#(worker.busy)" max="\#(max(1, worker.capacity))"></meter> \#(worker.busy) of \#(worker.capacity) busy"#,
+          slots,
           .line(idle, serves(worker), .labels(Array(worker.labels.prefix(6)))),
           leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
           .muted(.excerpt(worker.host)),
@@ -53,8 +57,9 @@ enum WorkerPages {
         + (names.count > 5 ? ", …" : "")
     }
     let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
-    return queues
-      + (worker.handlers.isEmpty ? "" : "; handlers \(some(worker.handlers.map(\.name)))")
+    let named = worker.handlers.map(\.name)
+    if named == ["*"] { return queues + ", the handlers of modules" }
+    return queues + (named.isEmpty ? "" : "; handlers \(some(named))")
   }
 
   static func drain(_ visit: Visit) async throws -> Form {

@@ -2,14 +2,19 @@ import Messages
 import Units
 
 extension ForecastResponse.Item {
-  var link: HTML { .link("\(job)/\(schedule)", .schedule(job, schedule)) }
+  /// `schedule` is `job/name`.
+  var name: String { String(schedule.drop { $0 != "/" }.dropFirst()) }
+  var link: HTML { .link(schedule, .schedule(job, name)) }
+
+  /// A filter for all other schedules.
+  var others: String { "NOT (\(FilterText.term("job", job)) AND \(FilterText.term("name", name)))" }
 
   var badge: HTML {
-    skipped ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .waiting : .warning)
+    skipped ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .coming : .warning)
   }
 
   func skipButton(_ visit: Visit) -> HTML {
-    let target = (Link.schedule(job, schedule) / "skip").with("due", dueTime?.stamp ?? "")
+    let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped ? visit.post("Unskip", target.with("undo", "true")) : visit.post("Skip", target)
   }
 }
@@ -27,37 +32,36 @@ enum ForecastPage {
     let start = Instant(stamp: visit.input["from"]) ?? visit.now
     let range = TimeRange(startTime: start, endTime: start + .hours(24))
     var filter = listing.filter
-    for round in 1...4 {
+    // Each round finds eight at most, and their names have to fit into a filter.
+    for round in 1...3 {
       forecast = try await listing.read(
         Methods.ScheduleService.forecast,
         ForecastRequest(
           range: range, filter: filter, pageSize: pageSize, pageToken: listing.pageToken), visit)
-      let groups = Dictionary(grouping: forecast.items) { [$0.job, $0.schedule] }
+      let groups = Dictionary(grouping: forecast.items) { $0.schedule }
       let found = groups.values.filter { $0.count > mostRows }.compactMap(\.first)
       // Somebody who asks for one schedule wants each of its times.
-      guard round < 4, listing.pageToken.isEmpty, !found.isEmpty, listing.filter.isEmpty else {
+      guard round < 3, listing.pageToken.isEmpty, !found.isEmpty, listing.filter.isEmpty else {
         break
       }
       frequent += found
       filter = FilterText.all(
-        frequent.map {
-          "NOT (\(FilterText.term("job", $0.job)) AND \(FilterText.term("name", $0.schedule)))"
-        }.prefix(28).sorted())
+        frequent.map(\.others).sorted())
     }
     var table = Table(
       "forecast",
       ["Due", "Schedule", "State", .init("Remarks", .wide), .init("Usually", .number), .actions])
     for item in forecast.items {
       table.add(
-        "\(item.job)/\(item.schedule) \(item.dueTime?.stamp ?? "")",
+        "\(item.schedule) \(item.dueTime?.stamp ?? "")",
         [
           .time(item.dueTime), item.link, item.badge, .excerpt(item.note, bytes: 300),
           .span(item.usualDuration), item.skipButton(visit),
         ])
     }
     var often = Table("frequent", ["Next", .init("Schedule", .wide)])
-    for item in frequent.sorted(by: { ($0.job, $0.schedule) < ($1.job, $1.schedule) }) {
-      often.add("\(item.job)/\(item.schedule)", [.time(item.dueTime), item.link])
+    for item in frequent.sorted(by: { $0.schedule < $1.schedule }) {
+      often.add(item.schedule, [.time(item.dueTime), item.link])
     }
     let later = visit.here.with("from", start.stamp).with("filter", filter).with(
       "page", forecast.nextPageToken)

@@ -29,7 +29,7 @@ enum ScheduleEditor {
         "payload", form.values.text("payload")
       )
       .option("overlap", word(form, "overlap")).option("catch-up", word(form, "catch_up"))
-      .option("max-runs", form["max_runs"])
+      .option("max-runs", form["max_runs"]).option("description", form["description"])
     return form.submits("Create") { [blank] values in
       var schedule = try read(values, into: blank)
       (schedule.job, schedule.name) = (values.text("job"), values.text("name"))
@@ -43,6 +43,13 @@ enum ScheduleEditor {
     let stored = try await visit.schedule()
     var form = Form("Edit \(stored.path)", fields(stored), visit, back: stored.link)
     form.version = stored.version
+    form.command = Command("schedule update", stored.path).options(
+      changedIn: form.values,
+      [
+        "cron": "cron", "zone": "zone", "payload": "payload", "max_runs": "max-runs",
+        "description": "description",
+      ]
+    ).option("overlap", word(form, "overlap")).option("catch-up", word(form, "catch_up"))
     try await form.tryOut(visit) { try await preview(read($0, into: stored), visit) }
     return form.submits("Save") { values in
       guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: stored.link) }
@@ -103,8 +110,9 @@ enum ScheduleEditor {
     let times = preview.items.map { item -> HTML in
       "<li>\(item.local) \(if: !item.note.isEmpty, Badge.html(item.note, .warning))</li>"
     }
-    return
-      #"<p><b>\#(preview.words)</b></p>\#(HTML.warnings(preview.warnings))<ol class="times">\#(times)</ol>"#
+    return """
+      <p><b>\(preview.words)</b></p>\(HTML.warnings(preview.warnings))<ol class="times">\(times)</ol>
+      """
   }
 
   /// A choice as `clusterctl` spells it; empty if it is the default.

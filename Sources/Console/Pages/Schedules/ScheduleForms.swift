@@ -31,7 +31,8 @@ enum ScheduleForms {
   static func trigger(_ visit: Visit) async throws -> Form {
     var form = form("Run", [Field("anyway", "Also if it is still running", .checkbox)], visit)
     form.about = "Runs it once with the schedule's payload. No due time is used up or moved."
-    form.command = Command("schedule trigger", visit.schedulePath)
+    form.command = Command("schedule trigger", visit.schedulePath).option(
+      "overlap", form.values.flag("anyway") ? "allow" : "")
     return form.submits("Run now") { values in
       let answer: TriggerScheduleResponse = try await visit.write(
         Methods.ScheduleService.triggerSchedule,

@@ -54,7 +54,8 @@ enum SchedulePage {
         .heading(
           "\(HTML.link(schedule.job, .job(schedule.job)))/\(schedule.name)",
           about: .line(
-            .text(preview?.words ?? ""), schedule.when, .excerpt(schedule.description, bytes: 1_000)
+            preview.map { "\($0.words) \(HTML.code(schedule.expression))" } ?? schedule.when,
+            .excerpt(schedule.description, bytes: 1_000)
           ),
           actions: actions),
         .callout(

@@ -49,7 +49,8 @@ enum SchedulesPage {
       "Schedules",
       [
         heading(visit), listing.box(example: "A part of the job's name, or paused = true"),
-        table(list.schedules, visit).html(ifEmpty: nothing),
+        table(listing.sorted(list.schedules, more: list.nextPageToken, by: \.path), visit).html(
+          ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note),
       ])
   }
