@@ -1,0 +1,210 @@
+"""How fast the console is, and what it costs other clients. Run by tools/soak console."""
+
+import argparse
+import contextlib
+import http.client
+import multiprocessing
+import random
+import statistics
+import sys
+import threading
+import time
+
+import grpc
+from browser import WIDE, chromium, count_lines
+from datacenter import Datacenter
+from nodes import PORT, eventually
+
+MOST_MILLISECONDS, MOST_KIBIBYTES, MOST_FRAME, MOST_RATIO = 300, 60, 50, 1.2
+LINES, LINES_A_SECOND, PEOPLE, ENQUEUES_A_SECOND, ROUNDS = 100_000, 10_000, 50, 200, 4
+# A page is usable once it is painted and its last script has come and run.
+COST_OF_PAGE = """async () => {
+  const files = () => ["navigation", "resource"].flatMap((kind) => performance.getEntriesByType(kind))
+    .filter((file) => file.initiatorType !== "fetch");
+  const painted = () => performance.getEntriesByName("first-contentful-paint")[0]?.startTime;
+  const hasLog = () => !document.getElementById("log") || document.querySelector("#lines pre[style]");
+  while (!painted() || !hasLog()) await new Promise((wake) => setTimeout(wake, 1));
+  const scripts = files().filter((file) => file.name.includes(".js")).map((file) => file.responseEnd);
+  const usable = Math.max(painted(), files()[0].loadEventEnd, window.logReady ?? 0, ...scripts);
+  return [usable, files().reduce((sum, file) => sum + file.encodedBodySize, 0)];
+}"""
+# log.js gives each block of lines a size when it starts.
+WATCH_LOG = """new MutationObserver(() => (window.logReady ??= performance.now()))
+  .observe(document, { subtree: true, attributeFilter: ["style"] })"""
+WATCH_FRAMES = """() => {
+  window.frameTimes = [];
+  const note = (time) => frameTimes.push(time) && requestAnimationFrame(note);
+  requestAnimationFrame(note);
+}"""
+# Enqueue's request, by field numbers.
+ENQUEUE = b"\x0a\x06steady"
+
+
+def first_view(url):
+    """The median milliseconds until the page is usable with an empty cache, and its KiB."""
+    costs = []
+    for _ in range(7):
+        with chromium().new_context(viewport=WIDE) as context:
+            page = context.new_page()
+            page.add_init_script(WATCH_LOG)
+            page.goto(url)
+            costs.append(page.evaluate(COST_OF_PAGE))
+    return statistics.median(cost[0] for cost in costs), max(cost[1] for cost in costs) / 1024
+
+
+def frames_under_a_log(site):
+    """The milliseconds of each frame, and the lines a second that the page got."""
+    execution, start = site.print_lines(LINES, rate=LINES_A_SECOND, width=60, stops=[0])
+    with chromium().new_context(viewport=WIDE, timezone_id="Europe/Berlin") as context:
+        page = context.new_page()
+        page.goto(f"{site.url}/executions/{execution}")
+        page.locator("#log-state", has_text="Following").wait_for()
+        page.evaluate(WATCH_FRAMES)
+        began = time.monotonic()
+        start.touch()
+        # Counting lines takes the page's time, so it begins only after the last one is written.
+        site.get(f"/executions/{execution}:await")
+        eventually("every line", lambda: count_lines(page) >= LINES, 60)
+        rate = LINES / (time.monotonic() - began)
+        times = page.evaluate("() => frameTimes")
+    return [later - earlier for earlier, later in zip(times, times[1:])], rate
+
+
+def browse(port, paths, seed, stop, statuses):
+    """One person: refreshes a page as live.js does, and moves on about every ten seconds."""
+    chance = random.Random(seed)
+    connection = http.client.HTTPConnection("127.0.0.1", port, timeout=30)
+    path, tag, pause = None, None, chance.random()
+    while not stop.wait(pause):
+        headers = {"Accept-Encoding": "gzip"}
+        if path is None or chance.random() < 0.1:
+            path = chance.choice(paths)
+        else:
+            headers |= {"Carillon-Refresh": "1"} | ({"If-None-Match": tag} if tag else {})
+        try:
+            connection.request("GET", path, headers=headers)
+            response = connection.getresponse()
+            response.read()
+        except (OSError, http.client.HTTPException) as error:
+            return statuses.append(repr(error))
+        statuses.append(response.status)
+        tag, pause = response.headers["ETag"], 1
+
+
+def crowd(ports, paths, pipe):
+    """A process of its own. Each seed from the pipe begins a round, and the next message ends it."""
+    while True:
+        seed, stop, statuses = pipe.recv(), threading.Event(), []
+        people = [
+            threading.Thread(
+                target=browse,
+                args=(ports[person % len(ports)], paths, seed * PEOPLE + person, stop, statuses),
+            )
+            for person in range(PEOPLE)
+        ]
+        for person in people:
+            person.start()
+        # Until everybody has a first page.
+        eventually("the first pages", lambda statuses=statuses: len(statuses) >= 2 * PEOPLE, 60)
+        pipe.send(None)
+        pipe.recv()
+        stop.set()
+        for person in people:
+            person.join()
+        pipe.send(statuses)
+
+
+def enqueue_steadily(enqueue, seconds):
+    """The milliseconds of each call. None waits for the one before, so a stall counts in full."""
+    latencies, calls, began = [], [], time.perf_counter()
+    for number in range(int(seconds * ENQUEUES_A_SECOND)):
+        time.sleep(max(0, began + number / ENQUEUES_A_SECOND - time.perf_counter()))
+        sent = time.perf_counter()
+        calls.append(enqueue.future(ENQUEUE, timeout=30))
+        calls[-1].add_done_callback(
+            lambda _, sent=sent: latencies.append((time.perf_counter() - sent) * 1000)
+        )
+    for call in calls:
+        call.result()
+    return latencies
+
+
+def p99(latencies):
+    return statistics.quantiles(latencies, n=100)[98]
+
+
+def enqueues_beside_people(site, ids, seconds):
+    """The latencies of each round alone and beside the people, and what those were answered."""
+    paths = ["/", "/", "/executions", "/executions?filter=dead_letter%3Dtrue", "/jobs"]
+    paths += ["/jobs/report", "/schedules", "/schedules/report/nightly", "/queues", "/workers"]
+    paths += ["/cluster", f"/executions/{ids['failed']}", f"/executions/{ids['running']}"]
+    ports = [api.port for api in site.nodes.values()]
+    # No worker serves it: starting 200 processes a second would be all that is measured.
+    site.post("/jobs", name="steady", handler="none", queue="steady")
+    processes = multiprocessing.get_context("spawn")
+    pipe, other_end = processes.Pipe()
+    people = processes.Process(target=crowd, args=(ports, paths, other_end), daemon=True)
+    people.start()
+    other_end.close()
+    alone, beside, statuses = [], [], []
+    leader = f"127.0.0.1:{PORT + int(site.roles()[0][1]) - 1}"
+    with grpc.insecure_channel(leader) as channel, contextlib.ExitStack() as stack:
+        stack.callback(people.terminate)
+        enqueue = channel.unary_unary("/carillon.v1.ExecutionService/Enqueue")
+        enqueue_steadily(enqueue, 2)
+        for seed in range(ROUNDS):
+            alone.append(enqueue_steadily(enqueue, seconds))
+            pipe.send(seed)
+            pipe.recv()
+            beside.append(enqueue_steadily(enqueue, seconds))
+            pipe.send(None)
+            statuses += pipe.recv()
+    return alone, beside, statuses
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--seconds", type=float, default=10)
+    seconds = parser.parse_args().seconds
+    site, within = Datacenter(), []
+    try:
+        ids = site.fill()
+        for name, path in ("the overview", "/"), ("an execution", f"/executions/{ids['failed']}"):
+            usable, size = first_view(site.url + path)
+            within += [usable <= MOST_MILLISECONDS, size <= MOST_KIBIBYTES]
+            print(
+                f"{name}, with an empty cache: usable after {usable:.0f} ms (at most "
+                f"{MOST_MILLISECONDS}), {size:.1f} KiB compressed (at most {MOST_KIBIBYTES})"
+            )
+
+        frames, rate = frames_under_a_log(site)
+        # Frame times are multiples of the display's 16.67 ms, give or take a rounding.
+        within += [round(max(frames)) <= MOST_FRAME, rate >= 0.9 * LINES_A_SECOND]
+        print(
+            f"a followed log at {rate:,.0f} lines a second (of {LINES_A_SECOND:,}): the longest of "
+            f"{len(frames)} frames took {max(frames):.0f} ms (at most {MOST_FRAME})"
+        )
+
+        alone, beside, statuses = enqueues_beside_people(site, ids, seconds)
+        for name, rounds in ("alone", alone), (f"beside {PEOPLE} people", beside):
+            each = ", ".join(f"{p99(latencies):.2f}" for latencies in rounds)
+            print(
+                f"{ENQUEUES_A_SECOND} enqueues a second {name}: median "
+                f"{statistics.median(sum(rounds, [])):.2f} ms, p99 {p99(sum(rounds, [])):.2f} ms "
+                f"(by round: {each})"
+            )
+        ratio = p99(sum(beside, [])) / p99(sum(alone, []))
+        failed = [status for status in statuses if status not in (200, 304)]
+        within += [ratio <= MOST_RATIO, not failed]
+        print(
+            f"the people raise the p99 to {ratio:.2f} times (at most {MOST_RATIO}); of their "
+            f"{len(statuses)} requests {len(failed)} failed",
+            *set(failed),
+        )
+        return 0 if all(within) else 1
+    finally:
+        site.stop()
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,177 @@
+"""Signing in, and what each role sees, on a cluster with access control."""
+
+import re
+import time
+from urllib.parse import quote
+
+from browser import ConsoleTest, photograph, violations
+from elsewhere import other_site
+from nodes import API, eventually
+from playwright.sync_api import expect
+
+
+def token_in(text):
+    return re.search(r"cl_\w+", text)[0]
+
+
+class Access(ConsoleTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.operator = token_in(cls.site.ctl("access", "grant", "night-shift", "operator"))
+        cls.viewer = token_in(cls.site.ctl("access", "grant", "auditor", "viewer"))
+        cls.site.job("export", "complain.sh")
+        cls.failed = cls.site.enqueue("export", "FAILED")
+        cls.site.schedule("report", "yearly", "0 2 1 7 *")
+        cls.admin = token_in(cls.site.ctl("access", "enable"))
+        for api in cls.site.nodes.values():
+            eventually("access control", lambda api=api: api.ask("GET", "/jobs").status == 401)
+            api.headers = {"Authorization": f"Bearer {cls.admin}"}
+
+    def sign_in(self, token, path=None):
+        if path:
+            self.open(path)
+        self.fill({"Token": token})
+        self.press("Sign in")
+
+    def cookie(self):
+        return next(
+            (c for c in self.page.context.cookies() if c["name"] == "__Host-carillon"), None
+        )
+
+    def ask_as(self, token, path="/jobs"):
+        return API(self.site.api.port, headers={"Authorization": f"Bearer {token}"}).ask(
+            "GET", path
+        )
+
+    def test_sign_in_and_out(self):
+        self.tolerate(403)
+        self.open("/jobs?filter=report")
+        expect(self.heading).to_have_text("Sign in")
+        self.assertEqual(violations(self.page), [])
+        photograph(self.page, "sign-in")
+        other = self.operator[:-1] + ("a" if self.operator[-1] != "a" else "b")
+        for wrong in "hunter2", other:
+            self.sign_in(wrong)
+            self.is_refused("token")
+            self.assertNotIn(wrong, self.page.content())
+            self.assertIsNone(self.cookie())
+        self.sign_in(self.operator)
+        expect(self.page).to_have_url(self.site.url + "/jobs?filter=report")
+        banner = self.page.get_by_role("banner")
+        self.sees("night-shift", within=banner)
+
+        cookie = self.cookie()
+        attributes = [cookie[name] for name in ("secure", "httpOnly", "sameSite", "path")]
+        self.assertEqual(attributes, [True, True, "Lax", "/"])
+        self.assertAlmostEqual(cookie["expires"] - time.time(), 12 * 3600, delta=300)
+        self.assertNotIn(self.operator, cookie["value"])
+        self.assertEqual(self.ask_as(cookie["value"]).status, 200)
+
+        self.press("Sign out", within=banner)
+        self.assertIsNone(self.cookie())
+        self.assertEqual(self.ask_as(cookie["value"]).status, 401)
+        self.assertEqual(self.ask_as(self.operator).status, 200)
+        self.open("/")
+        expect(self.heading).to_have_text("Sign in")
+
+    def test_next_never_leads_to_another_site(self):
+        self.tolerate(404)
+        with other_site("") as url:
+            host = url.removeprefix("http://")
+            for target in url, f"//{host}/", f"/\\{host}/", f"/\t/{host}/", f"/.//{host}/":
+                with self.subTest(target):
+                    self.sign_in(self.viewer, "/sign-in?next=" + quote(target, safe=""))
+                    self.assertTrue(self.page.url.startswith(self.site.url + "/"), self.page.url)
+
+    def test_a_link_from_another_site_opens_signed_in(self):
+        self.sign_in(self.viewer, "/")
+        with other_site(
+            f'<main><a href="{self.site.url}/jobs">Alert</a></main>', foreign=True
+        ) as url:
+            self.page.goto(url)
+            self.press("Alert")
+        expect(self.heading).to_have_text("Jobs")
+
+    def test_a_viewer_sees_no_buttons(self):
+        self.tolerate(403)
+        self.sign_in(self.viewer, "/")
+        actions = self.main.locator("form[method=post], a.button:has-text('…')")
+        paths = "/ /jobs /jobs/export /executions?filter=export /schedules /schedules/report/yearly"
+        paths += " /events /queues /queues/default /workers /modules /modules/datacenter /cluster"
+        for path in [*paths.split(), f"/executions/{self.failed}"]:
+            with self.subTest(path):
+                self.assertEqual(self.open(path).status, 200)
+                self.assertEqual(actions.all_inner_texts(), [])
+        self.assertEqual(self.open("/cluster/access").status, 403)
+        self.open("/jobs/export/disable")
+        self.press("Disable")
+        self.is_refused("operator")
+        self.assertTrue(self.site.get("/jobs/export")["enabled"])
+
+    def test_clusterctl_signs_in_once(self):
+        self.tolerate(403)
+        address = self.site.ctl("console", "/queues", "--print", token=self.operator).strip()
+        self.assertNotIn(self.operator, address)
+        self.page.goto(address, wait_until="commit")
+        expect(self.heading).to_have_text("Queues")
+        self.assertNotIn("ticket", self.page.url)
+        self.page = self.profile().new_page()
+        self.page.goto(address, wait_until="commit")
+        expect(self.main.get_by_role("alert")).to_be_visible()
+        expect(self.heading).to_have_text("Sign in")
+        self.assertIsNone(self.cookie())
+
+    def test_grant_revoke_and_remove(self):
+        self.sign_in(self.admin, "/cluster/access")
+        self.press("Grant a role…")
+        self.fill({"Principal": "dana"})
+        self.field("Role").select_option("OPERATOR")
+        self.press("Grant")
+        token = self.page.locator("#secret").inner_text()
+        identity = self.ask_as(token, "/access:whoAmI").json
+        self.assertEqual((identity["principal"], identity["role"]), ("dana", "OPERATOR"))
+        self.press("Back to Access")
+        self.assertNotIn(token, self.page.content())
+        self.press("Remove…", "Remove", within=self.row("dana", "#bindings"))
+        self.assertEqual(self.ask_as(token).status, 403)
+        self.press("Revoke…", "Revoke", within=self.row("dana", "#tokens"))
+        self.assertEqual(self.ask_as(token).status, 401)
+
+    def test_a_pause_names_its_author_and_is_audited(self):
+        self.sign_in(self.operator, "/queues/backups/pause")
+        self.fill({"Why": "no tapes"})
+        self.press("Pause")
+        waiting = self.site.enqueue("backup-database")
+        self.open(f"/executions/{waiting}")
+        reason = self.main.locator(".callout", has_text="QUEUE_PAUSED")
+        self.sees("by night-shift", "no tapes", within=reason)
+        self.press("Resume the queue", within=reason)
+        self.assertEqual(self.last_name, waiting)
+        self.sees("COMPLETED")
+
+        self.sign_in(self.admin, "/sign-in?next=/cluster")
+        self.press("Audit")
+        self.sees("night-shift", "backups", "no tapes", within=self.row("PauseQueue"))
+        photograph(self.page, "audit-with-events")
+        self.assertEqual(violations(self.page), [])
+        self.press("night-shift", within=self.row("PauseQueue"))
+        expect(self.main.locator("tbody tr").filter(has_not_text="night-shift")).to_have_count(0)
+        self.sees("ResumeQueue")
+
+    def test_a_session_that_ends_under_a_form(self):
+        self.tolerate(401, 403)
+        self.sign_in(self.operator, "/jobs/rotate-keys/disable")
+        self.fill({"Why": "a long explanation"})
+        session = {"Authorization": f"Bearer {self.cookie()['value']}"}
+        self.site.api.ok("POST", "/access:signOut", {}, session)
+        self.press("Disable")
+        self.sees("Your session has ended, so nothing was done")
+        self.sign_in(self.operator)
+        expect(self.field("Why")).to_have_value("a long explanation")
+        self.assertTrue(self.site.get("/jobs/rotate-keys")["enabled"])
+        self.press("Disable")
+        disabled = self.site.get("/jobs/rotate-keys")["disabled"]
+        self.assertEqual(
+            (disabled["author"], disabled["note"]), ("night-shift", "a long explanation")
+        )

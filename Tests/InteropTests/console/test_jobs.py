@@ -1,0 +1,206 @@
+"""Actions on jobs and executions, by their buttons, and what the API says afterwards."""
+
+import json
+import re
+from urllib.parse import quote
+
+from browser import ConsoleTest
+from nodes import eventually
+from playwright.sync_api import expect
+
+
+class Jobs(ConsoleTest):
+    def open_list(self, job):
+        self.open("/executions?filter=" + quote(f'job = "{job}"'))
+
+    def test_life_of_a_job(self):
+        self.open("/jobs")
+        self.press("New job…")
+        self.fill({"Name": "sweep", "Handler": "done.sh", "Module": "datacenter", "Retries": "1"})
+        self.unfold("Labels, configuration and schema")
+        self.fill({"Labels": "team=ops", "Configuration": '{"depth": 2}'})
+        self.sees("clusterctl job create sweep --handler done.sh")
+        self.press("Create")
+        self.is_told("Created.")
+        job = self.site.get("/jobs/sweep")
+        made = job["retries"], job["labels"], job["config"]
+        self.assertEqual(made, (1, {"team": "ops"}, {"depth": 2}))
+
+        self.press("Edit…")
+        self.fill({"Timeout of an attempt": "90s", "At a time": "3"})
+        self.press("Save")
+        job = self.site.get("/jobs/sweep")
+        self.assertEqual((job["timeout"], job["concurrency"]["limit"]), (90_000, 3))
+        self.assertEqual((job["retries"], job["labels"], job["config"]), made)
+
+        self.press("Disable…")
+        self.fill({"Why": "the broom is broken"})
+        self.press("Disable")
+        self.sees("DISABLED", "the broom is broken")
+        self.assertEqual(self.site.get("/jobs/sweep")["disabled"]["note"], "the broom is broken")
+        self.press("Enable")
+        self.assertTrue(self.site.get("/jobs/sweep")["enabled"])
+
+        self.press("Delete…", "Delete")
+        self.is_told("sweep is deleted.")
+        self.assertFalse(self.site.has("/jobs/sweep"))
+
+    def test_run_from_the_form_of_the_schema(self):
+        self.tolerate(400)
+        self.open("/jobs")
+        self.press("Run…", within=self.row("create-vm"))
+        self.fill({"Host name": "db7", "Cores": "99", "Disks": "[20, 500]"})
+        self.field("Backup").select_option("true")
+        self.press("Run")
+        expect(self.field("Cores")).to_have_attribute("aria-invalid", "true")
+        expect(self.field("Cores")).to_be_focused()
+        self.fill({"Cores": "8"})
+        self.press("Run")
+        self.sees("cloning the template", "COMPLETED")
+        self.assertEqual(
+            self.site.get(f"/executions/{self.last_name}")["payload"],
+            {"name": "db7", "cores": 8, "image": "debian-13", "backup": True, "disks": [20, 500]},
+        )
+
+    def test_run_with_json(self):
+        self.open("/jobs/create-vm")
+        self.press("Run…", "Write the payload as JSON instead")
+        self.fill({"Payload": '{"name": "web1", "cores": 4}'})
+        self.unfold("Priority and labels")
+        self.field("Priority").select_option("1")
+        self.press("Run")
+        execution = self.site.wait(self.last_name, "COMPLETED")
+        self.assertEqual(execution["payload"], {"name": "web1", "cores": 4})
+        self.assertEqual(execution["priority"], 1)
+
+    def test_requeue_with_an_edited_payload(self):
+        self.site.job("export", "complain.sh")
+        failed = self.site.enqueue("export", "FAILED", payload={"rows": 412, "to": "/export"})
+        self.open(f"/executions/{failed}")
+        self.press("Requeue…")
+        self.fill({"Payload": self.field("Payload").input_value().replace("/export", "/spare")})
+        expect(self.main.locator("del")).to_have_text([re.compile('"to": "/export"')])
+        expect(self.main.locator("ins")).to_have_text([re.compile('"to": "/spare"')])
+        self.press("Requeue")
+        again = self.site.get(f"/executions/{self.last_name}")
+        self.assertEqual(again["requeuedFrom"], failed)
+        self.assertEqual(again["payload"], {"rows": 412, "to": "/spare"})
+
+    def test_cancel_and_delete(self):
+        running = self.site.enqueue("patch-kernel", "RUNNING")
+        self.open(f"/executions/{running}")
+        self.press("Cancel…")
+        self.fill({"Why": "wrong rack"})
+        self.press("Cancel the execution")
+        self.assertIn("wrong rack", json.dumps(self.site.wait(running, "CANCELLED")))
+        expect(self.page).to_have_title(re.compile("CANCELLED"))
+        self.press("Delete…", "Delete")
+        self.assertFalse(self.site.has(f"/executions/{running}"))
+
+    def test_actions_take_the_filter_and_count_first(self):
+        self.site.job("bystander", "complain.sh")
+        bystander = self.site.enqueue("bystander", "FAILED")
+        for verb, handler, state, effect in [
+            ("Requeue", "complain.sh", "FAILED", lambda one: "requeuedAs" in one),
+            ("Discard", "complain.sh", "FAILED", lambda one: not one.get("deadLetter")),
+            ("Cancel", "patch.sh", "RUNNING", lambda one: one["state"] == "CANCELLED"),
+        ]:
+            with self.subTest(verb):
+                job = self.site.job(f"to-{verb.lower()}", handler)["name"]
+                paths = [f"/executions/{self.site.enqueue(job, state)}" for _ in range(3)]
+                self.open_list(job)
+                self.press(f"{verb} all…")
+                expect(self.main.locator(".count")).to_have_text("3 executions")
+                self.assertFalse(any(effect(self.site.get(path)) for path in paths))
+                self.press(f"{verb} them")
+                self.sees("SUCCEEDED", "3 of 3")
+                for path in paths:
+                    eventually(verb, lambda path=path, effect=effect: effect(self.site.get(path)))
+        untouched = self.site.get(f"/executions/{bystander}")
+        self.assertTrue(untouched["deadLetter"] and "requeuedAs" not in untouched)
+
+    def test_stop_an_operation(self):
+        # Its first execution never starts, and the others wait for that one.
+        self.site.job("unserved", queue="nowhere")
+        self.site.schedule("unserved", "nightly")
+        week = {"startTime": "2025-03-01T00:00:00Z", "endTime": "2025-03-08T00:00:00Z"}
+        operation = self.site.post("/schedules/unserved/nightly:backfill", range=week)["id"]
+        self.open("/")
+        self.press(f"…{operation[-7:]}", "Stop")
+        self.sees("CANCELLED")
+        self.assertEqual(self.site.get(f"/operations/{operation}")["state"], "CANCELLED")
+
+    def test_a_form_sent_twice_acts_once(self):
+        self.site.job("once")
+        self.open("/jobs/once/run")
+        body = self.page.evaluate(
+            "() => `${new URLSearchParams(new FormData(document.querySelector('main form')))}`"
+        )
+        self.press("Run")
+        send = """async (body) =>
+          (await fetch("/jobs/once/run", { method: "POST", body: new URLSearchParams(body) })).url"""
+        self.assertEqual(self.page.evaluate(send, body), self.page.url)
+        self.assertEqual(len(self.site.executions('job = "once"')), 1)
+        self.press("once", "Run…", "Run")
+        self.assertEqual(len(self.site.executions('job = "once"')), 2)
+
+    def test_rows_stay_put_and_focus_survives(self):
+        self.site.job("busy", "patch.sh")
+        first = self.site.enqueue("busy", "RUNNING")
+        self.open_list("busy")
+        link, rows = self.control(f"…{first[-7:]}"), self.main.locator("tbody tr")
+        link.focus()
+        top = link.bounding_box()["y"]
+        for _ in range(2):
+            self.site.enqueue("busy", delay="3600s")
+        self.site.post(f"/executions/{first}:cancel")
+        expect(self.control("2 new")).to_be_visible()
+        expect(rows).to_have_text([re.compile("CANCELLED")])
+        expect(link).to_be_focused()
+        self.assertEqual(link.bounding_box()["y"], top)
+        self.control("2 new").click()
+        expect(rows).to_have_text([re.compile(s) for s in ("DELAYED", "DELAYED", "CANCELLED")])
+
+    def test_typing_survives_a_refresh(self):
+        self.site.job("typed")
+        execution = self.site.enqueue("typed", delay="3600s")
+        self.open_list("typed")
+        self.fill({"Filter": "half a tho"})
+        self.site.post(f"/executions/{execution}:cancel")
+        self.sees("CANCELLED", within=self.row("typed"))
+        self.page.keyboard.type("ught")
+        expect(self.field("Filter")).to_have_value("half a thought")
+
+    def enter(self, name):
+        """Tabs to a button or link, which must show that it has the focus, and presses Enter."""
+        focused = self.page.locator(":focus")
+        for _ in range(60):
+            if self.control(name).and_(focused).count():
+                outline = focused.evaluate("(element) => getComputedStyle(element).outlineStyle")
+                self.assertNotEqual(outline, "none", name)
+                with self.page.expect_navigation():
+                    self.page.keyboard.press("Enter")
+                return self.settle()
+            self.page.keyboard.press("Tab")
+        self.fail(f"Tab does not reach {name}")
+
+    def test_find_a_failure_and_run_it_again_by_keyboard(self):
+        self.site.job("tapes", "complain.sh")
+        failed = self.site.enqueue("tapes", "FAILED", payload="drive jammed")
+        keyboard = self.page.keyboard
+        self.open("/")
+        keyboard.press("?")
+        expect(self.page.get_by_role("heading", name="Keys")).to_be_visible()
+        keyboard.press("Escape")
+        expect(self.page.get_by_role("heading", name="Keys")).to_be_hidden()
+        keyboard.press("/")
+        with self.page.expect_navigation():
+            keyboard.type("jammed\n")
+        self.enter(re.compile("jammed"))
+        keyboard.press("j")
+        expect(self.control(f"…{failed[-7:]}")).to_be_focused()
+        for name in f"…{failed[-7:]}", "Requeue…", "Requeue":
+            self.enter(name)
+        self.assertEqual(self.site.get(f"/executions/{failed}")["requeuedAs"], self.last_name)
+        keyboard.type("gq")
+        expect(self.heading).to_have_text("Queues")

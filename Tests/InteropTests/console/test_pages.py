@@ -1,0 +1,214 @@
+"""Every address of the console: in light and dark, on a phone, with axe, and without scripts."""
+
+import re
+import unittest
+from collections import defaultdict
+
+from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
+from nodes import ROOT
+from playwright.sync_api import expect
+
+# The name of its screenshots, the address with the ids from `Datacenter.fill`, and what it says.
+PAGES = [
+    ("overview", "/", "disk quota exceeded on /export"),
+    ("search", "/search?q=report", "Writes the capacity report"),
+    ("executions", "/executions", "16 of 25 hosts"),
+    ("execution-failed", "/executions/{failed}", "writing 412 rows"),
+    ("execution-running", "/executions/{running}", "db16: kernel 6.12.9"),
+    ("execution-waiting", "/executions/{paused}", "until the tape library is repaired"),
+    ("operations", "/operations", "RUNNING"),
+    ("operation", "/operations/{operation}", "RUNNING"),
+    ("jobs", "/jobs", "waits for the new HSM"),
+    ("job", "/jobs/report", "Europe/Berlin"),
+    ("schedules", "/schedules", "no tapes"),
+    ("schedules-coming", "/schedules/-/coming", "report/nightly"),
+    ("schedule", "/schedules/report/nightly", "For the morning meeting"),
+    ("events", "/events", "power.restored"),
+    ("event", "/events/{event}", "register-dns"),
+    ("queues", "/queues", "until the tape library is repaired"),
+    ("queue", "/queues/backups", "QUEUE_PAUSED"),
+    ("freezes", "/freezes", "a power test"),
+    ("workers", "/workers", "rack=a1"),
+    ("modules", "/modules", "2.4.0"),
+    ("module", "/modules/datacenter", "2.3.0"),
+    ("cluster", "/cluster", "3 of 3 up"),
+    ("access", "/cluster/access", "night-shift"),
+    ("audit", "/cluster/audit", "Audit"),
+]
+FORMS = [
+    ("executions-requeue", "/executions/-/requeue?filter=dead_letter=true", "1 execution"),
+    ("executions-cancel", "/executions/-/cancel?filter=state=RUNNING", "2 executions"),
+    ("executions-discard", "/executions/-/discard?filter=dead_letter=true", "1 execution"),
+    ("execution-requeue", "/executions/{failed}/requeue", "clusterctl execution requeue"),
+    ("execution-cancel", "/executions/{running}/cancel", "clusterctl execution cancel"),
+    ("execution-delete", "/executions/{failed}/delete", "clusterctl execution delete"),
+    ("operation-stop", "/operations/{operation}/stop", "clusterctl operation cancel"),
+    ("job-new", "/jobs/-/new", "clusterctl job create"),
+    ("job-edit", "/jobs/create-vm/edit", "clusterctl job update create-vm"),
+    ("job-run", "/jobs/create-vm/run", "Host name"),
+    ("job-enable", "/jobs/rotate-keys/enable", "clusterctl job enable rotate-keys"),
+    ("job-disable", "/jobs/report/disable", "clusterctl job disable report"),
+    ("job-delete", "/jobs/patch-kernel/delete", "2 of its executions run"),
+    ("schedule-new", "/schedules/-/new?job=report", "02:00"),
+    ("schedule-edit", "/schedules/report/nightly/edit", "02:30"),
+    ("schedule-pause", "/schedules/report/nightly/pause", "clusterctl schedule pause"),
+    ("schedule-resume", "/schedules/backup-database/evening/resume", "clusterctl schedule resume"),
+    ("schedule-trigger", "/schedules/report/nightly/trigger", "clusterctl schedule trigger"),
+    ("schedule-skip", "/schedules/report/nightly/skip?due=2040-01-01T01:30:00Z", "2040"),
+    ("schedule-backfill", "/schedules/report/nightly/backfill", "due time"),
+    ("schedule-delete", "/schedules/report/nightly/delete", "clusterctl schedule delete"),
+    ("event-publish", "/events/-/publish", "clusterctl event publish"),
+    ("queue-edit", "/queues/backups/edit", "Holds at most"),
+    ("queue-pause", "/queues/default/pause", "clusterctl queue pause default"),
+    ("queue-resume", "/queues/backups/resume", "clusterctl queue resume backups"),
+    ("queue-purge", "/queues/backups/purge", "1 execution"),
+    ("queue-reprioritize", "/queues/backups/reprioritize", "1 execution"),
+    ("freeze", "/freezes/-/new", "clusterctl freeze"),
+    ("unfreeze", "/freezes/{freeze}/unfreeze", "clusterctl unfreeze"),
+    ("worker-drain", "/workers/{worker}/drain", "clusterctl worker drain rack-a1"),
+    ("worker-resume", "/workers/{worker}/resume", "--undo"),
+    ("module-apply", "/modules/-/apply", "clusterctl module apply"),
+    ("module-enable", "/modules/datacenter/enable", "clusterctl module enable"),
+    ("module-disable", "/modules/datacenter/disable", "clusterctl module disable"),
+    ("module-rollback", "/modules/datacenter/rollback", "rollback datacenter 2.3.0"),
+    ("module-delete", "/modules/datacenter/delete", "clusterctl module delete"),
+    ("member-add", "/cluster/members/-/add", "clusterctl member add"),
+    ("member-lead", "/cluster/members/n3/lead", "clusterctl leader transfer n3"),
+    ("member-promote", "/cluster/members/n3/promote", "clusterctl member promote n3"),
+    ("member-remove", "/cluster/members/n3/remove", "has 2 voters"),
+    ("access-grant", "/cluster/access/grant", "clusterctl access grant"),
+    ("access-revoke", "/cluster/access/tokens/{token}/revoke", "night-shift"),
+    ("access-remove", "/cluster/access/bindings/{binding}/remove", "night-shift"),
+]
+# What is no page: the method, the address, and the status and a part of the answer.
+DATA = [
+    ("GET", "/executions/{failed}/payload", 200, "fra1"),
+    ("GET", "/executions/{completed}/result", 200, "10.4.0.17"),
+    ("GET", "/executions/{failed}/log?attempt=2", 200, "attempt 2 of 4"),
+    ("GET", "/executions/{failed}/log/earlier?attempt=3", 200, "attempt 3 of 4"),
+    ("GET", "/executions/{failed}/log/follow", 200, "event: end"),
+    ("GET", "/events/-/follow?position=0&brief=1", 200, "event: pause"),
+    ("GET", "/events/{event}/payload", 200, "10.4.0.17"),
+    ("POST", "/modules/-/upload", 400, '"error"'),
+]
+VARIANTS = [("light", "light", WIDE), ("dark", "dark", WIDE), ("phone", "light", PHONE)]
+
+
+class Routes(unittest.TestCase):
+    def test_every_address_is_visited(self):
+        source = (ROOT / "Sources/Console/Server/Routes.swift").read_text()
+        routes = re.findall(r'\(\s*"([^"]*)",\s*\.\w+\(', source)
+        self.assertIn("executions/*", routes)
+        paths = [entry[1].partition("?")[0][1:] for entry in PAGES + FORMS + DATA]
+        patterns = {route: route.replace("*", "(?!-(/|$))[^/]+") for route in routes}
+        visited = {next(r for r in routes if re.fullmatch(patterns[r], path)) for path in paths}
+        self.assertEqual([route for route in routes if route not in visited], [])
+
+
+class Pages(ConsoleTest):
+    @classmethod
+    def setUpClass(cls):
+        super().setUpClass()
+        cls.ids = cls.site.fill()
+
+    def look_at(self, name, checked):
+        """Photographs each variant, and runs axe in those that are `checked`."""
+        faults = defaultdict(list)
+        for variant, scheme, viewport in VARIANTS:
+            self.page.emulate_media(color_scheme=scheme)
+            self.page.set_viewport_size(viewport)
+            photograph(self.page, f"{name}-{variant}")
+            if pixels := overflow(self.page):
+                faults[f"scrolls {pixels} px sideways"].append(variant)
+            for violation in violations(self.page) if variant in checked else []:
+                faults[violation].append(variant)
+        self.assertFalse(faults, "".join(f"\n{where}: {what}" for what, where in faults.items()))
+        self.assert_silence()
+
+    def test_pages(self):
+        for name, address, text in PAGES:
+            with self.subTest(name):
+                self.assertEqual(self.open(address.format(**self.ids)).status, 200)
+                self.sees(text)
+                self.look_at(name, ["light", "dark", "phone"])
+
+    def test_forms(self):
+        # Forms are made of the same few parts, so they take turns with the variants.
+        for place, (name, address, text) in enumerate(FORMS):
+            with self.subTest(name):
+                self.assertEqual(self.open(address.format(**self.ids)).status, 200)
+                self.sees(text)
+                self.look_at(name, [VARIANTS[place % 3][0]])
+
+    def test_refusals(self):
+        self.tolerate(400, 404)
+        self.assertEqual(self.open("/jobs/nothing").status, 404)
+        self.look_at("not-found", ["light"])
+        self.open("/executions?filter=state+%3D%3D%3D+FAILED")
+        expect(self.field("Filter")).to_have_attribute("aria-invalid", "true")
+        self.look_at("wrong-filter", ["dark"])
+        self.open("/schedules/-/new?job=report&name=hourly&cron=61+*+*+*+*")
+        self.press("Create")
+        self.look_at("refused-form", ["light", "dark"])
+
+    def test_without_scripts(self):
+        self.page = self.profile(java_script_enabled=False).new_page()
+        for name, address, text in PAGES + FORMS:
+            with self.subTest(name):
+                self.page.goto(self.site.url + address.format(**self.ids))
+                self.assertIn(text, self.main.inner_text())
+        self.page.goto(self.site.url + "/executions/-/cancel?filter=state=RUNNING")
+        self.field("Filter").fill('job = "backup-database"')
+        self.control("Preview").click()
+        self.sees("1 execution")
+
+    def test_files_and_streams(self):
+        self.tolerate(400)
+        self.open("/search")
+        fetch = """async ([method, address]) => {
+          const answer = await fetch(address, { method, body: method === "POST" ? "no tar" : null });
+          return [answer.status, await answer.text()];
+        }"""
+        for method, address, status, text in DATA:
+            with self.subTest(address):
+                answer = self.page.evaluate(fetch, [method, address.format(**self.ids)])
+                self.assertEqual(answer[0], status, answer[1])
+                self.assertIn(text, answer[1])
+
+    def test_overview_leads_to_the_reason_of_a_failure(self):
+        self.open("/")
+        expect(self.heading).to_have_text("3 jobs need you")
+        self.press("report", within=self.row("disk quota", "#attention"))
+        self.sees("after 4 attempts", "disk quota", within=self.main.locator(".verdict"))
+        log = self.main.get_by_role("region", name="Log lines")
+        self.sees("attempt 4 of 4", within=log)
+        self.press(re.compile("^2 "), within=self.main.get_by_label("Attempts"))
+        self.sees("attempt 2 of 4", within=log)
+        self.press("Only stderr")
+        self.sees("Log of attempt 2", "99 % full")
+        expect(log).not_to_contain_text("writing 412 rows")
+
+    def test_job_limit_links_the_runs_in_front(self):
+        self.open(f"/executions/{self.ids['limited']}")
+        reason = self.main.locator(".callout", has_text="JOB_LIMIT")
+        for name in "running", "also_running":
+            expect(reason.locator(f"a[href$='{self.ids[name]}']")).to_be_visible()
+        self.press("Change the limit…", within=reason)
+        expect(self.field("At a time")).to_have_value("2")
+
+    def test_no_worker_shows_the_nearest(self):
+        self.open(f"/executions/{self.ids['unserved']}")
+        reason = self.main.locator(".callout", has_text="NO_WORKER")
+        self.sees("rack-b4", "The nearest worker is rack-a1", "rack=a1", within=reason)
+        self.press("Workers", within=reason)
+        expect(self.heading).to_have_text("Workers")
+
+    def test_the_address_is_the_query(self):
+        self.open("/executions")
+        self.press("vm=web2")
+        expect(self.field("Filter")).to_have_value('labels.vm = "web2"')
+        expect(self.main.locator("tbody tr")).to_have_count(1)
+        self.fill({"Filter": "quota"})
+        self.press("Filter")
+        self.page.reload()
+        expect(self.main.locator("tbody tr")).to_have_text([re.compile("FAILED.*report")])

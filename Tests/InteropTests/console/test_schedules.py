@@ -1,0 +1,169 @@
+"""Actions on schedules, events and freezes, by their buttons, and what the API says afterwards."""
+
+import re
+from datetime import datetime, timedelta
+from zoneinfo import ZoneInfo
+
+from browser import ConsoleTest
+from playwright.sync_api import expect
+
+
+class Schedules(ConsoleTest):
+    def open_new(self, job, handler="done.sh", **schedule):
+        """Opens a new schedule of a new job, and returns its path."""
+        self.site.job(job, handler)
+        # Far from now, so that no due time passes during a test.
+        hour = (datetime.now(ZoneInfo("Europe/Berlin")).hour + 6) % 24
+        self.site.schedule(job, "daily", **{"cron": f"30 {hour} * * *"} | schedule)
+        self.open(path := f"/schedules/{job}/daily")
+        return path
+
+    def test_cron_builder(self):
+        self.open("/schedules/-/new")
+        self.fill({"Minute": "15", "Hour": "4", "Weekday": "MON"})
+        expect(self.field("Expression")).to_have_value("15 4 * * MON")
+        self.sees("04:15", "Monday", within=self.main.locator(".preview"))
+        expect(self.main.locator(".times li")).to_have_count(10)
+        self.fill({"Expression": "*/5 9-17 1 JAN *"})
+        boxes = {"Minute": "*/5", "Hour": "9-17", "Day": "1", "Month": "JAN", "Weekday": "*"}
+        for label, value in boxes.items():
+            expect(self.field(label)).to_have_value(value)
+        self.fill({"Expression": "0 25 * * *"})
+        expect(self.main.locator("mark")).to_have_text("25")
+
+    def test_life_of_a_schedule(self):
+        path = "/schedules/report/nightly"
+        self.open("/jobs/report")
+        self.press("Add a schedule…")
+        self.fill({"Name": "nightly", "Minute": "30", "Month": "7", "Time zone": "Europe/Berlin"})
+        self.press("Create")
+        made = self.site.get(path)
+        self.assertEqual((made["cron"], made["zone"]), ("30 2 * 7 *", "Europe/Berlin"))
+        self.sees("02:30 CEST", within=self.main.locator("#coming"))
+
+        self.press("Edit…")
+        self.fill({"Hour": "4"})
+        self.field("If it is still running").select_option(label="Run both")
+        self.press("Save")
+        edited = self.site.get(path)
+        self.assertEqual((edited["cron"], edited["overlap"]), ("30 4 * 7 *", "ALLOW"))
+
+        self.press("Pause…")
+        self.fill({"Why": "the export is full"})
+        self.press("Pause")
+        self.sees("PAUSED", "the export is full")
+        self.assertEqual(self.site.get(path)["pause"]["note"], "the export is full")
+        self.press("Resume")
+        self.assertNotIn("pause", self.site.get(path))
+
+        self.press("Delete…", "Delete")
+        self.assertFalse(self.site.has(path))
+
+    def test_run_now(self):
+        self.open_new("trim", payload={"keep": 7})
+        self.press("Run now…", "Run now")
+        self.assertEqual(self.site.wait(self.last_name, "COMPLETED")["payload"], {"keep": 7})
+
+    def test_skip_and_unskip(self):
+        path = self.open_new("scrub")
+        second = self.main.locator("#coming tbody tr").nth(1)
+        due = datetime.fromisoformat(second.locator("time").get_attribute("datetime"))
+        self.press("Skip", within=second)
+        self.sees("SKIPPED", within=second)
+        skipped = self.site.get(path)["skippedTimes"]
+        self.assertEqual([datetime.fromisoformat(time) for time in skipped], [due])
+        self.press("Unskip", within=second)
+        self.assertFalse(self.site.get(path).get("skippedTimes"))
+
+        self.open("/schedules")
+        self.press("Next 24 hours")
+        self.press("Skip", within=self.row("scrub/daily"))
+        self.sees("SKIPPED", within=self.row("scrub/daily"))
+        self.assertEqual(len(self.site.get(path)["skippedTimes"]), 1)
+
+    def test_backfill_in_the_viewers_zone(self):
+        self.open_new("tally", cron="30 2 * 3 *")
+        self.press("Backfill…")
+        self.fill({"From": "2025-03-01T02:00", "Until, not including": "2025-03-03T02:15"})
+        expect(self.main.locator(".count")).to_have_text("2 due times")
+        self.press("Run them")
+        self.sees("SUCCEEDED")
+        dues = sorted(one["due"]["dueTime"] for one in self.site.executions('job = "tally"'))
+        self.assertEqual(dues, ["2025-03-01T01:30:00Z", "2025-03-02T01:30:00Z"])
+        self.open("/schedules/tally/daily")
+        expect(self.row("made up by the backfill", "#past")).to_have_count(2)
+
+    def test_a_skipped_due_time_says_why(self):
+        path = self.open_new("slow", "patch.sh", cron="* * * * * *", overlap="SKIP")
+        self.addCleanup(self.site.api.ok, "DELETE", path)
+        skipped = self.row("SKIPPED", "#past").first
+        self.sees("because", "was still live", within=skipped)
+        (live,) = self.site.executions('job = "slow"')
+        expect(skipped.locator(f"a[href$='{live['id']}']")).to_be_visible()
+
+    def test_freeze_until_six_in_the_viewers_zone(self):
+        # Half an hour off UTC, and with no change of clocks.
+        zone = ZoneInfo("Asia/Kolkata")
+        self.page = self.profile(timezone_id=zone.key).new_page()
+        self.open("/")
+        before = datetime.now(zone)
+        self.press("Freeze…")
+        self.fill({"Why": "the switch is replaced"})
+        self.press("Freeze")
+        (freeze,) = self.site.get("/freezes")["freezes"]
+        self.addCleanup(self.site.api.ask, "POST", f"/freezes/{freeze['id']}:unfreeze", {})
+        until = datetime.fromisoformat(freeze["pause"]["untilTime"]).astimezone(zone)
+        self.assertEqual(f"{until:%T}", "06:00:00")
+        self.assertTrue(before < until <= datetime.now(zone) + timedelta(days=1), until)
+
+        self.site.job("thaw")
+        waiting = self.site.enqueue("thaw")
+        banner = self.page.get_by_role("banner")
+        for path in "/jobs", "/events", "/jobs/-/new", f"/executions/{waiting}":
+            self.open(path)
+            words = re.compile(r"Everything is frozen until (\w+ )?06:00")
+            self.sees(words, "the switch is replaced", within=banner)
+        self.sees("FROZEN")
+        self.press("Unfreeze…", "Unfreeze", within=banner)
+        expect(banner).not_to_contain_text("frozen")
+        self.site.wait(waiting, "COMPLETED")
+
+    def test_publish_an_event_and_trace_it(self):
+        self.open("/events")
+        self.press("Publish…")
+        self.fill({"Name": "vm.created", "Key": "db9", "Payload": '{"address": "10.4.0.19"}'})
+        self.press("Publish")
+        event = self.site.get(f"/events/-/{self.last_name}")
+        self.assertEqual((event["key"], event["payload"]), ("db9", {"address": "10.4.0.19"}))
+        tree = self.main.locator(".tree")
+        self.sees("COMPLETED register-dns", within=tree)
+        self.press("register-dns", within=tree)
+        self.assertEqual(self.site.get(f"/executions/{self.last_name}")["causation"], event["id"])
+        self.unfold("Caused by, and what followed")
+        self.sees("vm.created", "db9", within=tree)
+
+    def test_events_arrive_live_through_the_filter(self):
+        def publish(name, key, source="ups-2"):
+            self.site.post("/events", name=name, key=key, source=source)
+
+        def lists(*keys):
+            expect(self.main.locator("tbody tr")).to_have_text([re.compile(key) for key in keys])
+
+        publish("power.lost", "first")
+        self.open("/events")
+        self.fill({"Name": "power.*", "Source": "ups-2"})
+        self.press("Filter")
+        self.sees("Live")
+        publish("door.opened", "other-name")
+        publish("power.lost", "other-source", source="ups-1")
+        publish("power.restored", "second")
+        lists("second", "first")
+        self.control("Pause").click()
+        publish("power.lost", "third")
+        self.sees("1 new")
+        lists("second", "first")
+        self.control("Go on").click()
+        lists("third", "second", "first")
+        self.fill({"Key": "second"})
+        self.press("Filter")
+        lists("second")
