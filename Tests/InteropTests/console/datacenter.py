@@ -4,6 +4,7 @@ import hashlib
 import json
 import os
 import subprocess
+from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
 from nodes import BIN, PORT, Cluster, eventually, tar
@@ -197,6 +198,12 @@ class Datacenter(Cluster):
         execution = self.enqueue("replay-log", payload=order)
         return execution, *(self.directory / gate for gate in gates.values())
 
+    def skip_if_near(self, schedule):
+        """A due time in the middle of a test would change what it counts."""
+        due = eventually("the next due time", lambda: self.get(schedule).get("nextRunTime"))
+        if datetime.fromisoformat(due) < datetime.now(UTC) + timedelta(minutes=15):
+            self.post(f"{schedule}:skip", dueTimes=[due])
+
     def fill(self):
         """A night in which some things went wrong. Returns the ids of what it made, by name."""
         self.apply("datacenter", "2.4.0", JOBS, LISTENERS)
@@ -207,6 +214,8 @@ class Datacenter(Cluster):
         self.schedule("backup-database", "evening", "0 22 * * 1-5")
         self.schedule("sync-inventory", "twice-a-day", "5 6,18 * * *")
         self.post("/schedules/backup-database/evening:pause", note="no tapes")
+        for name in "report/nightly", "sync-inventory/twice-a-day":
+            self.skip_if_near(f"/schedules/{name}")
         retry = {"retries": 3, "backoff": "FIXED", "delay": "0.1s"}
         self.api.ok("PUT", "/jobs/report?updateMask=retry", {"retry": retry})
         made = {"failed": self.enqueue("report", payload={"site": "fra1"})}

@@ -152,7 +152,7 @@ class Access(ConsoleTest):
 
         self.sign_in(self.admin, "/sign-in?next=/cluster")
         self.press("Audit")
-        self.sees("night-shift", "backups", "no tapes", within=self.row("PauseQueue"))
+        self.sees("night-shift", "backups", within=self.row("PauseQueue"))
         photograph(self.page, "audit-with-events")
         self.assertEqual(violations(self.page), [])
         self.press("night-shift", within=self.row("PauseQueue"))

@@ -75,7 +75,8 @@ class BadInput(ConsoleTest):
         self.fill({"Description": NASTY, "Retries": NASTY})
         self.sees(SHOWN[:30], within=self.main.locator(".command"))
         self.press("Save")
-        self.assert_is_text()
+        self.is_refused(SHOWN[:30])
+        self.assert_is_text(0)
         for label in "Description", "Retries":
             expect(self.field(label)).to_have_value(NASTY)
         self.fill({"Retries": "2"})

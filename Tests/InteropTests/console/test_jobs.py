@@ -1,6 +1,5 @@
 """Actions on jobs and executions, by their buttons, and what the API says afterwards."""
 
-import json
 import re
 from urllib.parse import quote
 
@@ -92,7 +91,8 @@ class Jobs(ConsoleTest):
         self.press("Cancel…")
         self.fill({"Why": "wrong rack"})
         self.press("Cancel the execution")
-        self.assertIn("wrong rack", json.dumps(self.site.wait(running, "CANCELLED")))
+        self.site.wait(running, "CANCELLED")
+        self.sees("CANCELLED", "wrong rack")
         expect(self.page).to_have_title(re.compile("CANCELLED"))
         self.press("Delete…", "Delete")
         self.assertFalse(self.site.has(f"/executions/{running}"))

@@ -5,7 +5,7 @@ import unittest
 from collections import defaultdict
 
 from browser import PHONE, WIDE, ConsoleTest, overflow, photograph, violations
-from nodes import ROOT
+from nodes import ROOT, eventually
 from playwright.sync_api import expect
 
 # The name of its screenshots, the address with the ids from `Datacenter.fill`, and what it says.
@@ -161,6 +161,39 @@ class Pages(ConsoleTest):
         self.field("Filter").fill('job = "backup-database"')
         self.control("Preview").click()
         self.sees("1 execution")
+
+    def test_no_link_is_broken(self):
+        self.tolerate(400, 404)
+        self.open("/search")
+        crawl = """async (pages) => {
+          const links = new Map();
+          for (const page of pages) {
+            const markup = await (await fetch(page)).text();
+            for (const [, link] of markup.matchAll(/(?:href|action)="(\\/[^"]*)"/g)) {
+              // One of those that differ only in their query stands for all.
+              links.set(link.split("?")[0], [page, link.replaceAll("&amp;", "&")]);
+            }
+          }
+          const answers = [];
+          for (const [page, link] of links.values()) {
+            answers.push([(await fetch(link)).status, page, link]);
+          }
+          return answers;
+        }"""
+        answers = self.page.evaluate(crawl, [entry[1].format(**self.ids) for entry in PAGES])
+        self.assertGreater(len(answers), len(PAGES))
+        self.assertEqual([answer for answer in answers if answer[0] != 200], [])
+
+    def test_the_checks_notice_faults(self):
+        self.open("/search")
+        self.main.evaluate(
+            "(main) => main.append(Object.assign(new Image(), { width: 2000, height: 9 }))"
+        )
+        self.assertGreater(overflow(self.page), 0)
+        self.assertIn("image-alt", " ".join(violations(self.page)))
+        self.page.evaluate("() => document.body.setAttribute('style', 'color: red')")
+        eventually("a complaint", lambda: self.page.evaluate("() => true") and self.said)
+        self.assertRaises(AssertionError, self.assert_silence)
 
     def test_files_and_streams(self):
         self.tolerate(400)

@@ -136,7 +136,7 @@ class Schedules(ConsoleTest):
         event = self.site.get(f"/events/-/{self.last_name}")
         self.assertEqual((event["key"], event["payload"]), ("db9", {"address": "10.4.0.19"}))
         tree = self.main.locator(".tree")
-        self.sees("COMPLETED register-dns", within=tree)
+        self.sees("event vm.created", "COMPLETED register-dns", within=tree)
         self.press("register-dns", within=tree)
         self.assertEqual(self.site.get(f"/executions/{self.last_name}")["causation"], event["id"])
         self.unfold("Caused by, and what followed")
