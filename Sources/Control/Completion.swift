@@ -49,6 +49,10 @@ enum Completion {
     await names(words, prefix) { try await OperationID.list(limit: 100, on: $0).items.map(\.id) }
   }
 
+  static func choices<Value: WireEnum>(_: Value.Type) -> CompletionKind {
+    .list(Value.allCases.dropFirst().map { ChoiceText.name($0) })
+  }
+
   private static func names(
     _ words: [String], _ prefix: String, _ ask: (Cluster) async throws -> [String]
   ) async -> [String] {

@@ -34,9 +34,18 @@ import Units
     #expect(request.expectedVersion == 7)
   }
 
+  @Test func labelsAreReplacedOrRemoved() async throws {
+    let replaced = try await request(["--label", "team=a=b", "--label", "rack="])
+    #expect(replaced.updateMask == ["labels"])
+    #expect(replaced.job?.labels == [Label("team", "a=b"), Label("rack", "")])
+    let removed = try await request(["--no-labels"])
+    #expect(removed.updateMask == ["labels"] && removed.job?.labels == [])
+  }
+
   @Test(arguments: [
     [], ["--dry-run"], ["--index-label", "a", "--no-index-labels"], ["--index-label", ""],
     ["--index-label", "a=b"], ["--index-label", "=/b"], ["--payload-schema", "{}"],
+    ["--label", "a"], ["--label", "=b"], ["--label", "a=b", "--no-labels"],
   ])
   func updateRefuses(_ flags: [String]) async {
     let problem = await #expect(throws: Problem.self) { try await request(flags) }

@@ -110,6 +110,7 @@ enum JobText {
       "schema",
       job.payloadSchema.isEmpty ? "" : Table.cut(JSONLine.payload(job.payloadSchema), to: 400))
     let labels = job.indexedLabels.map { $0.pointer.isEmpty ? $0.key : "\($0.key)=\($0.pointer)" }
+    add("labels", job.labels.map { "\($0.key)=\($0.value)" }.joined(separator: " "))
     add("indexed", labels.joined(separator: ", "))
     add("config", job.config.isEmpty ? "" : JSONLine.payload(job.config))
     for count in job.counts where count.count > 0 {
@@ -237,6 +238,18 @@ enum Payload {
       Terminal.printError("warning: \(name) is empty: there is no payload")
     } else {
       try JSONFile.check(bytes, of: name)
+    }
+    return bytes
+  }
+
+  /// A payload in place of a stored one. The cluster takes an empty one as not given, and would run
+  /// with the stored one.
+  static func replacement(_ text: String) throws -> Bytes {
+    let bytes = try read(text)
+    guard !bytes.isEmpty else {
+      throw Problem(
+        "--payload is empty", hint: "write {} or null, or leave it out to keep the payload",
+        status: .usage)
     }
     return bytes
   }

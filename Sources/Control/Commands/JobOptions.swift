@@ -31,6 +31,8 @@ struct JobOptions: ParsableArguments {
       "A label that lists find by an index, also taken from the payload; up to four times.",
       valueName: "key[=/pointer]"))
   var indexLabel: [String] = []
+  @Option(help: ArgumentHelp("A label of the job; may be repeated.", valueName: "key=value"))
+  var label: [String] = []
 
   /// Sets what was given, and returns those fields by their names in an update's mask.
   @discardableResult
@@ -75,6 +77,7 @@ struct JobOptions: ParsableArguments {
     if !indexLabel.isEmpty {
       set("indexed_labels", try indexLabel.map(JobOptions.indexedLabel)) { $0.indexedLabels = $1 }
     }
+    if !label.isEmpty { set("labels", try label.map { try Label(flag: $0) }) { $0.labels = $1 } }
     return mask
   }
 
@@ -122,11 +125,11 @@ struct JobUpdate: ClusterCommand {
     commandName: "update",
     abstract: "Change the settings of a job that are given; the others stay.",
     discussion: """
-      --index-label replaces all indexed labels of the job.
+      --label replaces all labels of the job, and --index-label all indexed labels.
 
       Examples:
         clusterctl job update invoice --payload-schema invoice.json --index-label customer=/customer
-        clusterctl job update invoice --no-payload-schema --retries 5
+        clusterctl job update invoice --no-payload-schema --retries 5 --label team=billing
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -134,6 +137,7 @@ struct JobUpdate: ClusterCommand {
   @Option(help: "The handler that runs it.") var handler: String?
   @OptionGroup var settings: JobOptions
   @Flag(help: "Remove the payload schema.") var noPayloadSchema = false
+  @Flag(help: "Remove all labels.") var noLabels = false
   @Flag(help: "Remove all indexed labels.") var noIndexLabels = false
   @Flag(help: "Check the definition, and change nothing.") var dryRun = false
 
@@ -158,6 +162,7 @@ struct JobUpdate: ClusterCommand {
     var mask = try (handler == nil ? [] : ["handler"]) + settings.apply(to: &job)
     let removals = [
       (noPayloadSchema, "payload_schema", "--payload-schema and --no-payload-schema"),
+      (noLabels, "labels", "--label and --no-labels"),
       (noIndexLabels, "indexed_labels", "--index-label and --no-index-labels"),
     ]
     for (isGiven, field, flags) in removals where isGiven {

@@ -4,9 +4,10 @@ internal import Units
 
 struct QueueCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "queue", abstract: "List, pause, resume and purge queues.",
+    commandName: "queue", abstract: "List, limit, pause, resume and purge queues.",
     subcommands: [
-      QueueList.self, QueuePause.self, QueueResume.self, QueuePurge.self, QueueReprioritize.self,
+      QueueList.self, QueueUpdate.self, QueuePause.self, QueueResume.self, QueuePurge.self,
+      QueueReprioritize.self,
     ],
     defaultSubcommand: QueueList.self, aliases: ["queues"])
 }
@@ -43,6 +44,68 @@ struct QueueList: ClusterCommand {
       return table
     }
     queues.reportTruncation()
+  }
+}
+
+struct QueueUpdate: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "update",
+    abstract: "Change the settings of a queue that are given; the others stay.",
+    discussion: """
+      A queue that does not exist is created, so that it can have its limits before its first job.
+
+      Examples:
+        clusterctl queue update nightly --concurrency 4 --description 'reads from the array'
+        clusterctl queue update default --depth-limit 100000 --dry-run
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(completion: Completion.queues) var queue: String
+  @Option(help: "The most executions that run at a time; 0 is no limit.") var concurrency: UInt32?
+  @Option(help: "The most executions that it holds; more are refused. 0 is 10,000,000.")
+  var depthLimit: UInt64?
+  @Option var description: String?
+  @Flag(help: "Check the settings, and change nothing.") var dryRun = false
+
+  func run(on cluster: Cluster) async throws {
+    let request = try request()
+    let stored = try await stored(on: cluster)
+    let changed: Queue = try await cluster.write(Methods.QueueService.updateQueue, request)
+    let fields = request.updateMask.joined(separator: ", ")
+    Printer(format: cluster.output).object(changed, name: changed.name) {
+      let name = "queue \(changed.name)"
+      // A misspelled name shows as a creation.
+      guard let stored else { return ["\(name) \(dryRun ? "would be " : "")created: \(fields)"] }
+      if dryRun { return ["\(name) would be updated: \(fields)"] }
+      return changed.version == stored.version
+        ? ["\(name) unchanged"] : ["\(name) updated to version \(changed.version): \(fields)"]
+    }
+  }
+
+  func request() throws -> UpdateQueueRequest {
+    let given = [
+      ("concurrency", concurrency != nil), ("depth_limit", depthLimit != nil),
+      ("description", description != nil),
+    ]
+    let mask = given.filter(\.1).map(\.0)
+    // An empty mask would replace all settings.
+    guard !mask.isEmpty else {
+      throw Problem(
+        "no setting is given", hint: "see clusterctl queue update --help", status: .usage)
+    }
+    let settings = Queue(
+      name: queue, description: description ?? "", concurrency: concurrency ?? 0,
+      depthLimit: depthLimit ?? 0)
+    return UpdateQueueRequest(queue: settings, updateMask: mask, validateOnly: dryRun)
+  }
+
+  private func stored(on cluster: Cluster) async throws -> Queue? {
+    do {
+      return try await cluster.read(
+        Methods.QueueService.getQueue, GetQueueRequest(queue: queue), as: Queue.self)
+    } catch let problem as Problem where problem.status == .missing {
+      return nil
+    }
   }
 }
 

@@ -6,9 +6,9 @@ struct ScheduleCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "schedule", abstract: "Manage schedules: when jobs run.",
     subcommands: [
-      ScheduleList.self, ScheduleGet.self, ScheduleCreate.self, SchedulePreview.self,
-      SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self, ScheduleForecast.self,
-      ScheduleSkip.self, ScheduleBackfill.self, ScheduleDelete.self,
+      ScheduleList.self, ScheduleGet.self, ScheduleCreate.self, ScheduleUpdate.self,
+      SchedulePreview.self, SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self,
+      ScheduleForecast.self, ScheduleSkip.self, ScheduleBackfill.self, ScheduleDelete.self,
     ], defaultSubcommand: ScheduleList.self, aliases: ["schedules"])
 }
 
@@ -103,6 +103,7 @@ struct ScheduleGet: ClusterCommand {
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
     Printer(format: cluster.output).object(found, name: found.id) {
       var lines = ScheduleText.table([found], wide: true).lines
+      if !found.description.isEmpty { lines.append(found.description) }
       if !found.words.isEmpty { lines.append("\"\(found.words)\"") }
       if let text = ScheduleSkip.text(found, now: TimeText.now()) { lines.append("skips \(text)") }
       return lines + found.warnings.map { "warning: \($0)" }
@@ -121,28 +122,14 @@ struct ScheduleCreate: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument var name: String
-  @Option var job: String
-  @Option(help: "A cron expression: five fields, or six with seconds.") var cron: String?
-  @Option(help: "An interval, as in 90s, 6h, 1d, 1mo.") var every: String?
-  @Option(help: "One time, as in 2027-03-28T02:30: in --zone, unless it has Z or an offset.")
-  var at: String?
-  @Option(help: "An IANA zone (default UTC).") var zone = ""
-  @Option(help: "allow, skip, buffer-one, buffer-all, cancel-other or terminate-other.")
-  var overlap: String?
-  @Option(help: "For missed due times: latest, each or nothing.") var catchUp: String?
-  @Option(help: "The most runs; 0 is no limit.") var maxRuns: UInt64 = 0
-  @Option(help: "JSON, or @file.") var payload = ""
+  @Option(completion: Completion.jobs) var job: String
+  @OptionGroup var settings: ScheduleOptions
   @Flag(help: "Check the schedule, and create nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     var schedule = Schedule(name: name, job: job)
-    schedule.timing = try await Timing.parse(
-      cron: cron, every: every, at: at, zone: zone, on: cluster)
-    schedule.zone = zone
-    schedule.maxRuns = maxRuns
-    schedule.payload = try Payload.read(payload)
-    if let overlap { schedule.overlap = try parseValue(overlap, "--overlap") }
-    if let catchUp { schedule.catchUp = try parseValue(catchUp, "--catch-up") }
+    let timing = try await settings.timing(on: cluster)
+    try settings.apply(to: &schedule, timing: timing)
     let made: Schedule = try await cluster.write(
       Methods.ScheduleService.createSchedule,
       CreateScheduleRequest(schedule: schedule, validateOnly: dryRun))
@@ -154,18 +141,6 @@ struct ScheduleCreate: ClusterCommand {
           : "schedule \(made.name) of \(made.job) created (\(made.id))"
       ] + (meaning.map { ["it runs \($0)"] } ?? [])
     }
-  }
-
-  private func parseValue<Value: WireEnum>(_ text: String, _ flag: String) throws -> Value {
-    let wanted = text.uppercased().replacing("-", with: "_")
-    guard let value = Value(protoName: wanted) else {
-      let all = Value.allCases.compactMap(\.protoName).filter { !$0.hasSuffix("UNSPECIFIED") }
-        .map { $0.lowercased().replacing("_", with: "-") }
-      throw Problem(
-        "\(flag) does not know '\(text)'", hint: "one of \(all.joined(separator: ", "))",
-        status: .usage)
-    }
-    return value
   }
 }
 
@@ -337,17 +312,34 @@ struct ScheduleTrigger: ClusterCommand {
       Examples:
         clusterctl schedule trigger nightly
         clusterctl schedule trigger sync-inventory/default -o name
+        clusterctl schedule trigger nightly --overlap allow --payload '{"full":true}'
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
   var schedule: String
+  @Option(
+    help: ArgumentHelp(
+      "For this run: allow, skip, buffer-one, buffer-all, cancel-other or terminate-other.",
+      valueName: "policy"), completion: Completion.choices(Schedule.Overlap.self))
+  var overlap: String?
+  @Option(help: "For this run: JSON, or @file.") var payload: String?
+
+  func request() throws -> TriggerScheduleRequest {
+    var request = TriggerScheduleRequest(schedule: schedule)
+    if let overlap { request.overlap = try ChoiceText.read(overlap, "overlap policy") }
+    if let payload { request.payload = try Payload.replacement(payload) }
+    return request
+  }
 
   func run(on cluster: Cluster) async throws {
     let fired: TriggerScheduleResponse = try await cluster.write(
-      Methods.ScheduleService.triggerSchedule, TriggerScheduleRequest(schedule: schedule))
+      Methods.ScheduleService.triggerSchedule, try request())
     Printer(format: cluster.output).object(fired, name: fired.execution) {
-      fired.skipped ? ["skipped: \(fired.reason)"] : ["execution \(fired.execution)"]
+      if fired.skipped { return ["skipped: \(fired.reason)"] }
+      return fired.execution.isEmpty
+        ? ["it waits until the schedule's live execution has ended"]
+        : ["execution \(fired.execution)"]
     }
   }
 }

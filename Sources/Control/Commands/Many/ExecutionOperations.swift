@@ -73,6 +73,7 @@ struct ExecutionRequeue: ClusterCommand {
       Examples:
         clusterctl execution requeue 0000000D80001
         clusterctl execution requeue D80001 D80002 --failed-only --dry-run
+        clusterctl execution requeue D80001 --payload '{"month":"2027-03"}'
         clusterctl execution requeue --dead-letters --job report --error 'disk quota'
       """)
 
@@ -81,11 +82,23 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var options: OperationOptions
   @Flag(help: "Requeue only those that failed.") var failedOnly = false
   @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
+  @Option(help: "For one id: another payload, as JSON or @file.") var payload: String?
+
+  /// Empty where the executions keep their payloads.
+  func newPayload() throws -> Bytes {
+    guard let payload else { return [] }
+    guard targets.executions.count == 1 else {
+      throw Problem("--payload is for one execution", hint: "name it by its id", status: .usage)
+    }
+    return try Payload.replacement(payload)
+  }
 
   func run(on cluster: Cluster) async throws {
+    let payload = try newPayload()
     let selection = try await targets.selection(on: cluster)
     guard selection.ids.isEmpty else {
-      return try report(await requeue(selection, options.dryRun, on: cluster), on: cluster)
+      let answer = try await requeue(selection, options.dryRun, payload: payload, on: cluster)
+      return try report(answer, on: cluster)
     }
     try await options.perform(on: cluster, selection) {
       "requeue \($0)"
@@ -98,13 +111,13 @@ struct ExecutionRequeue: ClusterCommand {
   }
 
   private func requeue(
-    _ selection: Selection?, _ validateOnly: Bool, on cluster: Cluster
+    _ selection: Selection?, _ validateOnly: Bool, payload: Bytes = [], on cluster: Cluster
   ) async throws -> RequeueExecutionsResponse {
     try await cluster.write(
       Methods.ExecutionService.requeueExecutions,
       RequeueExecutionsRequest(
         selection: selection, keepDefinition: keepDefinition, failedOnly: failedOnly,
-        validateOnly: validateOnly))
+        payload: payload, validateOnly: validateOnly))
   }
 
   private func report(_ answer: RequeueExecutionsResponse, on cluster: Cluster) throws {
