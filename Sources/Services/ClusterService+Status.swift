@@ -21,6 +21,8 @@ extension ClusterService {
     guard !others.isEmpty else { return node.turn.atEnd { completion(own) } }
     var merged = own
     var silentVoters = ClusterService.silentVoters(own)
+    var hasLeader = own.leader == own.node
+    var unanswered = Set<UInt64>()
     var missing = others.count
     let request = GetStatusRequest(local: true).encoded()
     for other in others {
@@ -36,9 +38,11 @@ extension ClusterService {
             merge(report, theirs, into: &merged)
             if report.role == .leader, theirs.term >= own.term {
               silentVoters = ClusterService.silentVoters(theirs)
+              hasLeader = true
             }
           }
         case .failure(let failure):
+          unanswered.insert(other.id.rawValue)
           // Calls have a connection of their own, so they can fail while the member takes part.
           if other.isConnected {
             merged.warnings.append(
@@ -47,6 +51,11 @@ extension ClusterService {
         }
         missing -= 1
         guard missing == 0 else { return }
+        // A process that hangs keeps its connections, and only a leader notices its silence.
+        for place in merged.members.indices
+        where !hasLeader && unanswered.contains(merged.members[place].id) {
+          merged.members[place].up = false
+        }
         let marked = ClusterService.markingDown(silentVoters, in: merged)
         completion(withTotals(ClusterService.markingPlaintext(marked)))
       }
