@@ -293,6 +293,7 @@ let package = Package(
       "GatewayTests",
       ["TestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + http
         + nio),
+    tests("ConsoleTests", ["Console", "Messages", "Units"]),
     tests(
       "WorkerTests",
       [

@@ -96,8 +96,13 @@ package final class WebConsole: Pages {
     guard let local = try await admission.admitLocally(visit.node) else {
       throw WebConsole.signedOut
     }
-    return try await views.refresh(views.complete(visit, local), at: local.index, headers) {
+    let known = views.complete(visit, local)
+    return try await views.refresh(known, at: local.index, headers) {
       guard var visit = try await self.admit(visit) else { throw WebConsole.signedOut }
+      // The result is shared under the rights that this node knew, so it must not show more.
+      guard visit.rights == known.rights else {
+        throw Failure(.unavailable, .notReady, "your roles have just changed")
+      }
       visit.purpose = .refresh
       return (try await render(visit), visit)
     }
@@ -181,16 +186,22 @@ package final class WebConsole: Pages {
   private static func fields(of request: Request, _ here: Link, _ access: NodeAccess) async throws
     -> Parameters
   {
+    // Forms are read before their sender is known. The largest has a manifest or a payload of 1 MiB.
+    let most = here.segments == Link.signIn.segments ? 8 << 10 : 3 << 20
     let type = request.headers[.contentType]?.lowercased() ?? ""
     guard type.hasPrefix("application/x-www-form-urlencoded") else {
       throw HTTPProblem(
         .unsupportedMediaType, .field("Content-Type", .fieldInvalid, "this address takes a form"))
     }
-    return try await access.withBody(of: request) { body in
+    return try await access.withBody(of: request, most: most) { body in
+      let posted = try Parameters(RequestTarget.parameters(body[...]))
       var input = here.query
-      for pair in Parameters(try RequestTarget.parameters(body[...])).pairs {
-        input.set(pair.name, pair.value)
+      // A box that is not ticked is not sent, and must not get its value from the address.
+      for pair in here.query.pairs where posted.value(FormValues.fingerprintName(pair.name)) != nil
+      {
+        input.set(pair.name, nil)
       }
+      for pair in posted.pairs { input.set(pair.name, pair.value) }
       return input
     }
   }

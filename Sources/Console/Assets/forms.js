@@ -35,8 +35,6 @@ function placeMoment(input) {
   if (date) {
     offset.value = -date.getTimezoneOffset();
     input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
-    // The field's first value was in UTC, so it cannot stand for "unchanged".
-    form.elements[`_was.${input.name}`].value = "";
     preview();
   }
   input.nextElementSibling.textContent = zone;

@@ -83,7 +83,8 @@ function mark(line) {
 // The browser's search and selection work over the whole log only if all of it is in the page.
 async function loadEarlier(link) {
   let address = link.dataset.more;
-  while (address && count < mostLines) {
+  // A log that is followed needs room to grow.
+  while (address && count < (log.dataset.follow ? mostLines / 2 : mostLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
     const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);

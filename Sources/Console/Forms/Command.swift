@@ -2,6 +2,8 @@ import Units
 
 /// The `clusterctl` line that does the same as a form, quoted for a POSIX shell.
 struct Command: Sendable {
+  private static let mostBytes = 4 << 10
+
   private var words: [String]
   private var arguments: [String]
 
@@ -14,11 +16,13 @@ struct Command: Sendable {
   func option(_ name: StaticString, _ value: String) -> Command {
     guard !value.isEmpty else { return self }
     // Apart from its option, a value with a leading dash would be read as another option.
-    return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + Command.quoted(value))
+    let word = Command.quoted(value.prefix(bytes: Command.mostBytes + 4))
+    return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + word)
   }
 
   func options(_ name: StaticString, _ values: [String]) -> Command {
-    values.reduce(self) { $0.option(name, $1) }
+    // With more, the line is too long to be shown anyway.
+    values.prefix(Command.mostBytes / 6).reduce(self) { $0.option(name, $1) }
   }
 
   /// An option for each field that was changed, also to nothing.
@@ -47,7 +51,7 @@ struct Command: Sendable {
 
   var html: HTML {
     let text = text
-    guard text.utf8.count <= 8 << 10 else { return "" }
+    guard text.utf8.count <= Command.mostBytes else { return "" }
     return #"<p class="hint">The same in a terminal</p><pre class="command">\#(text)</pre>"#
   }
 

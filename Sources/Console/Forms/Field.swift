@@ -25,6 +25,8 @@ struct Field: Sendable {
   var initial: String
   var hint: String
   var isRequired = false
+  /// Whether it counts as it was shown, also if its initial value has moved on since.
+  var isPinned = false
   /// The title of the fold that it is in; empty for none.
   var group = ""
   /// The name of a list of suggestions that `forms.js` knows.
@@ -35,6 +37,10 @@ struct Field: Sendable {
   ) {
     (self.name, self.label, self.kind, self.hint) = (name, label, kind, hint)
     self.initial = initial.withPlainLineEnds
+    switch kind {
+    case .hidden, .moment: isPinned = true
+    default: break
+    }
   }
 
   static func hidden(_ name: String, _ value: String = "") -> Field {
@@ -44,6 +50,8 @@ struct Field: Sendable {
   static let note = Field("note", "Why", hint: "Whoever finds it stopped reads this.")
 
   var required: Field { with { $0.isRequired = true } }
+
+  var pinned: Field { with { $0.isPinned = true } }
 
   func under(_ group: String) -> Field { with { $0.group = group } }
 

@@ -93,6 +93,10 @@ struct Form: Sendable {
       } catch {
         problem = try HTTPProblem(any: error)
       }
+      // It may have taken effect. Only the very same form is recognized as a repeat.
+      if let problem, [.unavailable, .deadlineExceeded].contains(problem.failure.code) {
+        return .show(kept(visit, after: problem))
+      }
       visit.purpose = .preview
     }
     do {
@@ -104,17 +108,15 @@ struct Form: Sendable {
 
   func page(_ problem: HTTPProblem? = nil) -> Page {
     let failure = problem?.failure
-    // A repeat must be recognized while the first try may have taken effect, and only then.
-    let mayRepeat = failure.map { [.unavailable, .deadlineExceeded].contains($0.code) } ?? false
-    let key = mayRepeat ? values.input[Form.keyName] : Client.newIdempotencyKey()
+
     var state = [
-      Parameters.Pair(name: Form.keyName, value: key),
+      Parameters.Pair(name: Form.keyName, value: Client.newIdempotencyKey()),
       Parameters.Pair(name: Form.versionName, value: String(version)),
     ]
-    for field in values.fields {
-      if case .hidden = field.kind { continue }
+    for field in values.fields where !field.isPinned {
       let fingerprint = FormValues.fingerprint(field.initial)
-      state.append(Parameters.Pair(name: FormValues.fingerprintName(field), value: fingerprint))
+      state.append(
+        Parameters.Pair(name: FormValues.fingerprintName(field.name), value: fingerprint))
     }
     let derived = """
       <div id="derived">\(preview.map { #"<div class="preview">\#($0)</div>"# as HTML })\

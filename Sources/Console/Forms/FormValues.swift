@@ -6,14 +6,17 @@ import Units
 /// Each field is sent with a fingerprint of what it held at first. So an edit changes only what the
 /// person changed, and the other fields follow a record that somebody else has changed meanwhile.
 struct FormValues: Sendable {
+  /// Of a list in one field. The API takes fewer.
+  private static let mostItems = 1_000
+
   let fields: [Field]
   let input: Parameters
   let isPosted: Bool
 
-  static func fingerprintName(_ field: Field) -> String { "_was." + field.name }
+  static func fingerprintName(_ name: String) -> String { "_was." + name }
 
   static func fingerprint(_ value: String) -> String {
-    String(ContentHash(of: Bytes(value.utf8)).description.prefix(16))
+    "\(value.utf8.count)-\(CRC32C(Bytes(value.utf8)).value)"
   }
 
   subscript(name: String) -> String {
@@ -23,7 +26,7 @@ struct FormValues: Sendable {
 
   /// Nil if the person left it as it was.
   func typed(_ field: Field) -> String? {
-    guard isPosted, let before = input.value(FormValues.fingerprintName(field)) else {
+    guard isPosted, let before = input.value(FormValues.fingerprintName(field.name)) else {
       return input.value(field.name)
     }
     // A box that is not ticked is not sent.
@@ -37,10 +40,8 @@ struct FormValues: Sendable {
 
   /// Whether both the person and somebody else have changed it.
   func conflicts(_ field: Field) -> Bool {
-    guard let typed = typed(field), let before = input.value(FormValues.fingerprintName(field))
-    else {
-      return false
-    }
+    guard let typed = typed(field), let before = input.value(FormValues.fingerprintName(field.name))
+    else { return false }
     return typed != field.initial && FormValues.fingerprint(field.initial) != before
   }
 
@@ -58,7 +59,8 @@ struct FormValues: Sendable {
   func bytes(_ name: String) -> Bytes { text(name).isEmpty ? [] : Bytes(self[name].utf8) }
 
   func list(_ name: String) -> [String] {
-    self[name].split { $0 == "," || $0.isWhitespace }.map(String.init)
+    self[name].split(maxSplits: FormValues.mostItems) { $0 == "," || $0.isWhitespace }.map(
+      String.init)
   }
 
   func choice<Value: WireEnum>(_ name: String) -> Value {
@@ -78,7 +80,11 @@ struct FormValues: Sendable {
   /// `KEY=VALUE`, one a line.
   func labels(_ name: String) throws(Failure) -> [Label] {
     var labels: [Label] = []
-    for line in self[name].split(separator: "\n").map({ String($0).trimmed }) where !line.isEmpty {
+    let lines = self[name].split(separator: "\n", maxSplits: FormValues.mostItems)
+    guard lines.count <= FormValues.mostItems else {
+      throw .field(name, .fieldInvalid, "it has more than \(FormValues.mostItems) lines")
+    }
+    for line in lines.map({ String($0).trimmed }) where !line.isEmpty {
       guard let sign = line.utf8.firstIndex(of: UInt8(ascii: "=")) else {
         throw .field(name, .fieldInvalid, "'\(line.prefix(bytes: 60))' is not KEY=VALUE")
       }
@@ -87,6 +93,16 @@ struct FormValues: Sendable {
         Label(String(decoding: line.utf8[..<sign], as: UTF8.self).trimmed, value.trimmed))
     }
     return labels
+  }
+
+  /// Whether `labels(_:)` would read them back as they are.
+  static func canEdit(_ labels: [Label]) -> Bool {
+    labels.allSatisfy { label in
+      !label.key.utf8.contains(UInt8(ascii: "="))
+        && [label.key, label.value].allSatisfy {
+          $0 == $0.trimmed && !$0.contains(where: \.isNewline)
+        }
+    }
   }
 
   static func text(of labels: [Label]) -> String {

@@ -19,24 +19,32 @@ struct PayloadFields: Sendable {
   /// With their fingerprints they stay below the most parameters of a request.
   private static let most = 100
 
+  /// Of the properties' schemas together, each with what it refers to: many may refer to one long list.
+  private static let mostBytes = 128 << 10
+
   private let properties: [Property]
 
   var fields: [Field] { properties.map(\.field) }
 
-  /// Nil unless the schema describes an object by its properties.
+  /// Nil unless the schema describes an object by its properties, in a size that suits a form.
   init?(schema bytes: Bytes) {
     guard let root = try? JSON(parsing: bytes) else { return nil }
     let schema = PayloadFields.resolved(root, in: root)
     guard case .object(let members)? = schema["properties"],
-      (1...PayloadFields.most).contains(members.count)
+      (1...PayloadFields.most).contains(members.count),
+      members.allSatisfy({ $0.key.utf8.count <= 100 && !$0.key.contains(where: \.isNewline) })
     else { return nil }
     var required: [JSON] = []
     if case .array(let names)? = schema["required"] { required = names }
-    properties = members.map { member in
-      PayloadFields.property(
-        member.key, PayloadFields.resolved(member.value, in: root),
-        isRequired: required.contains(.string(member.key)))
+    var (properties, room) = ([Property](), PayloadFields.mostBytes)
+    for member in members {
+      let schema = PayloadFields.resolved(member.value, in: root)
+      room -= schema.encoded.utf8.count
+      guard room > 0 else { return nil }
+      let isRequired = required.contains(.string(member.key))
+      properties.append(PayloadFields.property(member.key, schema, isRequired: isRequired))
     }
+    self.properties = properties
   }
 
   /// A field that is left empty gives no property.

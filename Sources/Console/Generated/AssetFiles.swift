@@ -280,8 +280,14 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
   .arrivals { position: static; margin-bottom: 8px }
   .facts { column-gap: 12px }
-  .due-times .now { display: none }
-  #lines pre > span { padding-left: 12px; text-indent: 0 }
+  .heading :is(button, .button), #strip .button { padding-inline: 8px; font-size: 12px }
+  .about { margin-top: 8px }
+  .callout > :first-child { flex-basis: 200px }
+  .due-times { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px; font-size: 12px }
+  .due-times li { padding: 4px 8px }
+  .due-times time { white-space: normal }
+  .due-times .now { grid-column: 1 / -1; padding: 0; border: 0; border-top: 2px solid var(--link) }
+  #lines pre > span { padding-left: calc(12px + 2ch); text-indent: -2ch }
 }
 
 """###),
@@ -493,8 +499,6 @@ function placeMoment(input) {
   if (date) {
     offset.value = -date.getTimezoneOffset();
     input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
-    // The field's first value was in UTC, so it cannot stand for "unchanged".
-    form.elements[`_was.${input.name}`].value = "";
     preview();
   }
   input.nextElementSibling.textContent = zone;
@@ -783,7 +787,8 @@ function mark(line) {
 // The browser's search and selection work over the whole log only if all of it is in the page.
 async function loadEarlier(link) {
   let address = link.dataset.more;
-  while (address && count < mostLines) {
+  // A log that is followed needs room to grow.
+  while (address && count < (log.dataset.follow ? mostLines / 2 : mostLines)) {
     const response = await fetch(address);
     if (!response.ok || response.redirected) return;
     const blocks = (await response.text()).split(/(?=<pre>)/).filter(Boolean);

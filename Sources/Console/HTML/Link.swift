@@ -16,7 +16,7 @@ struct Link: Hashable, Sendable {
   /// Reads the path and query of a request.
   init(target text: String) throws {
     let target = try RequestTarget(text)
-    self.init(segments: try target.segments(), query: Parameters(target.parameters))
+    self.init(segments: try target.segments(), query: try Parameters(target.parameters))
   }
 
   var text: String {

@@ -1,4 +1,5 @@
 import Gateway
+import Messages
 import Units
 
 /// The fields of a query or of a posted form, in their order.
@@ -8,6 +9,8 @@ struct Parameters: Hashable, Sendable {
     var value: String
   }
 
+  static let mostNameBytes = 256
+
   private(set) var pairs: [Pair] = []
 
   var isEmpty: Bool { pairs.isEmpty }
@@ -15,17 +18,25 @@ struct Parameters: Hashable, Sendable {
   init() {}
 
   /// Browsers send each line end as CR LF, whatever was typed.
-  init(_ parameters: [RequestTarget.Parameter]) {
-    for parameter in parameters { set(parameter.name, parameter.value.withPlainLineEnds) }
+  init(_ parameters: [RequestTarget.Parameter]) throws(Failure) {
+    for parameter in parameters {
+      guard parameter.name.utf8.count <= Parameters.mostNameBytes else {
+        throw .field(
+          "query", .fieldInvalid, "a name has more than \(Parameters.mostNameBytes) bytes")
+      }
+      set(parameter.name, parameter.value.withPlainLineEnds)
+    }
   }
 
-  func value(_ name: String) -> String? { pairs.first { $0.name == name }?.value }
+  func value(_ name: String) -> String? {
+    pairs.first { $0.name.utf8.elementsEqual(name.utf8) }?.value
+  }
 
   /// Empty if it is absent.
   subscript(name: String) -> String { value(name) ?? "" }
 
   mutating func set(_ name: String, _ value: String?) {
-    pairs.removeAll { $0.name == name }
+    pairs.removeAll { $0.name.utf8.elementsEqual(name.utf8) }
     if let value { pairs.append(Pair(name: name, value: value)) }
   }
 

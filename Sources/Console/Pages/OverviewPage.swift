@@ -17,9 +17,10 @@ enum OverviewPage {
         .failed, "<b>\(member.name)</b> does not answer at \(HTML.code(member.address)).",
         actions: visit.button("Cluster", .cluster, for: .viewer))
     }
-    let isClusterWell = down.isEmpty && status.warnings.isEmpty && !status.held
+    let isClusterWell =
+      down.isEmpty && status.warnings.isEmpty && !status.held && !status.leader.isEmpty
     let verdict =
-      !jobs.isEmpty
+      !jobs.isEmpty && !status.leader.isEmpty
       ? "\(jobs.count.of("job")) need\(jobs.count == 1 ? "s" : "") you"
       : isClusterWell ? "Nothing needs you" : "The cluster needs you"
     let operations: ListOperationsResponse? = try await visit.readIfServed(
@@ -51,7 +52,7 @@ enum OverviewPage {
         .executions(where: FilterText.waiting)),
       .link(status.deadLetters.of("dead letter"), .deadLetters),
       .link(status.workers.of("worker"), .workers),
-      status.lateP99.map { "99 % start within \(HTML.span($0))" })
+      status.lateP99.map { "99&nbsp;% start within \(HTML.span($0))" })
   }
 
   private static func welcome(_ status: ClusterStatus, _ visit: Visit) -> HTML {

@@ -30,15 +30,16 @@ struct NodeCaller: Sendable {
 
   /// - Parameter form: identifies the form that was sent. The same form with the same content is
   ///   carried out once, however often it arrives.
+  /// - Parameter isDrawn: whether the request has a random part. A repeat of its form is then refused.
   func write<Answer: WireMessage>(
-    _ method: Messages.Method, _ request: some WireMessage, form: String = ""
+    _ method: Messages.Method, _ request: some WireMessage, form: String = "", isDrawn: Bool = false
   ) async throws -> Answer {
     let message = request.encoded()
     var options = options(isRead: false)
     options.idempotencyKey =
       form.isEmpty
       ? Client.newIdempotencyKey()
-      : ContentHash(of: Bytes((form + method.path).utf8) + message).description
+      : ContentHash(of: Bytes((form + method.path).utf8) + (isDrawn ? [] : message)).description
     return try Answer(decoding: await access.unary(method, message, options).message)
   }
 

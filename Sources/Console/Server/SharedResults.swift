@@ -28,25 +28,26 @@ final class SharedResults<Value: Sendable>: Sendable {
     _ key: String, at now: Instant, index: String,
     make: @escaping @Sendable () async throws -> Value
   ) async throws -> Value {
-    let result = entries.withLock { entries in
+    let (result, isOwn) = entries.withLock { entries in
       if let entry = entries[key], now >= entry.time,
         now - entry.time < (entry.index == index ? unchanged : fresh)
       {
-        return entry.result
+        return (entry.result, false)
       }
       let result = Task { try await make() }
       entries = entries.filter { now >= $0.value.time && now - $0.value.time < unchanged }
       if entries.count < most || entries[key] != nil {
         entries[key] = Entry(result: result, time: now, index: index)
       }
-      return result
+      return (result, true)
     }
     do {
       return try await result.value
     } catch {
-      // The reason may lie in the token of whoever asked first.
       entries.withLock { if $0[key]?.result == result { $0[key] = nil } }
-      throw error
+      if isOwn { throw error }
+      // The reason may lie in the token of whoever asked first.
+      return try await make()
     }
   }
 

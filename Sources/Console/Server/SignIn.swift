@@ -40,6 +40,7 @@ enum SignIn {
     let form: HTML = """
       <form class="form slim" method="post" action="\(action)" data-sign-in>\(Form.hidden(fields))\
       <h1>Sign in</h1><p>\(why)</p>\(problem.map(Form.alert))\
+      <input autocomplete="username" value="carillon" hidden>\
       <div class="field"><label for="token">Token</label><input id="token" name="\(tokenName)" \
       type="password" autocomplete="current-password" placeholder="cl_…" required autofocus>\
       <p class="hint">The browser keeps another token instead, for twelve hours. \

@@ -1,3 +1,4 @@
+import Gateway
 import Messages
 import Units
 
@@ -34,12 +35,17 @@ enum AccessForms {
       }
       var random = SystemRandomNumberGenerator()
       let token = AccessToken(using: &random)
-      try await visit.perform(
-        Methods.AccessService.createToken,
-        CreateTokenRequest(
-          token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
-          secretHash: token.hash.bytes,
-          binding: binding))
+      let request = CreateTokenRequest(
+        token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
+        secretHash: token.hash.bytes, binding: binding)
+      do {
+        let _: CreateTokenResponse = try await visit.node.write(
+          Methods.AccessService.createToken, request, form: visit.input[Form.keyName], isDrawn: true
+        )
+      } catch let problem as HTTPProblem where problem.failure.reason == .idempotencyKeyReused {
+        return .done(
+          "That form has made its token already. If you do not have it, revoke it.", at: .access)
+      }
       let shown: HTML = """
         <div class="form"><h1>The token of \(binding.principal)</h1>\
         <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
@@ -57,7 +63,8 @@ enum AccessForms {
       throw Failure.notFound("token", visit.name)
     }
     var form = Form("Revoke a token of \(token.principal)", [], visit, back: .access)
-    form.about = "\(HTML.code(token.id)) stops working at once, with its sign-ins and open streams."
+    form.about = "\(HTML.code(token.id)) stops working at once, with its open streams."
+    if token.parent.isEmpty { form.about += " So do the sign-ins that were made with it." }
     form.destroys = true
     form.command = Command("access revoke", token.principal).option("id", token.id)
     return form.submits("Revoke", done: "Revoked.") { _ in
@@ -81,7 +88,7 @@ enum AccessForms {
     return form.submits("Remove", done: "Removed.") { values in
       try await visit.perform(
         Methods.AccessService.deleteBinding,
-        DeleteBindingRequest(binding: binding.id, expectedVersion: values.version))
+        DeleteBindingRequest(binding: binding.name, expectedVersion: values.version))
     }
   }
 

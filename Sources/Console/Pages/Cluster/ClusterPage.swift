@@ -22,13 +22,14 @@ enum ClusterPage {
         .init("Up for", .number), .init("Release", .minor), .actions,
       ])
     for member in status.members {
+      let hasFigures = member.up && member.uptime != nil
       table.add(
         member.name,
         [
           "<b>\(member.name)</b>", role(member), .code(member.address), remarks(member, status),
-          member.up ? .text(member.lag.grouped) : "",
-          member.up ? .text(ByteCount(member.freeBytes).description) : "",
-          member.up ? .span(member.uptime) : "",
+          hasFigures ? .text(member.lag.grouped) : "",
+          hasFigures ? .text(ByteCount(member.freeBytes).description) : "",
+          .span(member.uptime),
           .text(member.version), actions(member, visit),
         ])
     }

@@ -9,13 +9,20 @@ enum Trace {
       Methods.EventService.traceEvent, TraceEventRequest(id: id, limit: 100))
     // That an execution has started or ended, its own step says.
     let parents = Set(trace?.nodes.map(\.parent) ?? [])
-    let nodes = (trace?.nodes ?? []).filter { node in
+    var nodes = (trace?.nodes ?? []).filter { node in
       guard case .event(let event) = node.kind, event.name.hasPrefix("execution.") else {
         return true
       }
       return node.id == id || parents.contains(node.id)
     }
     guard let trace, nodes.count > 1 else { return "" }
+    // A trace does not describe its root if that is an event.
+    if nodes[0].kind == nil,
+      let root: Event = try await visit.readIfServed(
+        Methods.EventService.getEvent, GetEventRequest(event: nodes[0].id))
+    {
+      nodes[0].kind = .event(TraceEventResponse.TracedEvent(name: root.name, key: root.key))
+    }
     let more: HTML =
       "<p>\(HTML.muted("\(trace.more.grouped) more. A step further down shows its own."))</p>"
     return #"<div class="tree">\#(tree(nodes, around: id))</div>\#(if: trace.more > 0, more)"#

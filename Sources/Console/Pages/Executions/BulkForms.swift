@@ -25,17 +25,16 @@ enum BulkForms {
   }
 
   static func cancel(_ visit: Visit) async throws -> Form {
-    var form = matching("Cancel executions", [Field("reason", "Why")], visit)
+    var form = matching("Cancel executions", [], visit)
     form.about =
       "Those that wait end at once. Running handlers get SIGTERM, and SIGKILL if they do not end."
     form.destroys = true
-    form.command = Command("execution cancel").option("filter", form["filter"]).option(
-      "reason", form["reason"])
+    form.command = Command("execution cancel").option("filter", form["filter"])
     return try await counted(form, "Cancel", visit) { values, isDryRun in
       try await visit.write(
         Methods.ExecutionService.cancelExecutions,
         CancelExecutionsRequest(
-          selection: Selection(filter: values["filter"]), reason: values.text("reason"),
+          selection: Selection(filter: values["filter"]),
           validateOnly: isDryRun))
     }
   }

@@ -42,17 +42,17 @@ enum ExecutionForms {
   static func cancel(_ visit: Visit) async throws -> Form {
     let execution = try await visit.execution()
     var form = Form(
-      "Cancel \(execution.job)", [Field("reason", "Why")], visit, back: .execution(execution.id))
+      "Cancel \(execution.job)", [], visit, back: .execution(execution.id))
     form.about = """
       \(HTML.execution(execution.id)) is \(execution.badge). A running handler gets SIGTERM, and SIGKILL \
       if it does not end.
       """
     form.destroys = true
-    form.command = Command("execution cancel", execution.id).option("reason", form["reason"])
-    return form.submits("Cancel the execution", done: "It is being cancelled.") { values in
+    form.command = Command("execution cancel", execution.id)
+    return form.submits("Cancel the execution", done: "It is being cancelled.") { _ in
       try await visit.perform(
         Methods.ExecutionService.cancelExecution,
-        CancelExecutionRequest(execution: execution.id, reason: values.text("reason")))
+        CancelExecutionRequest(execution: execution.id))
     }
   }
 

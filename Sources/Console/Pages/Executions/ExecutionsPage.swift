@@ -25,9 +25,11 @@ enum ExecutionsPage {
       "Executions",
       [
         .heading("Executions", actions: actions),
-        views(listing.filter, list.counts, deadLetters: try? await visit.status().deadLetters),
+        views(
+          listing.isRefused ? "" : listing.filter, list.counts,
+          deadLetters: try? await visit.status().deadLetters),
         listing.box(example: #"job = "report" AND labels.vm = "db1", or words of an error"#),
-        terms(listing.filter), rows.html(ifEmpty: nothing),
+        listing.isRefused ? "" : terms(listing.filter), rows.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note),
       ])
   }

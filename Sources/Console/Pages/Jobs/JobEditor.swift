@@ -70,7 +70,10 @@ enum JobEditor {
       Field(
         "concurrency.limit", "At a time", .number, limit == 0 ? "" : String(limit),
         hint: "Empty is any number."),
-    ] + more.map { $0.under("Labels, configuration and schema") }
+    ]
+      + more.filter { $0.name != "labels" || FormValues.canEdit(job.labels) }.map {
+        $0.under("Labels, configuration and schema")
+      }
   }
 
   private static func read(_ values: FormValues, into base: Job) throws(Failure) -> Job {

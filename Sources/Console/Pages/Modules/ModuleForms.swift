@@ -27,10 +27,10 @@ enum ModuleForms {
 
   static func rollBack(_ visit: Visit) async throws -> Form {
     let module = try await visit.module()
-    let versions = module.history.map { (value: $0.version, label: $0.version) }
+    let versions = module.earlierReleases.map { (value: $0, label: $0) }
     let target = Field(
       "module_version", "To the version", .choice(versions), versions.first?.value ?? "")
-    var form = Form("Roll back \(module.name)", [target], visit, back: module.link)
+    var form = Form("Roll back \(module.name)", [target.pinned], visit, back: module.link)
     form.about =
       "It has \(module.moduleVersion). The earlier manifest and files are applied again, in one step."
     form.version = module.version

@@ -3,6 +3,12 @@ import Units
 
 extension Module {
   var link: Link { .module(name) }
+
+  /// A rollback names a release, and takes the newest deploy that had this name.
+  var earlierReleases: [String] {
+    var seen = Set<String>()
+    return history.map(\.version).filter { seen.insert($0).inserted }
+  }
 }
 
 extension Visit {
@@ -70,12 +76,13 @@ enum ModulePages {
     }
     var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
     for (place, version) in module.history.enumerated() {
+      let isNewest = !module.history[..<place].contains { $0.version == version.version }
       let back = (module.link / "rollback").with("module_version", version.version)
       history.add(
         String(place),
         [
           .excerpt(version.version), .time(version.applyTime), .excerpt(version.author),
-          visit.button("Roll back…", back),
+          isNewest ? visit.button("Roll back…", back) : "",
         ])
     }
     let actions =

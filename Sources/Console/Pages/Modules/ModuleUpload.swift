@@ -27,10 +27,17 @@ enum ModuleUpload {
       back: .modules)
     form.about =
       "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
-    form.command = Command("module apply", "FOLDER")
+    form.command = Command("module apply", "FOLDER").flag("enable", if: form.values.flag("enable"))
+    let manifest = form.values.bytes("manifest")
+    // A module that is new has not been disabled by anybody.
+    var isNew = false
+    if let name = (try? JSON(parsing: manifest))?["name"]?.text, !name.isEmpty {
+      let known: Module? = try await visit.readIfServed(
+        Methods.ModuleService.getModule, GetModuleRequest(module: name))
+      isNew = known == nil
+    }
     let request = ApplyModuleRequest(
-      manifest: form.values.bytes("manifest"), bundle: form["bundle"],
-      enable: form.values.flag("enable"))
+      manifest: manifest, bundle: form["bundle"], enable: isNew || form.values.flag("enable"))
     try await form.tryOut(visit) { _ in
       guard !request.bundle.isEmpty else { return "" }
       var dryRun = request

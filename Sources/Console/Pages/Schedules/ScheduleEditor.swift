@@ -54,7 +54,7 @@ enum ScheduleEditor {
     return form.submits("Save") { values in
       guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: stored.link) }
       var schedule = try read(values, into: stored)
-      schedule.name = stored.path
+      schedule.name = stored.name
       try await visit.perform(
         Methods.ScheduleService.updateSchedule,
         UpdateScheduleRequest(

@@ -149,13 +149,16 @@ enum SchedulePage {
       skip.count > 1
         ? "\(skip.count.of("due time")), up to \(HTML.time(last, zone: schedule.zone))" : nil,
       skip.madeUpBy.isEmpty ? nil : "made up by \(HTML.execution(skip.madeUpBy))")
+    // Where each missed due time is made up, the range of the rest encloses those that ran.
+    let isWhollyOpen =
+      skip.madeUpBy.isEmpty && (skip.reason != .missed || schedule.catchUp != .each)
     let backfill = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
       .with("range.end_time", FormValues.text(of: last + .seconds(1)))
     return Decision(
       key: "skip \(start.stamp)", time: start,
       badge: skip.reason == .missed
         ? Badge.html("MISSED", .warning) : Badge.html("SKIPPED", .quiet), story: story,
-      action: skip.madeUpBy.isEmpty ? visit.button("Make up…", backfill) : "")
+      action: isWhollyOpen ? visit.button("Make up…", backfill) : "")
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
