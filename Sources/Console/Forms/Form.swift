@@ -30,6 +30,8 @@ struct Form: Sendable {
   var version: UInt64 = 0
   /// Whether it cannot be undone.
   var destroys = false
+  /// The refusal that `preview` shows.
+  private var foreseen: String?
   private var button = ""
   private var action: (@Sendable (FormValues) async throws -> Outcome)?
 
@@ -73,6 +75,7 @@ struct Form: Sendable {
     } catch {
       let failure = try HTTPProblem(any: error).failure
       preview = #"<div class="problem">\#(HTML.failure(failure, in: values["filter"]))</div>"#
+      foreseen = failure.message
     }
   }
 
@@ -108,6 +111,7 @@ struct Form: Sendable {
 
   func page(_ problem: HTTPProblem? = nil) -> Page {
     let failure = problem?.failure
+    let preview = failure != nil && failure?.message == foreseen ? "" : preview
 
     var state = [
       Parameters.Pair(name: Form.keyName, value: Client.newIdempotencyKey()),

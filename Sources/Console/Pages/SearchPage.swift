@@ -48,7 +48,7 @@ enum SearchPage {
     return Page(
       "Search", refresh: 0,
       [
-        .heading("Search"),
+        .heading("Search", about: .excerpt(text)),
         table.html(ifEmpty: "Type an id, a part of a name, words of an error, or a filter."),
       ])
   }

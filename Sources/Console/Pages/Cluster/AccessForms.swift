@@ -22,7 +22,9 @@ enum AccessForms {
     form.about = "It replaces the principal's binding of the same role."
     form.command = Command("access grant", form["principal"], form["role"].lowercased())
       .options("module", form.values.list("modules")).options("queue", form.values.list("queues"))
-      .options("name", form.values.list("names")).option("days", form["lifetime"])
+      .options("name", form.values.list("names")).option("days", form["lifetime"]).flag("new-token")
+    // The command gives a principal without a token one in any case.
+    if UInt16(form.values.text("lifetime")) ?? 0 == 0 { form.command = nil }
     return form.submits("Grant") { values in
       let binding = Binding(
         principal: values.text("principal"), role: values.choice("role"),
@@ -66,7 +68,7 @@ enum AccessForms {
     form.about = "\(HTML.code(token.id)) stops working at once, with its open streams."
     if token.parent.isEmpty { form.about += " So do the sign-ins that were made with it." }
     form.destroys = true
-    form.command = Command("access revoke", token.principal).option("id", token.id)
+    form.command = Command("access revoke").option("id", token.id)
     return form.submits("Revoke", done: "Revoked.") { _ in
       try await visit.perform(
         Methods.AccessService.revokeToken, RevokeTokenRequest(token: token.id))
@@ -84,7 +86,7 @@ enum AccessForms {
       "Take the role \(binding.role.name) from \(binding.principal)", [], visit, back: .access)
     form.about = "The principal keeps its tokens and its other roles."
     (form.destroys, form.version) = (true, binding.version)
-    form.command = Command("access revoke", binding.principal).option("binding", binding.name)
+    form.command = Command("access revoke").option("binding", binding.name)
     return form.submits("Remove", done: "Removed.") { values in
       try await visit.perform(
         Methods.AccessService.deleteBinding,

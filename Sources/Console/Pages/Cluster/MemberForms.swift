@@ -34,7 +34,8 @@ enum MemberForms {
     form.about =
       "The cluster lets this node in when it asks, and gives it a vote once it has caught up."
     form.command = Command("member add", form["name"], form["address"]).flag(
-      "learner", if: form.values.flag("learner"))
+      "learner", if: form.values.flag("learner")
+    ).flag("no-wait")
     return form.submits("Add", done: "It is announced. Its row shows how to start it.") { values in
       try await visit.perform(
         Methods.ClusterService.addMember,

@@ -11,7 +11,9 @@ enum ExecutionPage {
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
       actions.insert(
-        visit.button("Requeue…", link / "requeue", isMain: execution.deadLetter), at: 0)
+        visit.button(
+          "Requeue…", link / "requeue", isMain: execution.deadLetter && execution.requeuedAs.isEmpty
+        ), at: 0)
       actions.append(visit.button("Delete…", link / "delete"))
     } else {
       actions.insert(visit.button("Cancel…", link / "cancel"), at: 0)
@@ -68,8 +70,7 @@ enum ExecutionPage {
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(HTML.link(execution.worker, .workers))",
       "from \(execution.source)", missed > 1 ? "stands for \(missed.of("due time"))" : nil,
-      execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))",
-      execution.deadLetter ? .link("a dead letter", .deadLetters) : nil)
+      execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
   }
 
   private static func attempts(_ execution: Execution, shown: UInt32, _ visit: Visit) -> HTML {

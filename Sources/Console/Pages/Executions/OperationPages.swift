@@ -27,7 +27,7 @@ enum OperationPages {
         operation.id,
         [
           Badge.html(operation.state), .id(operation.id, .operation(operation.id)),
-          .excerpt(operation.description, bytes: 300), progress(operation),
+          purpose(operation), progress(operation),
           .excerpt(operation.creator),
           .time(operation.createTime),
         ])
@@ -49,14 +49,14 @@ enum OperationPages {
       [
         .heading(
           .title("Operation", .operations, id: operation.id),
-          about: .text(operation.description),
+          about: purpose(operation),
           actions: isRunning ? [visit.post("Stop", .operation(operation.id) / "stop")] : []),
         verdict, .warnings(errors),
         .facts([
           ("Filter", .link(filter, .executions(where: filter))),
           ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
           ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
-          ("Time left", isRunning ? .span(operation.estimate) : nil),
+          ("Time left", isRunning && operation.kind != .backfill ? .span(operation.estimate) : nil),
           ("Started", "\(HTML.time(operation.createTime)) by \(HTML.excerpt(operation.creator))"),
           ("Ended", .time(operation.endTime)), ("Stopped by", .excerpt(operation.cancelledBy)),
         ]),
@@ -66,7 +66,7 @@ enum OperationPages {
   static func stop(_ visit: Visit) async throws -> Form {
     let operation = try await find(visit)
     var form = Form("Stop the operation", [], visit, back: .operation(operation.id))
-    form.about = "\(operation.description). What is done stays done."
+    form.about = "\(purpose(operation)). What is done stays done."
     form.command = Command("operation cancel", operation.id)
     return form.submits("Stop", done: "Stopped. What is done stays done.") { _ in
       try await visit.perform(
@@ -77,6 +77,13 @@ enum OperationPages {
   private static func find(_ visit: Visit) async throws -> Operation {
     try await visit.read(
       Methods.OperationService.getOperation, GetOperationRequest(operation: visit.name))
+  }
+
+  private static func purpose(_ operation: Operation) -> HTML {
+    guard let range = operation.range else { return .excerpt(operation.description, bytes: 1_000) }
+    return """
+      make up \(operation.subject) from \(HTML.time(range.startTime)) until \(HTML.time(range.endTime))
+      """
   }
 
   private static func progress(_ operation: Operation) -> HTML {

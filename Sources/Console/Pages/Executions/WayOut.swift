@@ -45,7 +45,9 @@ enum WayOut {
     case .queuePaused:
       let queue: Queue? = try await visit.readIfServed(
         Methods.QueueService.getQueue, GetQueueRequest(queue: execution.queue))
-      return queue?.pause.map { "<p>Paused \(HTML.author(of: $0))</p>" } ?? ""
+      // The reason has the note.
+      let pause = queue?.pause.map { Pause(author: $0.author, startTime: $0.startTime) }
+      return pause.map { "<p>Paused \(HTML.author(of: $0))</p>" } ?? ""
     case .jobDisabled:
       let job: Job? = try await visit.readIfServed(
         Methods.JobService.getJob, GetJobRequest(job: execution.job))

@@ -103,12 +103,20 @@ enum JobEditor {
       "priority": "priority", "timeouts.attempt": "attempt-timeout", "retry.retries": "retries",
       "concurrency.limit": "concurrency", "config": "config",
     ]
-    let labels = (try? values.labels("labels")) ?? []
+
     let changed = values.changed
+    func isSet(_ name: String) -> Bool { changed.contains(name) && !values.text(name).isEmpty }
+    func isCleared(_ name: String) -> Bool { changed.contains(name) && !isSet(name) }
+    func words(_ name: String) -> [String] {
+      let labels = isSet(name) ? (try? values.labels(name)) ?? [] : []
+      return labels.map { $0.value.isEmpty && name != "labels" ? $0.key : "\($0.key)=\($0.value)" }
+    }
     return start.options(changedIn: values, options)
-      .options("label", changed.contains("labels") ? labels.map { "\($0.key)=\($0.value)" } : [])
-      .option("payload-schema", changed.contains("payload_schema") ? "SCHEMA.json" : "")
-      .options(
-        "index-label", changed.contains("indexed_labels") ? values.list("indexed_labels") : [])
+      .options("label", words("labels"))
+      .flag("no-labels", if: isCleared("labels"))
+      .option("payload-schema", isSet("payload_schema") ? "SCHEMA.json" : "")
+      .flag("no-payload-schema", if: isCleared("payload_schema"))
+      .options("index-label", words("indexed_labels")).flag(
+        "no-index-labels", if: isCleared("indexed_labels"))
   }
 }

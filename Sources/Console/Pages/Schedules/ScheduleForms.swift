@@ -54,6 +54,8 @@ enum ScheduleForms {
     form.about = "The due time is \(HTML.time(due))."
     form.command = Command("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
       "undo", if: isUndo)
+    // No single command takes one time out of "the next three".
+    if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
     let notice = isUndo ? "That due time will run." : "That due time will be skipped."
     return form.submits(verb, done: notice) { _ in
       if isUndo { try await nameCountedSkips(visit) }
