@@ -153,6 +153,14 @@ class ConsoleTest(unittest.TestCase):
             self.settle()
             within = None
 
+    def press_twice(self, name):
+        """Sends a form, and then the same again. Returns where the second answer led."""
+        with self.page.expect_request(lambda request: request.is_navigation_request()) as sent:
+            self.press(name)
+        again = """async ([address, fields]) =>
+          (await fetch(address, { method: "POST", body: new URLSearchParams(fields) })).url"""
+        return self.page.evaluate(again, [sent.value.url, sent.value.post_data])
+
     def field(self, label):
         return self.main.get_by_label(re.compile(rf"^\s*{re.escape(label)}( required)?$"))
 

@@ -138,6 +138,14 @@ class Access(ConsoleTest):
         self.press("Revoke…", "Revoke", within=self.row("dana", "#tokens"))
         self.assertEqual(self.ask_as(token).status, 401)
 
+    def test_a_grant_sent_twice_makes_one_token(self):
+        self.tolerate(400, 409)
+        self.sign_in(self.admin, "/cluster/access/grant")
+        self.fill({"Principal": "erin"})
+        self.press_twice("Grant")
+        self.assertEqual(len(self.site.get("/tokens", filter='principal = "erin"')["tokens"]), 1)
+        self.assertEqual(self.ask_as(self.page.locator("#secret").inner_text()).status, 200)
+
     def test_a_pause_names_its_author_and_is_audited(self):
         self.sign_in(self.operator, "/queues/backups/pause")
         self.fill({"Why": "no tapes"})

@@ -123,6 +123,13 @@ class BadInput(ConsoleTest):
                 self.unfold("Payload")
                 self.assertEqual(self.download(fold), payload)
 
+    def test_a_filter_of_thousands_of_terms(self):
+        terms = "+AND+".join(f"a={number}" for number in range(3_000))
+        answer = self.open(f"/executions?filter={terms}")
+        expect(self.field("Filter")).to_have_attribute("aria-invalid", "true")
+        # A link for each term, with all the others in it, would make 100 MB.
+        self.assertLess(len(answer.body()), 20 * len(terms))
+
     def test_no_sign_in_where_access_is_off(self):
         self.open("/sign-in?next=/queues")
         expect(self.heading).to_have_text("Queues")

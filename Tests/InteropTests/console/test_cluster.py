@@ -68,7 +68,6 @@ class Cluster(ConsoleTest):
         self.choose_archive("1.0.0", "fans", "pumps")
         self.sees("Dry run of cooling 1.0.0", "job fans", "job pumps")
         self.assertFalse(self.site.has(path))
-        self.field("Enable it, also if somebody has disabled it").check()
         self.press("Apply")
         self.site.enqueue("fans", "COMPLETED")
 

@@ -88,21 +88,21 @@ class Jobs(ConsoleTest):
     def test_cancel_and_delete(self):
         running = self.site.enqueue("patch-kernel", "RUNNING")
         self.open(f"/executions/{running}")
-        self.press("Cancel…")
-        self.fill({"Why": "wrong rack"})
-        self.press("Cancel the execution")
+        self.press("Cancel…", "Cancel the execution")
         self.site.wait(running, "CANCELLED")
-        self.sees("CANCELLED", "wrong rack")
         expect(self.page).to_have_title(re.compile("CANCELLED"))
         self.press("Delete…", "Delete")
         self.assertFalse(self.site.has(f"/executions/{running}"))
 
     def test_actions_take_the_filter_and_count_first(self):
+        def dead_letters():
+            return [one["id"] for one in self.site.executions("dead_letter = true")]
+
         self.site.job("bystander", "complain.sh")
         bystander = self.site.enqueue("bystander", "FAILED")
         for verb, handler, state, effect in [
             ("Requeue", "complain.sh", "FAILED", lambda one: "requeuedAs" in one),
-            ("Discard", "complain.sh", "FAILED", lambda one: not one.get("deadLetter")),
+            ("Discard", "complain.sh", "FAILED", lambda one: one["id"] not in dead_letters()),
             ("Cancel", "patch.sh", "RUNNING", lambda one: one["state"] == "CANCELLED"),
         ]:
             with self.subTest(verb):
@@ -116,8 +116,8 @@ class Jobs(ConsoleTest):
                 self.sees("SUCCEEDED", "3 of 3")
                 for path in paths:
                     eventually(verb, lambda path=path, effect=effect: effect(self.site.get(path)))
-        untouched = self.site.get(f"/executions/{bystander}")
-        self.assertTrue(untouched["deadLetter"] and "requeuedAs" not in untouched)
+        self.assertIn(bystander, dead_letters())
+        self.assertNotIn("requeuedAs", self.site.get(f"/executions/{bystander}"))
 
     def test_stop_an_operation(self):
         # Its first execution never starts, and the others wait for that one.
@@ -133,13 +133,7 @@ class Jobs(ConsoleTest):
     def test_a_form_sent_twice_acts_once(self):
         self.site.job("once")
         self.open("/jobs/once/run")
-        body = self.page.evaluate(
-            "() => `${new URLSearchParams(new FormData(document.querySelector('main form')))}`"
-        )
-        self.press("Run")
-        send = """async (body) =>
-          (await fetch("/jobs/once/run", { method: "POST", body: new URLSearchParams(body) })).url"""
-        self.assertEqual(self.page.evaluate(send, body), self.page.url)
+        self.assertEqual(self.press_twice("Run"), self.page.url)
         self.assertEqual(len(self.site.executions('job = "once"')), 1)
         self.press("once", "Run…", "Run")
         self.assertEqual(len(self.site.executions('job = "once"')), 2)

@@ -1,6 +1,8 @@
 """The log on an execution's page, and pages while nodes die."""
 
+import os
 import re
+import signal
 
 from browser import ConsoleTest, count_lines, photograph
 from nodes import eventually
@@ -123,6 +125,17 @@ class Logs(ConsoleTest):
         self.press(other, within=alert)
         self.sees("Writes the capacity report")
         self.site.visit(other)
+
+    def test_nodes_that_hang_count_as_down(self):
+        leader, own, other = self.site.roles()
+        self.site.visit(own)
+        self.addCleanup(self.site.tool, "start")
+        for name in leader, other:
+            pid = int((self.site.directory / f"{name}.pid").read_text())
+            os.kill(pid, signal.SIGSTOP)
+            self.addCleanup(os.kill, pid, signal.SIGCONT)
+        self.open("/cluster")
+        self.sees("1 of 3 up", "reaches no majority", within=self.page.get_by_role("banner"))
 
     def test_pages_show_without_a_quorum(self):
         self.tolerate(503, 504)
