@@ -164,9 +164,12 @@ func memberWithoutFigures() async throws {
   let cluster = try await ServiceCluster.start(2)
   cluster.nodes[1].onLoop { $0.consoleURL = "https://n2.example:7680" }
   for node in 0..<2 {
-    let list: ListMembersResponse = try await cluster.ask(
-      node, Methods.ClusterService.listMembers, ListMembersRequest())
-    #expect(list.members.map(\.consoleUrl) == ["", "https://n2.example:7680"])
+    // A member that takes half a second to answer is listed without its figures.
+    try await cluster.eventually("the address of n2's console") {
+      let list: ListMembersResponse = try await cluster.ask(
+        node, Methods.ClusterService.listMembers, ListMembersRequest())
+      return list.members.map(\.consoleUrl) == ["", "https://n2.example:7680"]
+    }
   }
   try await cluster.stop()
 }
