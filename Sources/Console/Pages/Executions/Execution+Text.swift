@@ -5,6 +5,18 @@ extension Execution.State {
   var hasEnded: Bool { [.completed, .failed, .timeout, .cancelled, .expired].contains(self) }
 }
 
+extension Waiting {
+  /// Where the API's sentence has a time, this one has it in the viewer's zone.
+  func html(bytes most: Int) -> HTML {
+    switch reason {
+    case .notBefore where untilTime != nil: "not before \(HTML.time(untilTime))"
+    case .frozen:
+      "<code>FROZEN</code> until \(untilTime.map { HTML.time($0) } ?? "somebody unfreezes it")"
+    default: "\(HTML.code(reason.word)) \(HTML.excerpt(detail, bytes: most))"
+    }
+  }
+}
+
 extension Execution {
   var badge: HTML {
     cancelling && state == .running ? Badge.html("CANCELLING", .waiting) : Badge.html(state)
@@ -19,15 +31,26 @@ extension Execution {
   /// Why it is in its state, for a row.
   var why: HTML {
     if let waiting {
-      let end = waiting.reason == .notBefore ? waiting.untilTime : nil
-      return end.map { "not before \(HTML.time($0))" }
-        ?? "\(HTML.code(waiting.reason.word)) \(HTML.excerpt(waiting.detail))"
+      return waiting.html(bytes: 160)
     }
     if state == .running, let progress {
       return "\(HTML.progress(progress.percent, of: 100)) \(HTML.excerpt(progress.message))"
     }
     let next: HTML? = requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(requeuedAs))"
-    return .line(state == .completed ? nil : .excerpt(error.isEmpty ? endReason : error), next)
+    return .line(state == .completed ? nil : ending(bytes: 160), next)
+  }
+
+  /// The last attempt's error, after what the cluster has concluded.
+  func ending(bytes most: Int) -> HTML {
+    let conclusion: HTML =
+      switch endReason {
+      // The number of attempts says that.
+      case "OUT_OF_RETRIES": ""
+      case "POISONED":
+        "<code>POISONED</code> too many attempts lost their worker or ran out of memory"
+      default: .code(endReason)
+      }
+    return .line(conclusion, .excerpt(error, bytes: most))
   }
 
   /// What brought it about.

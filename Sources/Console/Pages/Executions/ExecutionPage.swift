@@ -43,10 +43,7 @@ enum ExecutionPage {
 
   static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
     let age = HTML.span(execution.age(at: now))
-    // The number of attempts says that.
-    let cause = execution.endReason == "OUT_OF_RETRIES" ? "" : execution.endReason
-    let reason = HTML(
-      [.code(cause), .excerpt(execution.error, bytes: 2_000)], separator: " ")
+    let reason = execution.ending(bytes: 2_000)
     let tries =
       execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
     let sentence: HTML =

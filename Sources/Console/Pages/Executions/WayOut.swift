@@ -10,7 +10,7 @@ enum WayOut {
     guard let waiting = execution.waiting, waiting.reason != .notBefore else { return "" }
     let details = try await details(waiting.reason, execution, visit)
     return .callout(
-      .waiting, "<p>\(HTML.code(waiting.reason.word)) \(waiting.detail)</p>\(details)",
+      .waiting, "<p>\(waiting.html(bytes: 2_000))</p>\(details)",
       actions: button(execution, visit))
   }
 
