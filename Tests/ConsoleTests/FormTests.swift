@@ -59,9 +59,10 @@ import Units
   }
 
   static let schema = ##"""
-    {"required": ["a/b"], "$defs": {"size": {"type": "integer", "default": 4}, "x": {"$ref": "#/$defs/x"}},
-     "properties": {"a/b": {"type": "string"}, "size": {"$ref": "#/$defs/size"}, "on": {"type": "boolean"},
-       "kind": {"enum": ["1", 1]}, "circle": {"$ref": "#/$defs/x"}}}
+    {"required": ["a/b"],
+     "$defs": {"size": {"type": "integer", "default": 4}, "x": {"$ref": "#/$defs/x"}},
+     "properties": {"a/b": {"type": "string"}, "size": {"$ref": "#/$defs/size"},
+       "on": {"type": "boolean"}, "kind": {"enum": ["1", 1]}, "circle": {"$ref": "#/$defs/x"}}}
     """##
 
   @Test func aSchemasFieldsMakeThePayload() throws {

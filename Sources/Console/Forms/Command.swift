@@ -42,7 +42,7 @@ struct Command: Sendable {
   }
 
   var text: String {
-    let quoted = arguments.map(Command.quoted)
+    let quoted = arguments.map { $0.isEmpty ? "…" : Command.quoted($0) }
     let line =
       arguments.contains { $0.hasPrefix("-") }
       ? words + ["--"] + quoted : words.prefix(2) + quoted + words.dropFirst(2)

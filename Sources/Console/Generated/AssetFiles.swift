@@ -78,6 +78,7 @@ main:focus-visible { outline: none }
   border-left: 4px solid var(--done);
 }
 #connection { border-color: var(--failed) }
+header:has([data-kind=lost]) .health > :first-child { visibility: hidden }
 main { padding-block: 16px }
 footer { padding-block: 8px 24px }
 #keys { padding: 24px; max-width: 440px; border: 1px solid var(--edge); border-radius: 8px }
@@ -274,7 +275,7 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td, td.wide { height: auto; padding: 0; border: 0 }
   td:not(.wide, .actions) { max-width: 100% }
   td:empty { display: none }
-  td.wide { order: 1; width: auto; flex: 1 1 60% }
+  td.wide { order: 1; width: auto; flex: 1 1 72% }
   #events td.wide { max-width: 100% }
   td.actions { order: 2; margin-left: auto }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }

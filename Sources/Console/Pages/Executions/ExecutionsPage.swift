@@ -41,7 +41,7 @@ enum ExecutionsPage {
   ) -> Table {
     var columns: [Table.Column] = [
       "State", "Execution", .init("Why", .wide), .init("Attempts", .minor), "Created",
-      .init("Took", .number),
+      .init("For", .number),
     ]
     if showsJob { columns.insert("Job", at: 1) }
     var table = Table("executions", changes: changes, columns)
