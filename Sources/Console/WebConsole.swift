@@ -73,7 +73,9 @@ package final class WebConsole: Pages {
     case nil where here.segments == ["sign-out"] && isPost: return try await signOut(visit)
     default:
       guard !isPost else { throw WebConsole.notAllowed(request) }
-      guard let visit = try await admit(visit) else { return WebConsole.toSignIn(here) }
+      guard let visit = try await admit(visit, onlyReads: true) else {
+        return WebConsole.toSignIn(here)
+      }
       return try await views.show(visit, request.headers) {
         switch route?.handler {
         case .page(let render): return try await render(visit)
@@ -85,8 +87,10 @@ package final class WebConsole: Pages {
   }
 
   /// The visit with its visitor; nil if that one has to sign in.
-  private func admit(_ visit: Visit) async throws -> Visit? {
-    try await admission.admit(visit.node).map { views.complete(visit, $0) }
+  private func admit(_ visit: Visit, onlyReads: Bool = false) async throws -> Visit? {
+    guard var admitted = try await admission.admit(visit.node) else { return nil }
+    admitted.node.hasCaughtUp = onlyReads
+    return views.complete(visit, admitted)
   }
 
   private func refresh(
@@ -98,7 +102,9 @@ package final class WebConsole: Pages {
     }
     let known = views.complete(visit, local)
     return try await views.refresh(known, at: local.index, headers) {
-      guard var visit = try await self.admit(visit) else { throw WebConsole.signedOut }
+      guard var visit = try await self.admit(visit, onlyReads: true) else {
+        throw WebConsole.signedOut
+      }
       // The result is shared under the rights that this node knew, so it must not show more.
       guard visit.rights == known.rights else {
         throw Failure(.unavailable, .notReady, "your roles have just changed")

@@ -25,7 +25,8 @@ async function preview() {
 // The offset is that of the chosen date, which a change of clocks may part from today's.
 function placeMoment(input) {
   const offset = form.elements[`${input.name}.offset`];
-  const note = () => (offset.value = input.value ? -new Date(input.value).getTimezoneOffset() : 0);
+  // As a difference, since a time that the clocks skip is read as a later one.
+  const note = () => (offset.value = (Date.parse(`${input.value}Z`) - Date.parse(input.value)) / 60000 || 0);
   let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
   if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
     date = new Date();

@@ -16,6 +16,7 @@ let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
 let connection = "";
 
+const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
 function shiftTimes(root) {
@@ -37,8 +38,17 @@ function sized(block) {
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
   const isFull = count >= mostLines && connection !== "end";
-  const text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
+}
+
+// Of a burst only the end comes into view. A browser would lay out the rest too, since it is near, so
+// that is held back until the log has moved on or rests.
+function pass(burst) {
+  const block = element("pre", { className: "passed" }, ...burst);
+  lines.append(sized(block));
+  setTimeout(() => block.removeAttribute("class"), 400);
 }
 
 function append(markup) {
@@ -50,6 +60,10 @@ function append(markup) {
     line.before(element("span", { className: "remark" }, `Attempt ${attempt.slice(1, -1)}\n`));
   }
   let block = lines.lastElementChild;
+  if (fresh.childElementCount > 1.5 * viewLines()) {
+    pass([...fresh.children].slice(0, -viewLines()));
+    block = undefined;
+  }
   if (!block || block.childElementCount + fresh.childElementCount > blockLines) {
     lines.append((block = element("pre")));
   }
@@ -109,6 +123,8 @@ if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.
 shiftTimes(lines);
 for (const block of lines.children) sized(block);
 showTarget();
+const wrap = document.getElementById("wrap");
+wrap.addEventListener("change", () => lines.classList.toggle("unwrapped", !wrap.checked));
 lines.addEventListener("click", ({ target }) => {
   if (target.nodeName !== "TIME") return;
   mark(target.parentElement);

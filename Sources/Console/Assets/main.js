@@ -23,6 +23,19 @@ async function copyLink({ target }) {
   document.getElementById("notice").textContent = "The link is copied.";
 }
 
+// A button in a row leads back to this page, which should be where it was.
+function keepPlace() {
+  addEventListener("submit", ({ target }) => {
+    const key = target.closest("tr")?.dataset.key;
+    if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
+  });
+  const place = JSON.parse(sessionStorage.getItem("place"));
+  sessionStorage.removeItem("place");
+  if (place?.address !== location.href) return;
+  scrollTo(0, place.top);
+  document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
+}
+
 localize(document);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 if (document.getElementById("strip")) {
@@ -33,3 +46,8 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
+try {
+  keepPlace();
+} catch {
+  // Without storage, the page begins at its top.
+}

@@ -68,7 +68,7 @@ struct FormValues: Sendable {
   }
 
   func number<Value: FixedWidthInteger>(_ name: String) throws(Failure) -> Value? {
-    try read(name, "a whole number from 0 to \(Value.max.grouped)") { Value($0) }
+    try read(name, "a whole number that fits here") { Value($0) }
   }
 
   func span(_ name: String) throws(Failure) -> Timeout? {

@@ -78,6 +78,7 @@ main:focus-visible { outline: none }
   border-left: 4px solid var(--done);
 }
 #connection { border-color: var(--failed) }
+header:has([data-kind="404"]) ~ main .actions { display: none }
 header:has([data-kind=lost]) .health > :first-child { visibility: hidden }
 main { padding-block: 16px }
 footer { padding-block: 8px 24px }
@@ -221,7 +222,8 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 .count { font-size: 20px; line-height: 28px; font-weight: 600 }
 .times { margin-top: 4px; padding: 0; columns: 240px; color: var(--muted); list-style: none }
 
-/* The log. Its reversed column starts at the end, and stays there while lines are added. */
+/* The log. Its reversed column starts at the end, and stays there while lines are added.
+   No ancestor of it may have a :has() rule, or each new line restyles all blocks. */
 #log {
   display: flex; flex-direction: column-reverse; max-height: max(320px, 100vh - 400px); overflow: auto;
   border: 1px solid var(--line); border-radius: 6px; background: var(--panel);
@@ -230,9 +232,10 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 #lines:empty::before { content: "No output so far."; padding: 0 12px; color: var(--muted) }
 #lines pre { content-visibility: auto; contain-intrinsic-block-size: auto 9000px }
 #lines pre:last-child { content-visibility: visible }
+#lines pre.passed { content-visibility: hidden }
 #lines pre > span { display: block; padding: 0 12px 0 calc(12px + 14ch); text-indent: -14ch }
 #lines time { margin-right: 2ch; color: var(--muted); cursor: pointer; user-select: none }
-#output:has(#wrap:not(:checked)) pre { width: max-content; min-width: 100%; white-space: pre }
+#lines.unwrapped pre { width: max-content; min-width: 100%; white-space: pre }
 #lines .stderr { box-shadow: inset 3px 0 var(--failed) }
 #lines :is(.system, .remark) { color: var(--waiting); font-style: italic }
 #lines :is(:target, .target) { background: color-mix(in srgb, var(--waiting) 18%, transparent) }
@@ -490,7 +493,8 @@ async function preview() {
 // The offset is that of the chosen date, which a change of clocks may part from today's.
 function placeMoment(input) {
   const offset = form.elements[`${input.name}.offset`];
-  const note = () => (offset.value = input.value ? -new Date(input.value).getTimezoneOffset() : 0);
+  // As a difference, since a time that the clocks skip is read as a later one.
+  const note = () => (offset.value = (Date.parse(`${input.value}Z`) - Date.parse(input.value)) / 60000 || 0);
   let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
   if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
     date = new Date();
@@ -721,6 +725,7 @@ let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
 let connection = "";
 
+const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
 function shiftTimes(root) {
@@ -742,8 +747,17 @@ function sized(block) {
 function showState() {
   const words = { live: "● Following", lost: "Reconnecting…", end: "" };
   const isFull = count >= mostLines && connection !== "end";
-  const text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  let text = isFull ? "Too long to follow: reload, or download it" : words[connection] ?? "";
+  if (connection === "end" && arrived.length) text = "Loading the last lines…";
   if (state.textContent !== text) state.textContent = text;
+}
+
+// Of a burst only the end comes into view. A browser would lay out the rest too, since it is near, so
+// that is held back until the log has moved on or rests.
+function pass(burst) {
+  const block = element("pre", { className: "passed" }, ...burst);
+  lines.append(sized(block));
+  setTimeout(() => block.removeAttribute("class"), 400);
 }
 
 function append(markup) {
@@ -755,6 +769,10 @@ function append(markup) {
     line.before(element("span", { className: "remark" }, `Attempt ${attempt.slice(1, -1)}\n`));
   }
   let block = lines.lastElementChild;
+  if (fresh.childElementCount > 1.5 * viewLines()) {
+    pass([...fresh.children].slice(0, -viewLines()));
+    block = undefined;
+  }
   if (!block || block.childElementCount + fresh.childElementCount > blockLines) {
     lines.append((block = element("pre")));
   }
@@ -814,6 +832,8 @@ if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.
 shiftTimes(lines);
 for (const block of lines.children) sized(block);
 showTarget();
+const wrap = document.getElementById("wrap");
+wrap.addEventListener("change", () => lines.classList.toggle("unwrapped", !wrap.checked));
 lines.addEventListener("click", ({ target }) => {
   if (target.nodeName !== "TIME") return;
   mark(target.parentElement);
@@ -860,6 +880,19 @@ async function copyLink({ target }) {
   document.getElementById("notice").textContent = "The link is copied.";
 }
 
+// A button in a row leads back to this page, which should be where it was.
+function keepPlace() {
+  addEventListener("submit", ({ target }) => {
+    const key = target.closest("tr")?.dataset.key;
+    if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
+  });
+  const place = JSON.parse(sessionStorage.getItem("place"));
+  sessionStorage.removeItem("place");
+  if (place?.address !== location.href) return;
+  scrollTo(0, place.top);
+  document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
+}
+
 localize(document);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
 if (document.getElementById("strip")) {
@@ -870,6 +903,11 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
+try {
+  keepPlace();
+} catch {
+  // Without storage, the page begins at its top.
+}
 
 """###),
 ("stream.js", ###"""

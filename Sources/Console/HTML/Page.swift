@@ -4,6 +4,9 @@ import Units
 
 /// What a page shows within the frame that all pages share.
 struct Page: Sendable {
+  /// For a page whose search has read thousands of records.
+  static let slowRefresh = 10
+
   var title: String
   var content: HTML
   /// Seconds after which the page fetches itself again; 0 leaves its content alone.

@@ -48,7 +48,8 @@ enum StatusStrip {
     var pause = freeze.pause
     pause?.startTime = nil
     return .callout(
-      .paused, "<b>\(FreezePages.verdict(freeze.scope))\(end)</b> \(HTML.author(of: pause))",
-      actions: visit.button("Unfreeze…", .freezes / freeze.id / "unfreeze"))
+      .paused,
+      "<b>\(FreezePages.verdict(freeze.scope))\(end)</b> \(HTML.author(of: pause, bytes: 120))",
+      actions: visit.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"))
   }
 }

@@ -8,8 +8,11 @@ import Units
 struct NodeCaller: Sendable {
   let access: NodeAccess
   var token: AccessToken?
-  /// Whether reads ask only for what this node knows.
+  /// Whether reads ask only for what this node knows, which may be old.
   var isStale = false
+  /// Whether this node has caught up with the leader since the request came. What it knows is then as
+  /// current as the request needs, and the leader is not asked again.
+  var hasCaughtUp = false
 
   func options(isRead: Bool, within timeout: Timeout = .seconds(15)) -> CallOptions {
     var options = CallOptions(gatewayRead: isRead)
@@ -17,7 +20,7 @@ struct NodeCaller: Sendable {
     if let token {
       options.metadata.add("authorization", "Bearer " + token.secret, isVolatile: true)
     }
-    if isRead, isStale { options.metadata.add("carillon-read", "stale") }
+    if isRead, isStale || hasCaughtUp { options.metadata.add("carillon-read", "stale") }
     return options
   }
 

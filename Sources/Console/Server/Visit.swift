@@ -33,10 +33,19 @@ struct Visit: Sendable {
       || identity.bindings.contains { $0.role.covers(role) }
   }
 
+  /// With only the roles that are not narrowed, which actions on the whole cluster need.
+  var overCluster: Visit {
+    guard !identity.bindings.isEmpty else { return self }
+    var visit = self
+    visit.identity.role = .unspecified
+    visit.identity.bindings.removeAll(where: \.isNarrowed)
+    return visit
+  }
+
   /// Equal for visitors whom the node shows the same.
   var rights: String {
     guard identity.accessEnabled else { return "" }
-    let isNarrowed = identity.bindings.contains { !($0.modules + $0.names + $0.queues).isEmpty }
+    let isNarrowed = identity.bindings.contains(where: \.isNarrowed)
     let roles = ([identity.role] + identity.bindings.map(\.role)).map(\.word).sorted()
     guard isNarrowed else { return roles.joined(separator: " ") }
     return identity.principal + " " + identity.bindings.map(\.json).joined()
@@ -72,4 +81,8 @@ struct Visit: Sendable {
   func perform(_ method: Messages.Method, _ request: some WireMessage) async throws {
     let _: Empty = try await write(method, request)
   }
+}
+
+extension Binding {
+  fileprivate var isNarrowed: Bool { !(modules + names + queues).isEmpty }
 }

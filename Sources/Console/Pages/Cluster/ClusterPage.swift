@@ -7,7 +7,8 @@ enum ClusterPage {
 
   static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
     let views: [(HTML, Link)] =
-      [("Members", .cluster)] + (visit.may(.admin) ? [("Access", .access), ("Audit", .audit)] : [])
+      [("Members", .cluster)]
+      + (visit.overCluster.may(.admin) ? [("Access", .access), ("Audit", .audit)] : [])
     return .heading("Cluster", about: about, actions: actions)
       + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
   }
@@ -30,7 +31,7 @@ enum ClusterPage {
           hasFigures ? .text(member.lag.grouped) : "",
           hasFigures ? .text(ByteCount(member.freeBytes).description) : "",
           .span(member.uptime),
-          .text(member.version), actions(member, visit),
+          .text(member.version), actions(member, visit.overCluster),
         ])
     }
     let spare =
@@ -39,7 +40,7 @@ enum ClusterPage {
       : status.tolerates == 0
         ? "The loss of one more voter stops the cluster."
         : "It outlives the loss of \(status.tolerates.of("voter"))."
-    let add = visit.button("Add a member…", members / "-" / "add", for: .admin)
+    let add = visit.overCluster.button("Add a member…", members / "-" / "add", for: .admin)
     return Page(
       "Cluster",
       [

@@ -20,7 +20,7 @@ enum ExecutionPage {
     }
     let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
-      "\(execution.job) \(execution.state.word)", refresh: execution.state.hasEnded ? 5 : 1,
+      "\(execution.job) \(execution.state.word)", refresh: execution.state.hasEnded ? 2 : 1,
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
         #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
@@ -43,7 +43,7 @@ enum ExecutionPage {
 
   static func verdict(_ execution: Execution, _ now: Instant) -> HTML {
     let age = HTML.span(execution.age(at: now))
-    let reason = execution.ending(bytes: 2_000)
+    let reason = execution.ending(bytes: 300)
     let tries =
       execution.attempt == 0 ? "before it started" : "after " + execution.attempt.of("attempt")
     let sentence: HTML =
@@ -102,6 +102,7 @@ enum ExecutionPage {
         "Attempts",
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
       ),
+      ("Error", .excerpt(execution.error, bytes: 16 << 10)),
       ("Exit code", last?.exitCode.map { "\($0)" }),
       (
         "Labels",

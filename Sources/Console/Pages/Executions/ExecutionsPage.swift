@@ -22,7 +22,7 @@ enum ExecutionsPage {
     let nothing = listing.nothing(
       "execution", otherwise: "Nothing has run yet. \(HTML.link("Run a job", .jobs))")
     return Page(
-      "Executions",
+      "Executions", refresh: list.note?.stoppedEarly == true ? Page.slowRefresh : 1,
       [
         .heading("Executions", actions: actions),
         views(

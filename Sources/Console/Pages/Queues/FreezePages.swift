@@ -3,7 +3,9 @@ import Units
 
 /// `/freezes`: stop everything until six.
 enum FreezePages {
-  static func button(_ visit: Visit) -> HTML { visit.button("Freeze…", .freezes / "-" / "new") }
+  static func button(_ visit: Visit) -> HTML {
+    visit.overCluster.button("Freeze…", .freezes / "-" / "new")
+  }
 
   static func verdict(_ scope: FreezeRequest.Scope) -> String {
     scope == .schedules
@@ -30,7 +32,7 @@ enum FreezePages {
           .author(of: freeze.pause),
           "\(end)\(if: !freeze.endedBy.isEmpty, " by \(HTML.excerpt(freeze.endedBy))")",
           .text(freeze.leftOut.of("due time")),
-          isOver ? "" : visit.button("Unfreeze…", .freezes / freeze.id / "unfreeze"),
+          isOver ? "" : visit.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"),
         ])
     }
     return Page(
@@ -58,9 +60,11 @@ enum FreezePages {
       \(HTML.link("Earlier freezes", .freezes))
       """
     let end = (try? form.values.moment("until_time")) ?? nil
+    let wait = end.map { $0 - visit.now }
     form.preview =
-      end.map { $0 > visit.now ? "<p>It ends by itself in \(HTML.span($0 - visit.now)).</p>" : "" }
-      ?? ""
+      wait.map {
+        $0 > .zero ? "<p>That is in \(HTML.span($0)).</p>" : "<p>That time has passed.</p>"
+      } ?? ""
     form.command = Command("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
       .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
     return form.submits("Freeze", done: "") { values in

@@ -40,7 +40,9 @@ enum QueuePages {
         .heading("Queues", actions: [FreezePages.button(visit)]),
         listing.box(example: "A part of the name, or paused = true"),
         table.html(
-          ifEmpty: listing.nothing("queue", otherwise: "A queue appears with its first job.")),
+          ifEmpty: listing.nothing(
+            "queue",
+            otherwise: "There is none that you may see. A queue appears with its first job.")),
         listing.pager(list.nextPageToken, list.note),
       ])
   }

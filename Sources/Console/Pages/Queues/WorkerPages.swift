@@ -31,7 +31,8 @@ enum WorkerPages {
           leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
           .muted(.excerpt(worker.host)),
           worker.state == .active
-            ? visit.button("Drain…", link / "drain") : visit.post("Resume", link / "resume"),
+            ? visit.overCluster.button("Drain…", link / "drain")
+            : visit.overCluster.post("Resume", link / "resume"),
         ])
     }
     let free = list.workers.filter { $0.state == .active }.reduce(0) {

@@ -56,7 +56,7 @@ enum ScheduleForms {
       "undo", if: isUndo)
     // No single command takes one time out of "the next three".
     if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
-    let notice = isUndo ? "That due time will run." : "That due time will be skipped."
+    let notice = "That due time of \(visit.schedulePath) will \(isUndo ? "run" : "be skipped")."
     return form.submits(verb, done: notice) { _ in
       if isUndo { try await nameCountedSkips(visit) }
       try await visit.perform(
