@@ -84,9 +84,14 @@ extension Page {
     <meta name="viewport" content="width=device-width,initial-scale=1">\
     <title>\(title) · Carillon</title><link rel="stylesheet" href="\(Assets.link("console.css"))">\
     <link rel="icon" href="\(Assets.link("icon.svg"))">\
-    <script type="module" src="\(Assets.link("main.js"))"></script></head>\
+    <script type="module" src="\(Assets.link("main.js"))"></script>\(Page.imports)</head>\
     <body>\(Badge.shapes)\(body)</body></html>
     """
+  }
+
+  /// What `main.js` imports, so that a browser need not find it out one request after the other.
+  private static let imports = ["dom.js", "keys.js", "live.js", "time.js"].map { name -> HTML in
+    #"<link rel="modulepreload" href="\#(Assets.link(name))">"#
   }
 
   private static let brand: HTML = """
