@@ -45,7 +45,8 @@ enum LogRequests {
     let tools: HTML = """
       <div class="actions"><span id="log-state" data-keep></span>\
       <a class="button" href="\(other)">\(isFiltered ? "All output" : "Only stderr")</a>\
-      <label class="button scripted"><input type="checkbox" id="wrap" checked autocomplete="off"> Wrap</label>\
+      <label class="button scripted">\
+      <input type="checkbox" id="wrap" checked autocomplete="off"> Wrap</label>\
       <a class="button" href="\(source.link(source.log))">Download</a></div>
       """
     let title = execution.attempt > 1 ? "Log of attempt \(attempt)" : "Log"
