@@ -109,6 +109,14 @@ class Access(ConsoleTest):
         self.is_refused("operator")
         self.assertTrue(self.site.get("/jobs/export")["enabled"])
 
+    def test_a_narrowed_role_is_not_offered_the_whole_cluster(self):
+        grant = ("access", "grant", "storage", "operator", "--module", "datacenter")
+        self.sign_in(token_in(self.site.ctl(*grant, token=self.admin)), "/jobs/export")
+        expect(self.control("Run…")).to_be_visible()
+        for path, button in ("/", "Freeze…"), ("/workers", "Drain…"):
+            self.assertEqual(self.open(path).status, 200)
+            expect(self.control(button)).to_have_count(0)
+
     def test_clusterctl_signs_in_once(self):
         self.tolerate(403)
         address = self.site.ctl("console", "/queues", "--print", token=self.operator).strip()

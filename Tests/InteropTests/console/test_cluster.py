@@ -46,6 +46,15 @@ class Cluster(ConsoleTest):
         self.press("Resume", within=self.row("backups"))
         self.site.wait(kept, "COMPLETED")
 
+    def test_a_backlog_hides_no_other_job_on_the_overview(self):
+        for job in "flood", "straggler":
+            self.site.job(job, queue=job)
+        self.site.post("/executions:batch", requests=[{"job": "flood"}] * 500)
+        self.site.enqueue("straggler")
+        self.open("/")
+        for job in "flood", "straggler":
+            self.sees("NO_WORKER", within=self.row(job, "#attention"))
+
     def test_drain_and_resume_a_worker(self):
         self.open("/workers")
         self.press("Drain…", "Drain")

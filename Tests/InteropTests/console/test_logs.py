@@ -63,6 +63,19 @@ class Logs(ConsoleTest):
                 self.page.locator("#output a", has_text="Download").click()
             self.assertTrue(download.value.path().read_bytes() == written)
 
+    def test_a_followed_log_goes_on_with_the_next_attempt(self):
+        self.site.post("/queues/backups:pause")
+        retry = {"retries": 2, "delay": "0.1s"}
+        self.site.job("again", "report.sh", queue="backups", retry=retry)
+        execution = self.site.enqueue("again")
+        self.open(f"/executions/{execution}")
+        expect(self.page.locator("#log-state")).to_contain_text("Following")
+        self.site.post("/queues/backups:resume")
+        self.sees("after 3 attempts")
+        expect(self.page.locator("#log-state")).to_be_empty()
+        expect(self.page.locator("#lines .remark")).to_have_text(["Attempt 2", "Attempt 3"])
+        self.assertEqual(count_lines(self.page), 3 * 10)
+
     def test_a_link_to_a_line(self):
         (execution,) = self.site.print_lines(9_000)
         self.site.wait(execution, "COMPLETED")

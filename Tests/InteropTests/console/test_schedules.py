@@ -81,6 +81,16 @@ class Schedules(ConsoleTest):
         self.sees("SKIPPED", within=self.row("scrub/daily"))
         self.assertEqual(len(self.site.get(path)["skippedTimes"]), 1)
 
+    def test_skip_keeps_the_place_in_a_long_list(self):
+        self.open_new("sweep", cron="*/10 * * * *")
+        self.open("/schedules/-/coming?filter=sweep")
+        key = self.main.locator("#forecast tbody tr").nth(100).get_attribute("data-key")
+        row = self.main.locator(f'tr[data-key="{key}"]')
+        self.press("Skip", within=row)
+        self.sees("SKIPPED", within=row)
+        expect(row).to_be_in_viewport()
+        self.site.api.ok("DELETE", "/schedules/sweep/daily")
+
     def test_backfill_in_the_viewers_zone(self):
         self.open_new("tally", cron="30 2 * 3 *")
         self.press("Backfill…")
