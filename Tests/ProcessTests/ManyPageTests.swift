@@ -11,7 +11,10 @@ extension ProcessTests {
       let expected = [
         ["COMPLETED", "FAILED"],
         ["Disk quota exceeded"],
-        ["/pages", "SCHEMA_MISMATCH", "team=/team, ticket", "payload_schema, indexed_labels"],
+        [
+          "/pages", "SCHEMA_MISMATCH", "team=/team, ticket",
+          "payload_schema, labels, indexed_labels",
+        ],
         [
           "this would requeue 2 executions", "2 of 2 executions requeued",
           "2 of 2 executions set to priority 1", "2 of 2 executions cancelled",
