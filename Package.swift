@@ -43,6 +43,8 @@ let deque = Target.Dependency.product(name: "DequeModule", package: "swift-colle
 let heap = Target.Dependency.product(name: "HeapModule", package: "swift-collections")
 let ordered = Target.Dependency.product(name: "OrderedCollections", package: "swift-collections")
 let logging = Target.Dependency.product(name: "Logging", package: "swift-log")
+let metrics = Target.Dependency.product(name: "CoreMetrics", package: "swift-metrics")
+let http1 = Target.Dependency.product(name: "NIOHTTP1", package: "swift-nio")
 let arguments = Target.Dependency.product(name: "ArgumentParser", package: "swift-argument-parser")
 
 /// A target of the layers below the programs. `TidyTests` checks that it imports only its dependencies.
@@ -85,6 +87,7 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-collections", from: "1.6.0"),
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
+    .package(url: "https://github.com/apple/swift-metrics", from: "2.13.0"),
     .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0"),
     .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
@@ -130,6 +133,7 @@ let package = Package(
     module("Certificates", ["Units"] + signing),
     module("GRPC", ["HTTP2", "Certificates", "CZlib", "Units"] + nio + tls),
     module("Sandbox", ["CLinux", "Units"]),
+    module("Telemetry", ["CLinux", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
 
     // Layer 4: the node, its services, clients and workers.
@@ -137,7 +141,7 @@ let package = Package(
       "Node",
       [
         "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
-        "Messages", "Cron", "Units", logging, deque,
+        "Telemetry", "Messages", "Cron", "Units", logging, metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module(
@@ -147,7 +151,7 @@ let package = Package(
       "Services",
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Messages",
-        "Units", deque, logging,
+        "Telemetry", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "Units"] + nio),
@@ -161,7 +165,8 @@ let package = Package(
       ["Gateway", "Client", "Archives", "GRPC", "Messages", "Units"] + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
     module(
-      "Worker", ["Client", "GRPC", "Sandbox", "Archives", "Messages", "Units", logging] + nio),
+      "Worker",
+      ["Client", "GRPC", "Sandbox", "Archives", "Telemetry", "Messages", "Units", logging] + nio),
 
     // Layer 5: what simulates, operates or breaks whole clusters.
     module(
@@ -189,7 +194,7 @@ let package = Package(
       "clusterd",
       [
         "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
-        "Certificates", "Messages", "Units", arguments, logging,
+        "Certificates", "Telemetry", "Messages", "Units", arguments, logging, metrics,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -265,6 +270,7 @@ let package = Package(
         "Node", "Raft", "Storage", "Journal", "StateMachine", "Messages", "GRPC", "Units", logging,
       ] + nio,
       path: "Tests/Flips", swiftSettings: strict),
+    tests("TelemetryTests", ["TestKit", "Telemetry", "Units", logging, metrics, http1] + nio),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
     .executableTarget(
@@ -274,13 +280,13 @@ let package = Package(
       "NodeTests",
       [
         "TestKit", "Node", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
-        "Certificates", "Messages", "Units", logging,
+        "Certificates", "Telemetry", "Messages", "Units", logging, metrics,
       ] + nio),
     tests(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Units", logging,
+        "StateMachine", "Cron", "Telemetry", "Units", logging, metrics,
       ] + nio),
     tests(
       "RecoveryTests",
@@ -298,7 +304,7 @@ let package = Package(
       "WorkerTests",
       [
         "TestKit", "Worker", "Sandbox", "SandboxHost", "Client", "GRPC", "Messages", "Units",
-        logging,
+        "Telemetry", logging,
       ] + nio),
     tests(
       "ControlTests",

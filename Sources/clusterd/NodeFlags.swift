@@ -98,9 +98,7 @@ struct NodeFlags: ParsableArguments {
       valueName: "name,..."))
   var consoleHosts: String?
 
-  @Option(
-    help: ArgumentHelp(
-      "The lowest level that is logged: trace, debug, info, notice, warning, error, critical.",
-      valueName: "level"))
-  var logLevel: String?
+  @OptionGroup var log: LogFlags
+  @OptionGroup var metrics: MetricsFlags
+  @OptionGroup var traces: TraceFlags
 }

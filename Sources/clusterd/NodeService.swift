@@ -16,10 +16,14 @@ struct NodeService: Service {
     // The only event loop: replica, server and all connections run on it.
     let polls = PollCounter()
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: polls)
+    let tracing = RunningTraces(settings.traces, instance: settings.options.name, logger: logger)
+    var options = settings.options
+    tracing.attach(to: &options)
+    settings.metrics?.attach(to: &options)
     let node: RunningNode
     do {
       node = try await RunningNode.start(
-        settings.options, on: group.next(), polls: polls, logger: logger
+        options, on: group.next(), polls: polls, logger: logger
       ) { node, router in Services.register(on: node, into: &router) }
     } catch {
       try? await group.shutdownGracefully()
@@ -34,7 +38,8 @@ struct NodeService: Service {
     }
     logger.notice("listening", metadata: metadata)
     let console = try await startConsole(node)
-    let worker = try await startWorker(node)
+    let metrics = try await RunningMetrics.start(settings.metrics, of: node, logger: logger)
+    let worker = try await startWorker(node, tracing)
     let end = await withTaskGroup(of: NodeEnd?.self) { tasks in
       tasks.addTask { await node.whenEnded() }
       tasks.addTask {
@@ -59,6 +64,8 @@ struct NodeService: Service {
     // aborts the process when it is used after an error.
     if end.code == .io || end.code == .data { Daemon.fail(end, atOnce: true) }
     if end.code != .ok { await node.stop() }
+    await metrics?.stop()
+    await tracing.stop()
     try? await group.shutdownGracefully()
     guard end.code == .ok else { throw end }
     logger.notice("stopped")
@@ -75,7 +82,9 @@ struct NodeService: Service {
   }
 
   /// Starts the node's own slots: a worker like any other, which connects to the node's address.
-  private func startWorker(_ node: RunningNode) async throws -> RunningWorker? {
+  private func startWorker(
+    _ node: RunningNode, _ tracing: RunningTraces
+  ) async throws -> RunningWorker? {
     guard settings.options.workerSlots > 0 else { return nil }
     var options = WorkerOptions(
       name: settings.options.name,
@@ -83,6 +92,7 @@ struct NodeService: Service {
     options.version = Version.text
     options.capacity = settings.options.workerSlots
     options.queues = settings.workerQueues
+    tracing.attach(to: &options)
     if !settings.keyFiles.isEmpty { options.hidden = settings.privateDirectories }
     var client = ClientOptions()
     if let credentials = node.credentials {

@@ -12,6 +12,8 @@ struct NodeSettings {
   var workerQueues: [String] = []
   var logLevel: Logger.Level
   var console: ConsoleSettings?
+  var metrics: MetricsSettings?
+  var traces: TraceSettings?
 
   /// The keys of the file. In the environment a key begins with CARILLON_ and is in upper case,
   /// with `_` between its words.
@@ -22,7 +24,7 @@ struct NodeSettings {
       "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
       "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
-    ] + ConsoleSettings.keys
+    ] + ConsoleSettings.keys + MetricsSettings.keys + TraceSettings.keys
 
   static func load(_ flags: NodeFlags) async throws -> NodeSettings {
     NodeSettings.unsetEmptyVariables()
@@ -59,7 +61,9 @@ struct NodeSettings {
     set("tls.key", flags.tlsKey)
     set("tls.authority", flags.tlsAuthority)
     set("tls.minimum", flags.tlsMinimum)
-    set("log.level", flags.logLevel)
+    for (key, value) in flags.log.values + flags.metrics.values + flags.traces.values {
+      set(key, value)
+    }
     set("console", flags.console)
     set("consoleCertificate", flags.consoleCertificate)
     set("consoleKey", flags.consoleKey)
@@ -128,6 +132,8 @@ struct NodeSettings {
         .usage, "\(listen) is no address that others can connect to: give --advertise beside it")
     }
     console = try ConsoleSettings(reader, node: options)
+    metrics = try MetricsSettings(reader, node: options)
+    traces = try TraceSettings(reader)
   }
 
   /// Reads the disk settings; sizes are in bytes.

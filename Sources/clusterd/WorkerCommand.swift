@@ -75,6 +75,8 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("The lowest level that is logged.", valueName: "level"))
   var logLevel = "info"
 
+  @OptionGroup var traces: TraceFlags
+
   func validate() throws {
     guard (1...1_024).contains(slots) else {
       throw ValidationError("--slots is \(slots): 1 to 1,024 are possible")
@@ -121,6 +123,7 @@ struct WorkerCommand: AsyncParsableCommand {
         watch = CertificateWatch(files: files, credentials: credentials, logger: logger)
       }
       return WorkerService(
+        traces: try TraceSettings(traces),
         options: options, addresses: addresses, client: client, certificates: watch,
         drain: .seconds(Int64(drain)), logger: logger)
     }
@@ -150,6 +153,7 @@ struct WorkerCommand: AsyncParsableCommand {
 
 /// Runs a worker until the process is asked to stop.
 struct WorkerService: Service {
+  let traces: TraceSettings?
   let options: WorkerOptions
   let addresses: [Address]
   let client: ClientOptions
@@ -159,6 +163,9 @@ struct WorkerService: Service {
   let logger: Logger
 
   func run() async throws {
+    let tracing = RunningTraces(traces, instance: options.name, logger: logger)
+    var options = options
+    tracing.attach(to: &options)
     let worker = try await RunningWorker.start(
       options, addresses: addresses, client: client, logger: logger)
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
@@ -167,6 +174,7 @@ struct WorkerService: Service {
     watching?.cancel()
     logger.notice("stopping")
     await worker.drain(within: drain)
+    await tracing.stop()
     logger.notice("stopped")
   }
 }
