@@ -1,6 +1,8 @@
+public import CoreMetrics
 public import GRPC
 public import Replica
 import StateMachine
+public import Telemetry
 public import Units
 
 /// The configuration of a node. Settings that affect how entries are applied are replicated and
@@ -35,6 +37,10 @@ public struct NodeOptions: Sendable {
   public var limits: NodeLimits
   public var replica: ReplicaLimits
   public var server: ServerOptions
+  /// Makes the node's instruments; nil if it keeps no metrics.
+  public var metrics: (any MetricsFactory)?
+  /// Makes the node's spans; nil if it keeps no traces.
+  public var tracer: Tracer?
 
   public init(name: String, listen: Address, dataDirectory: String) {
     self.name = name

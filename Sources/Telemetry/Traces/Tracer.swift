@@ -1,0 +1,2 @@
+/// Makes the spans of one process.
+public final class Tracer: Sendable {}
