@@ -70,6 +70,8 @@ final class ServedMethod {
   }
 
   func count(_ code: Status.Code, _ call: ServerCall) { counts.add(call, code, now: turn.now) }
+
+  func count(_ code: Status.Code, of call: NodeCall) { count(code, call.call) }
 }
 
 /// Which node handles a method.
