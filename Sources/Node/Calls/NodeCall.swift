@@ -81,13 +81,13 @@ public struct NodeCall {
   public func release() { finish(Status(.cancelled)) }
 
   func respond(_ response: Bytes, trailers: Metadata) {
-    method.count(.ok, call)
+    method.count(.ok, of: self)
     if isLong { requester.principal.ended(self) }
     call.respond(response, trailers: trailers)
   }
 
   func finish(_ status: Status, trailers: Metadata) {
-    method.count(status.code, call)
+    method.count(status.code, of: self)
     if isLong { requester.principal.ended(self) }
     if !status.isOK { method.pipeline?.countRefusal(of: self, status) }
     call.finish(status, trailers: trailers)
