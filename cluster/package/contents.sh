@@ -1,0 +1,103 @@
+# shellcheck shell=bash disable=SC2154
+# What the deb and the tar both contain. tools/package sources this file, and sets its variables.
+
+# filled FILE [NAME=VALUE…]: the file with values in place of @NAME@.
+filled() {
+  local text pair
+  text=$(<"$1")
+  for pair in "VERSION=$version" "DATE=$date" "MAINTAINER=$maintainer" "${@:2}"; do
+    text=${text//"@${pair%%=*}@"/"${pair#*=}"}
+  done
+  printf '%s\n' "$text"
+}
+
+# The path of every library that the programs load.
+libraries() {
+  local found
+  found=$(ldd "${programs[@]/#/$bin/}")
+  ! grep 'not found' <<<"$found" >&2 || fail "the programs in $bin need these libraries"
+  sed -nE 's/.* => (.*) \(0x[0-9a-f]+\)$/\1/p' <<<"$found" | sort -u
+}
+
+# RPATH, unlike RUNPATH, also counts for what the libraries load.
+use_private_libraries() {
+  patchelf --remove-rpath "$1"
+  # shellcheck disable=SC2016  # the loader expands it
+  patchelf --force-rpath --set-rpath '$ORIGIN/../lib/carillon' "$1"
+}
+
+# stage_programs PREFIX
+stage_programs() {
+  local program library all runtime
+  mkdir -p "$1/bin" "$1/lib/carillon"
+  all=$(libraries)
+  runtime=$(grep -E '/swift/linux/[^/]*$' <<<"$all" || true)
+  [ -z "$runtime" ] || while read -r library; do
+    strip --strip-unneeded -o "$1/lib/carillon/${library##*/}" "$library"
+    chmod 644 "$1/lib/carillon/${library##*/}"
+  done <<<"$runtime"
+  for program in "${programs[@]}"; do
+    strip --remove-section=.comment -o "$1/bin/$program" "$bin/$program"
+    if [ -n "$runtime" ]; then
+      use_private_libraries "$1/bin/$program"
+    else
+      patchelf --remove-rpath "$1/bin/$program"
+    fi
+  done
+  # failover loads this into nodes to delay their syncs.
+  cc -shared -fPIC -O2 -s -D_FORTIFY_SOURCE=2 -Wl,-z,relro,-z,now -ISources/CSlowDisk/include \
+    -o "$1/lib/carillon/libSlowDisk.so" Sources/CSlowDisk/*.c
+  chmod 644 "$1/lib/carillon/libSlowDisk.so"
+}
+
+# stage_documents PREFIX: manual pages and completions come from the staged programs, so they have run.
+stage_documents() {
+  local share=$1/share program notice
+  local doc=$share/doc/carillon
+  mkdir -p "$share"/{man/man{1,8},bash-completion/completions,zsh/site-functions} \
+    "$share/fish/vendor_completions.d" "$doc"
+  for program in "${programs[@]}"; do
+    "$1/bin/$program" --experimental-dump-help | python3 $from/manual.py "$version" "$date" |
+      gzip -9n >"$share/man/man1/$program.1.gz"
+    # Bash sources the file, so a first line that names an interpreter is wrong there.
+    "$1/bin/$program" --generate-completion-script bash |
+      sed '1{/^#!/d}' >"$share/bash-completion/completions/$program"
+    "$1/bin/$program" --generate-completion-script zsh >"$share/zsh/site-functions/_$program"
+    "$1/bin/$program" --generate-completion-script fish >"$share/fish/vendor_completions.d/$program.fish"
+  done
+  filled $from/carillon-quickstart.1 | gzip -9n >"$share/man/man1/carillon-quickstart.1.gz"
+  filled $from/carillon-start.8 | gzip -9n >"$share/man/man8/carillon-start.8.gz"
+
+  cp -r docs/. "$doc"
+  sed 's#](docs/#](#g' README.md >"$doc/README.md"
+  cp $from/debian/copyright "$doc"
+  # The Apache License asks that these accompany the programs.
+  for notice in "$bin"/../../checkouts/*/NOTICE.txt; do
+    [ ! -f "$notice" ] || { printf '==== %s\n\n' "$(basename "${notice%/*}")" && cat "$notice"; }
+  done >"$doc/NOTICE"
+  if [ -s "$doc/NOTICE" ]; then gzip -9n "$doc/NOTICE"; else rm "$doc/NOTICE"; fi
+  printf 'carillon (%s) unstable; urgency=medium\n\n  * Built from commit %s.\n\n -- %s  %s\n' \
+    "$version" "$commit" "$maintainer" "$(date -R -d "@$time")" | gzip -9n >"$doc/changelog.gz"
+}
+
+# stage_examples PREFIX: everything in cluster/ that an operator uses, and the quickstart.
+stage_examples() {
+  local share=$1/share/carillon folder
+  mkdir -p "$share/tools"
+  for folder in cluster/*/; do
+    [ "$folder" = $from/ ] || cp -r "$folder" "$share"
+  done
+  find "$share" -name __pycache__ -prune -exec rm -r {} +
+  cp tools/cluster tools/kill-leader "$share/tools"
+  cp tools/quickstart "$1/bin/carillon-quickstart"
+}
+
+# stage_service DIRECTORY
+stage_service() {
+  local unit
+  mkdir -p "$1"
+  for unit in "$from"/systemd/*.service; do
+    filled "$unit" "HARDENING=$(<$from/systemd/hardening)" >"$1/${unit##*/}"
+  done
+  cp $from/{clusterd.json,worker.env,service.sh,carillon-start} "$1"
+}
