@@ -4,5 +4,6 @@ import Testing
 import Units
 
 @Test func theWallClockCountsMicrosecondsSince1970() {
-  #expect(abs(WallClock.now.microseconds / 1_000_000 - Int64(unsafe time(nil))) < 60)
+  let seconds = Int64(unsafe time(nil))
+  #expect(abs(WallClock.now.microseconds / 1_000_000 - seconds) < 60)
 }
