@@ -1,0 +1,166 @@
+# For `promtool test rules`: the edges of the rules, at their real durations. A series has one value each
+# minute; `1x9` is ten values, `_` a failed scrape, and `stale` a series that a scrape no longer has.
+rule_files: [../../../cluster/monitoring/alarms.yml]
+evaluation_interval: 30s
+tests:
+  - name: one cluster's leader does not hide that another has none
+    interval: 1m
+    input_series:
+      - {series: 'up{job="carillon-a", instance="a1"}', values: 1x9}
+      - {series: 'carillon_ready{job="carillon-a", instance="a1"}', values: 1x9}
+      - {series: 'up{job="carillon-b", instance="b1"}', values: 1x9}
+      - {series: 'carillon_ready{job="carillon-b", instance="b1"}', values: 1 0x8}
+      - {series: 'up{job="database", instance="d1"}', values: 0x9}
+    promql_expr_test:
+      - {eval_time: 2m, expr: &firing 'count without (alertstate, severity) (ALERTS{alertstate="firing"})'}
+      - eval_time: 9m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonNoLeader", job="carillon-b"}', value: 1}]
+
+  - name: a cluster that was never scraped
+    interval: 1m
+    input_series:
+      - {series: 'up{job="carillon", instance="n1"}', values: 0x3}
+    promql_expr_test:
+      - eval_time: 3m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonNoLeader", job="carillon"}', value: 1}]
+
+  - name: a node that is by turns dead and cut off is one alarm, and a restart is none
+    interval: 1m
+    input_series:
+      - {series: 'carillon_ready{job="carillon", instance="n1"}', values: 1x6}
+      - {series: 'up{job="carillon", instance="n2"}', values: 1 0 0 1 1 0 1}
+      - {series: 'carillon_ready{job="carillon", instance="n2"}', values: 1 stale _ 0 0 stale 0}
+      - {series: 'up{job="carillon", instance="n3"}', values: 1 0 0 0 1 1 1}
+      - {series: 'carillon_ready{job="carillon", instance="n3"}', values: 1 stale _ _ 0 1 1}
+    promql_expr_test:
+      - eval_time: 6m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonNodeDown", job="carillon", instance="n2"}', value: 1}]
+
+  - name: a minute without a leader neither starts an alarm again nor ends it
+    interval: 1m
+    input_series:
+      - {series: 'carillon_voters{job="carillon", instance="n1"}', values: &n1 3x4 stale _x7 3x3}
+      - {series: 'carillon_voters{job="carillon", instance="n2"}', values: &n2 _x6 3x5 stale}
+      - {series: 'carillon_voters_tolerated{job="carillon", instance="n1"}', values: 0x4 stale _x7 0x3}
+      - {series: 'carillon_voters_tolerated{job="carillon", instance="n2"}', values: _x6 0x5 stale}
+      - {series: 'carillon_dead_letters{job="carillon", instance="n1"}', values: *n1}
+      - {series: 'carillon_dead_letters{job="carillon", instance="n2"}', values: *n2}
+      - series: 'carillon_queue_waiting_executions{job="carillon", instance="n1", queue="q", reason="no_worker"}'
+        values: *n1
+      - series: 'carillon_queue_waiting_executions{job="carillon", instance="n2", queue="q", reason="no_worker"}'
+        values: *n2
+      - {series: 'carillon_member_clock_offset_seconds{job="carillon", instance="n1", member="n3"}', values: *n1}
+      - {series: 'carillon_member_clock_offset_seconds{job="carillon", instance="n2", member="n3"}', values: *n2}
+    promql_expr_test:
+      # Evaluations in which each has fired, from the end of its `for`.
+      - eval_time: 16m
+        expr: sum by (alertname) (count_over_time(ALERTS{alertstate="firing"}[1h]))
+        exp_samples:
+          - {labels: '{alertname="CarillonClockSkew"}', value: 23}
+          - {labels: '{alertname="CarillonNoVoterToSpare"}', value: 13}
+          - {labels: '{alertname="CarillonNoWorker"}', value: 13}
+          - {labels: '{alertname="CarillonDeadLetters"}', value: 3}
+
+  - name: a single node has no voter to spare by choice, and five with one down have one
+    interval: 1m
+    input_series:
+      - {series: 'carillon_voters{job="carillon-one"}', values: 1x20}
+      - {series: 'carillon_voters_tolerated{job="carillon-one"}', values: 0x20}
+      - {series: 'carillon_voters{job="carillon-five"}', values: 5x20}
+      - {series: 'carillon_voters_tolerated{job="carillon-five"}', values: 1x20}
+    promql_expr_test:
+      - &never {eval_time: 20m, expr: 'count_over_time(ALERTS{alertstate="firing"}[1h])'}
+
+  - name: a rolling upgrade of five nodes
+    interval: 1m
+    input_series:
+      - {series: 'carillon_leader_changes_total{job="carillon", instance="n1"}', values: 0 0 1 2 3 4 5x14}
+      - {series: 'carillon_leader_changes_total{job="carillon", instance="n2"}', values: 40 40 41 42 0 1 2x14}
+      - {series: 'carillon_build_info{job="carillon", instance="n1", version="2"}', values: 1x20}
+      - {series: 'carillon_build_info{job="carillon", instance="n2", version="1"}', values: 1x20}
+    promql_expr_test: [*never]
+
+  - name: lag is time behind the leader, at any load
+    interval: 1m
+    input_series:
+      - {series: 'carillon_commit_index{job="carillon-busy", instance="n1"}', values: 0+600000x9}
+      - {series: 'carillon_member_lag_entries{job="carillon-busy", instance="n1", member="n2"}', values: 20000x9}
+      - {series: 'carillon_member_up{job="carillon-busy", instance="n1", member="n2"}', values: 1x9}
+      - {series: 'carillon_commit_index{job="carillon-calm", instance="n1"}', values: 100+1x9}
+      - {series: 'carillon_member_lag_entries{job="carillon-calm", instance="n1", member="n2"}', values: 0+1x9}
+      - {series: 'carillon_member_up{job="carillon-calm", instance="n1", member="n2"}', values: 1x9}
+      - {series: 'carillon_member_lag_entries{job="carillon-calm", instance="n1", member="n3"}', values: 0+1x9}
+      - {series: 'carillon_member_up{job="carillon-calm", instance="n1", member="n3"}', values: 0x9}
+    promql_expr_test:
+      - eval_time: 9m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonMemberLags", job="carillon-calm", member="n2"}', value: 1}]
+
+  - name: a sync that hangs, and syncs that are all slow but never take a second
+    interval: 1m
+    input_series:
+      - {series: 'carillon_log_sync_pending_seconds{job="carillon", instance="n1"}', values: 0+60x12}
+      - {series: 'carillon_log_sync_duration_seconds_bucket{job="carillon", instance="n1", le="0.25"}', values: 9x12}
+      - {series: 'carillon_log_sync_duration_seconds_bucket{job="carillon", instance="n1", le="+Inf"}', values: 9x12}
+      - {series: 'carillon_log_sync_duration_seconds_bucket{job="carillon", instance="n2", le="0.25"}', values: 0x12}
+      - {series: 'carillon_log_sync_duration_seconds_bucket{job="carillon", instance="n2", le="0.5"}', values: 0+9x12}
+      - {series: 'carillon_log_sync_duration_seconds_bucket{job="carillon", instance="n2", le="+Inf"}', values: 0+9x12}
+    promql_expr_test:
+      - eval_time: 12m
+        expr: *firing
+        exp_samples:
+          - {labels: '{alertname="CarillonSlowSyncs", job="carillon", instance="n1"}', value: 1}
+          - {labels: '{alertname="CarillonSlowSyncs", job="carillon", instance="n2"}', value: 1}
+
+  - name: one burst of failed calls, the mistakes of clients, and long polls
+    interval: 1m
+    input_series:
+      - {series: 'carillon_calls_total{job="carillon", code="OK"}', values: 0+10x20}
+      - {series: 'carillon_calls_total{job="carillon", code="UNAVAILABLE"}', values: 0x2 900x17}
+      - {series: 'carillon_calls_total{job="carillon", code="NOT_FOUND"}', values: 0+99x20}
+      - {series: 'carillon_calls_total{job="carillon", code="RESOURCE_EXHAUSTED"}', values: 0+99x20}
+      - {series: 'carillon_calls_total{job="carillon", code="DEADLINE_EXCEEDED", method="Await"}', values: 0+99x20}
+      - {series: 'carillon_call_duration_seconds_count{job="carillon", method="Get"}', values: 0+10x20}
+    promql_expr_test: [*never]
+
+  - name: two failures, and a few among many
+    interval: 1m
+    input_series:
+      - {series: 'carillon_executions_total{job="carillon", job_name="rare", outcome="failed"}', values: 0x4 1 2x14}
+      - {series: 'carillon_executions_total{job="carillon", job_name="busy", outcome="failed"}', values: 0+1x20}
+      - {series: 'carillon_executions_total{job="carillon", job_name="busy", outcome="completed"}', values: 0+9x20}
+    promql_expr_test: [*never]
+
+  - name: failures add up across leaders and outcomes
+    interval: 1m
+    input_series:
+      - series: 'carillon_executions_total{job="carillon", instance="n1", job_name="report", outcome="failed"}'
+        values: 0 1 2 stale _ 0x4
+      - series: 'carillon_executions_total{job="carillon", instance="n2", job_name="report", outcome="timeout"}'
+        values: 0x3 1x5
+    promql_expr_test:
+      - eval_time: 9m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonExecutionsFail", job="carillon", job_name="report"}', value: 1}]
+
+  - name: old work that drains within two minutes after its queue is resumed
+    interval: 1m
+    input_series:
+      - series: 'carillon_queue_oldest_age_seconds{job="carillon", queue="q", reason="queue_paused"}'
+        values: 9000+60x9 stale
+      - series: 'carillon_queue_oldest_age_seconds{job="carillon", queue="q", reason="no_capacity"}'
+        values: _x10 9600 9660 stale
+      - {series: 'carillon_queue_oldest_age_seconds{job="carillon", queue="q", reason="frozen"}', values: 9000x20}
+    promql_expr_test: [*never]
+
+  - name: a disk that hovers at the mark
+    interval: 1m
+    input_series:
+      - {series: 'carillon_disk_level{job="carillon", instance="n1"}', values: 1 0 1 0 1}
+    promql_expr_test:
+      - eval_time: 3m30s
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonDiskFull", job="carillon", instance="n1"}', value: 1}]

@@ -1,0 +1,185 @@
+"""One healthy cluster, and four with real faults. They run at the same time."""
+
+from clusters import MIB, Cluster
+from nodes import BIN
+
+
+class Healthy(Cluster):
+    """Work, and all that operators and clients do on purpose."""
+
+    def prepare(self):
+        self.use_certificates(days=365)
+        self.nodes[0].flags += ["--workers", "2"]
+
+    def furnish(self):
+        self.apply_module(report="true", disabled="true")
+        self.ctl("schedule", "create", "often", "--job", "report", "--every", "2s")
+        self.ctl("queue", "update", "paused", "--concurrency", "1")
+        self.ctl("queue", "pause", "paused")
+        self.enqueue("report", queue="paused")
+        self.enqueue("report", delay="3600s")
+        self.ctl("queue", "update", "later", "--concurrency", "1")
+        self.enqueue("disabled", queue="later", delay="10s")
+        self.ctl("job", "disable", "disabled")
+
+    def story(self):
+        for node in self.nodes:
+            self.lead(node)
+        self.nodes[1].kill()
+        self.nodes[1].start()
+        # Longer than any rule needs for what has waited since the start.
+        expression = f'count_over_time(up{{job="{self.job}"}}[1h]) > 45'
+        self.wait("45 scrapes", lambda: self.prometheus.query(expression))
+
+    def meanwhile(self):
+        assert self.nodes[0].api.ask("GET", "/jobs/misspelt").status in (404, 503)
+
+
+class Quorum(Cluster):
+    """The leader changes too often, then one node is lost, and then another."""
+
+    alarms = (
+        "CarillonFrequentElections",
+        "CarillonNodeDown",
+        "CarillonNoVoterToSpare",
+        "CarillonNoLeader",
+        "CarillonCallsFail",
+    )
+    is_called = False
+
+    def story(self):
+        n1, n2, n3 = self.nodes
+        for node in [n2, n1] * 4:
+            self.lead(node)
+        n3.kill()
+
+        # What only the leader reports has to outlast the leader.
+        pending = self.wait("no voter to spare", lambda: self.alert("CarillonNoVoterToSpare", {}))
+        self.lead(n2)
+        self.fires("CarillonFrequentElections")
+        self.fires("CarillonNodeDown", instance=n3.instance)
+        self.fires("CarillonNoVoterToSpare")
+        assert self.alert("CarillonNoVoterToSpare", {})["activeAt"] == pending["activeAt"]
+
+        n2.kill()
+        self.is_called = True
+        self.fires("CarillonNoLeader")
+        self.fires("CarillonNodeDown", instance=n2.instance)
+        self.fires("CarillonCallsFail")
+
+        n2.start()
+        n3.start()
+        self.ends(*self.alarms)
+
+    def meanwhile(self):
+        if self.is_called:
+            self.nodes[0].api.ask("GET", "/jobs", headers={"Carillon-Timeout": "1s"})
+
+
+class Members(Cluster):
+    """n2 has a wrong clock and another release, and n3 a disk that takes seconds for a sync."""
+
+    alarms = (
+        "CarillonClockSkew",
+        "CarillonMemberLags",
+        "CarillonSlowSyncs",
+        "CarillonMixedVersions",
+    )
+
+    def prepare(self):
+        self.nodes[1].use_other_release()
+        self.clock = self.nodes[1].use_fake_clock()
+        self.disk = self.nodes[2].use_slow_disk()
+
+    def story(self):
+        n1, n2, n3 = self.nodes
+        self.lead(n1)
+        self.clock.write_text("-5")
+        self.disk.write_text("delay 5000000")
+        self.fires("CarillonClockSkew", member="n2")
+        self.fires("CarillonMemberLags", member="n3")
+        self.fires("CarillonSlowSyncs", instance=n3.instance)
+        self.clock.write_text("+0")
+        self.disk.write_text("")
+        self.ends("CarillonClockSkew", "CarillonMemberLags")
+
+        self.fires("CarillonMixedVersions")
+        n2.kill()
+        n2.prefix, n2.program = [], BIN / "clusterd"
+        n2.start()
+        self.ends(*self.alarms)
+
+    def meanwhile(self):
+        event = {"name": "test.written", "source": "test"}
+        self.nodes[0].api.ask("POST", "/events", event, {"Carillon-Timeout": "2s"})
+
+
+class Disk(Cluster):
+    """Another program fills the disk, and due times wait."""
+
+    size = 1
+    alarms = ("CarillonDiskFillsUp", "CarillonDiskFull", "CarillonSchedulesLate")
+
+    def prepare(self):
+        if not self.nodes[0].use_small_disk(256 * MIB):
+            self.obstacle = "this user may not mount a tmpfs"
+
+    def furnish(self):
+        self.ctl("job", "create", "report", "--handler", "test/none")
+        self.ctl("queue", "pause", "default")
+        self.ctl("schedule", "create", "often", "--job", "report", "--every", "1s")
+
+    def story(self):
+        (n1,) = self.nodes
+        n1.leave_free(110 * MIB)
+        self.fires("CarillonDiskFillsUp", instance=n1.instance)
+        assert not self.alert("CarillonDiskFull", {})
+        n1.leave_free(40 * MIB)
+        self.fires("CarillonDiskFull", instance=n1.instance)
+        self.fires("CarillonSchedulesLate")
+        n1.leave_free(256 * MIB)
+        self.ends(*self.alarms)
+
+
+class Work(Cluster):
+    """A job fails, one occupies the only slot, a queue has no worker, and the certificate ends."""
+
+    size = 1
+    alarms = (
+        "CarillonCertificateEnds",
+        "CarillonExecutionsFail",
+        "CarillonDeadLetters",
+        "CarillonNoWorker",
+        "CarillonWorkWaits",
+    )
+
+    def prepare(self):
+        self.use_certificates(days=13)
+        self.nodes[0].flags += ["--workers", "1", "--worker-queues", "default"]
+
+    def furnish(self):
+        self.apply_module(report="exit 1", long="sleep 200", short="true")
+        self.ctl("queue", "update", "nightly", "--concurrency", "4")
+
+    def story(self):
+        (n1,) = self.nodes
+        self.enqueue("short", queue="nightly")
+        for _ in range(3):
+            n1.api.ok("POST", "/jobs/report/execute", {"wait": True})
+        self.enqueue("long", priority=1)
+        self.enqueue("short")
+
+        self.fires("CarillonExecutionsFail", job_name="report")
+        self.fires("CarillonCertificateEnds", instance=n1.instance, certificate="node")
+        self.mend_by_page("CarillonCertificateEnds")
+        self.fires("CarillonNoWorker", queue="nightly")
+        self.fires("CarillonWorkWaits", queue="default")
+        self.fires("CarillonDeadLetters")
+
+        self.apply_module(report="true", long="sleep 200", short="true")
+        self.spawn("worker", ["clusterd", "worker", "--data", "worker", "--name", "w1"])
+        self.mend_by_page("CarillonDeadLetters")
+        self.ends(*self.alarms)
+
+
+FAULTY = [Quorum, Members, Disk, Work]
