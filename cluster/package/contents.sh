@@ -33,7 +33,7 @@ stage_programs() {
   all=$(libraries)
   runtime=$(grep -E '/swift/linux/[^/]*$' <<<"$all" || true)
   [ -z "$runtime" ] || while read -r library; do
-    strip --strip-unneeded -o "$1/lib/carillon/${library##*/}" "$library"
+    strip --strip-unneeded --remove-section=.comment -o "$1/lib/carillon/${library##*/}" "$library"
     chmod 644 "$1/lib/carillon/${library##*/}"
   done <<<"$runtime"
   for program in "${programs[@]}"; do

@@ -116,7 +116,12 @@ def page(root: Command, version: str, date: str) -> Iterator[str]:
     summary = root["abstract"].rstrip(".")
     common = shared(root)
     yield f'.TH {name.upper()} 1 {date} "Carillon {escape(version)}" "Carillon Manual"'
-    yield from [".nh", ".ad l", ".SH NAME", rf"{name} \- {escape(summary[0].lower() + summary[1:])}"]
+    yield from [
+        ".nh",
+        ".ad l",
+        ".SH NAME",
+        rf"{name} \- {escape(summary[0].lower() + summary[1:])}",
+    ]
     yield from [".SH SYNOPSIS", rf"\fB{name}\fR \fIcommand\fR [\fIoptions\fR]", ".SH DESCRIPTION"]
     yield from prose(f"{root['abstract']}\n\n{root.get('discussion', '')}")
     yield ".SH OPTIONS"

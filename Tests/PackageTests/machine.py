@@ -1,0 +1,198 @@
+"""Debian machines for the tests: overlays on a bare root, each with its own systemd and network."""
+
+import atexit
+import functools
+import os
+import re
+import shutil
+import subprocess
+import time
+from collections.abc import Callable
+from pathlib import Path
+
+REPOSITORY = Path(__file__).resolve().parents[2]
+WORK = Path(os.environ["CARILLON_TEST_WORK"])
+BIN = Path(os.environ["CARILLON_TEST_BIN"])
+DEB = Path(os.environ["CARILLON_TEST_DEB"])
+BARE_ROOT = Path(os.environ["CARILLON_TEST_ROOT"])
+ALL = os.environ["CARILLON_TEST_ALL"] == "yes"
+
+ENVIRONMENT = {
+    "PATH": "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
+    "HOME": "/root",
+    "LANG": "C.UTF-8",
+    "DEBIAN_FRONTEND": "noninteractive",
+}
+# The manual is written for somebody who is not root and answers apt's question.
+PRELUDE = 'sudo() { "$@"; }; apt() { apt-get --yes "$@"; }; cd /srv; '
+
+
+def run(*command: object, status: int | None = 0, **options) -> str:
+    """Both outputs of a command, which has to end with this status."""
+    done = subprocess.run(
+        [str(word) for word in command],
+        stdin=subprocess.DEVNULL,
+        stdout=subprocess.PIPE,
+        stderr=subprocess.STDOUT,
+        text=True,
+        errors="replace",
+        timeout=900,
+        **options,
+    )
+    if status is not None and done.returncode != status:
+        raise AssertionError(
+            f"status {done.returncode}, not {status}: {command[-1]}\n{done.stdout}"
+        )
+    return done.stdout
+
+
+def until(what: str, holds: Callable[[], object], seconds: float = 90) -> None:
+    end = time.monotonic() + seconds
+    while not holds():
+        if time.monotonic() > end:
+            raise AssertionError(f"not within {seconds} s: {what}")
+        time.sleep(0.1)
+
+
+def manual(heading: str) -> list[str]:
+    """The blocks of commands under a heading of docs/install.md."""
+    section = (REPOSITORY / "docs/install.md").read_text().split(f"\n## {heading}\n")[1]
+    return re.findall(r"\n```sh\n(.*?)```", section.split("\n## ")[0], re.DOTALL)
+
+
+def own_control_group() -> Path:
+    mount = run("findmnt", "--noheadings", "--first-only", "-t", "cgroup2", "-o", "TARGET").strip()
+    return Path(mount + Path("/proc/self/cgroup").read_text().split("0::")[1].strip())
+
+
+class Machine:
+    """Until `boot` it is a chroot that has the host's network and no systemd."""
+
+    def __init__(self, name: str, layers: list[Path]):
+        self.name = name
+        self.folder = WORK / f"{name}-{time.monotonic_ns()}"
+        self.root, self.changes = self.folder / "root", self.folder / "changes"
+        for folder in (self.root, self.changes, self.folder / "work"):
+            folder.mkdir(parents=True)
+        self.layers = layers
+        self.process: subprocess.Popen | None = None
+        self.pid = 0
+        places = f"upperdir={self.changes},workdir={self.folder}/work"
+        lower = ":".join(map(str, layers))
+        run("mount", "-t", "overlay", "-o", f"lowerdir={lower},{places}", "overlay", self.root)
+        atexit.register(self.power_off)
+
+    def boot(self) -> "Machine":
+        self.group = own_control_group() / f"carillon-test-{os.getpid()}-{self.folder.name}"
+        self.group.mkdir()
+        self.process = subprocess.Popen(
+            ["sh", "-c", 'echo $$ >"$0/cgroup.procs" && exec "$@"', self.group]
+            + ["unshare", "--mount", "--pid", "--net", "--uts", "--ipc", "--cgroup", "--kill-child"]
+            + [Path(__file__).with_name("boot"), self.root, self.name],
+            stdin=subprocess.DEVNULL,
+            stdout=subprocess.DEVNULL,
+        )
+        children = Path(f"/proc/{self.process.pid}/task/{self.process.pid}/children")
+
+        def is_up() -> bool:
+            assert self.process and self.process.poll() is None, "systemd has ended"
+            self.pid = int(children.read_text() or 0)
+            # Until then, the process's root is the host's.
+            if not self.pid or Path(f"/proc/{self.pid}/comm").read_text() != "systemd\n":
+                return False
+            return self.sh("systemctl is-system-running", None).strip() in ("running", "degraded")
+
+        until("systemd has booted", is_up)
+        return self
+
+    def power_off(self) -> None:
+        if self.process is None:
+            return
+        self.process.kill()
+        self.process.wait()
+        self.process, self.pid = None, 0
+        until("no process is left", lambda: "populated 0" in self.events())
+        for folder, _, _ in os.walk(self.group, topdown=False):
+            os.rmdir(folder)
+
+    def events(self) -> str:
+        return (self.group / "cgroup.events").read_text()
+
+    def discard(self) -> None:
+        self.power_off()
+        run("umount", self.root)
+        shutil.rmtree(self.folder)
+
+    def as_layers(self) -> list[Path]:
+        """Ends the machine, and returns its files for others to start from."""
+        run("umount", self.root)
+        return [self.changes, *self.layers]
+
+    def sh(self, script: str, status: int | None = 0) -> str:
+        enter = ["unshare", "--pid", "--kill-child", "--mount-proc", f"--root={self.root}"]
+        if self.pid:
+            enter = ["nsenter", f"--target={self.pid}", "--all", "--root", "--wd"]
+        return run(*enter, "bash", "-ec", PRELUDE + script, status=status, env=ENVIRONMENT)
+
+    def write(self, path: str, text: str) -> None:
+        file = self.root / path.lstrip("/")
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+
+    def show(self, name: str, unit: str = "carillon") -> str:
+        return self.sh(f"systemctl show --value --property={name} {unit}").strip()
+
+    def install(self, deb: Path) -> str:
+        shutil.copy(deb, self.root / "srv/other.deb")
+        return self.sh("dpkg --force-confold --install other.deb")
+
+
+@functools.cache
+def downloaded() -> tuple[list[Path], float]:
+    """A bare root with the package in /srv and what it needs in apt's cache, and the seconds for that."""
+    machine = Machine("downloaded", [BARE_ROOT])
+    shutil.copy(DEB, machine.root / "srv")
+    shutil.copy("/etc/resolv.conf", machine.root / "etc")
+    # The lists of a cached root may name versions that the mirror has dropped.
+    machine.sh("apt-get update")
+    began = time.monotonic()
+    machine.sh("apt install --download-only ./carillon_*.deb")
+    return machine.as_layers(), time.monotonic() - began
+
+
+@functools.cache
+def installed() -> list[Path]:
+    """The same after the installation, which no systemd has seen."""
+    machine = Machine("installed", downloaded()[0])
+    machine.sh("apt install ./carillon_*.deb")
+    return machine.as_layers()
+
+
+@functools.cache
+def deb_of_version(version: str) -> Path:
+    """The package under another version. Only its small control archive is made again."""
+    folder = WORK / f"deb-{version}"
+    run("dpkg-deb", "--control", DEB, folder)
+    own = run("dpkg-deb", "--field", DEB, "Version").strip()
+    for name in ("control", "preinst", "postinst"):
+        (folder / name).write_text((folder / name).read_text().replace(own, version))
+    deb = Path(shutil.copy(DEB, WORK / f"carillon_{version}.deb"))
+    run("tar", "-czf", WORK / "control.tar.gz", "-C", folder, ".")
+    run("ar", "r", deb, WORK / "control.tar.gz")
+    return deb
+
+
+def connect(machines: list[Machine]) -> None:
+    """Gives the machines 10.0.0.1 and up, on a bridge inside the first one's network namespace."""
+
+    def ip(machine: Machine, words: str) -> None:
+        run("nsenter", f"--target={machine.pid}", "--net", "ip", *words.split())
+
+    hub = machines[0]
+    ip(hub, "link add eth0 type bridge")
+    for number, machine in enumerate(machines, 1):
+        if machine is not hub:
+            ip(hub, f"link add port{number} type veth peer name eth0 netns {machine.pid}")
+            ip(hub, f"link set port{number} master eth0 up")
+        ip(machine, f"address add 10.0.0.{number}/24 dev eth0")
+        ip(machine, "link set eth0 up")

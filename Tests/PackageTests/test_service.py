@@ -1,0 +1,139 @@
+"""One machine: from apt install to a fired schedule, the unit, and what keeps a node from starting."""
+
+import json
+import sys
+import time
+import unittest
+
+from machine import ALL, Machine, downloaded, installed, manual, until
+
+AS_NOBODY = "setpriv --reuid=nobody --regid=nogroup --clear-groups"
+
+
+class OneMachine(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        layers, cls.seconds = downloaded()
+        cls.machine = Machine("one", layers).boot()
+        cls.addClassCleanup(cls.machine.discard)
+        began = time.monotonic()
+        cls.output = cls.machine.sh(manual("One machine")[0])
+        completed = "clusterctl execution list --job sync-inventory --state completed -o name"
+        until("the schedule has fired", lambda: cls.machine.sh(completed).strip())
+        cls.seconds += time.monotonic() - began
+
+    def test_a_schedule_fires_within_a_minute(self):
+        print(f"{self.seconds:.0f} s ... ", end="", file=sys.stderr, flush=True)
+        self.assertIn("To found a cluster on this machine:  carillon-start --found", self.output)
+        # Other tests share the processors in the default run.
+        self.assertLess(self.seconds, 60 if ALL else 180)
+
+    def test_the_units_are_valid(self):
+        self.assertEqual(
+            self.machine.sh("systemd-analyze verify --man=no carillon{,-worker}.service"), ""
+        )
+
+    def test_the_node_runs_as_its_user_and_tells_systemd(self):
+        process = f"/proc/{self.machine.show('MainPID')}"
+        self.assertEqual(self.machine.sh(f"stat -c %U {process}"), "carillon\n")
+        self.assertRegex(self.machine.sh(f"cat {process}/limits"), r"open files +(\d{5,}) +\1")
+        self.assertEqual(self.machine.sh("stat -c %a /var/lib/carillon"), "700\n")
+        self.assertEqual(self.machine.show("UnitFileState"), "enabled")
+        self.assertNotEqual(self.machine.show("StatusText"), "")
+
+    def test_the_journal_has_fields(self):
+        lines = self.machine.sh("journalctl --identifier clusterd --output json").splitlines()
+        entry = next(e for e in map(json.loads, lines) if e["MESSAGE"].startswith("listening"))
+        self.assertEqual((entry["_TRANSPORT"], entry["PRIORITY"]), ("journal", "5"))
+        self.assertIn("127.0.0.1:7600", entry.values())
+
+    def test_a_stop_lets_a_running_handler_end(self):
+        run = "clusterctl execution run sync-inventory --payload '{\"pace_ms\":8}' -o name"
+        get = f"clusterctl execution get {self.machine.sh(run).strip()} -o json"
+        until("it runs", lambda: json.loads(self.machine.sh(get))["state"] != "PENDING")
+        self.machine.sh("systemctl restart carillon")
+        execution = json.loads(self.machine.sh(get))
+        self.assertEqual((execution["state"], execution["attempt"]), ("COMPLETED", 1))
+
+    def test_a_worker_of_its_own(self):
+        self.addCleanup(self.machine.sh, "systemctl disable --now carillon-worker")
+        self.machine.sh(manual("A worker of its own")[0])
+        until(
+            "it has a session", lambda: "one" in self.machine.sh("clusterctl worker list").split()
+        )
+        self.machine.sh("systemctl stop carillon-worker")
+        self.assertEqual(self.machine.show("Result", "carillon-worker"), "success")
+
+    @unittest.skipUnless(ALL, "--all")
+    def test_the_watchdog_ends_a_node_that_hangs_and_no_other(self):
+        drop_in = "/etc/systemd/system/carillon.service.d/quick.conf"
+        self.machine.write(drop_in, "[Service]\nWatchdogSec=3s\nRestartSec=0\nTimeoutAbortSec=1s\n")
+        self.addCleanup(self.machine.sh, f"rm {drop_in}; systemctl daemon-reload; carillon-start")
+        self.machine.sh("systemctl daemon-reload; carillon-start")
+        pid = self.machine.show("MainPID")
+        time.sleep(7)
+        self.assertEqual(self.machine.show("MainPID"), pid)
+        self.machine.sh(f"kill -STOP {pid}")
+        until("it is started again", lambda: self.machine.show("MainPID") not in (pid, "0"))
+        self.assertIn("Watchdog timeout", self.machine.sh("journalctl --unit carillon"))
+
+
+class FirstStart(unittest.TestCase):
+    def setUp(self):
+        self.machine = Machine("first", installed()).boot()
+        self.addCleanup(self.machine.discard)
+
+    def assert_gives_up(self):
+        self.machine.sh("systemctl start carillon", 1)
+        self.assertEqual(self.machine.show("ExecMainStatus"), "78")
+        self.assertEqual(self.machine.show("ActiveState"), "failed")
+
+    def test_nothing_is_founded_unasked(self):
+        self.assertEqual(self.machine.show("ActiveState"), "inactive")
+        self.assertEqual(self.machine.sh("ls -A /var/lib/carillon"), "")
+        self.assertIn("--found", self.machine.sh("carillon-start", 78))
+        self.assertIn("sudo", self.machine.sh(f"{AS_NOBODY} carillon-start --found", 77))
+        self.assertEqual(self.machine.show("UnitFileState"), "disabled")
+        self.assert_gives_up()
+
+    def test_a_wiped_node_founds_no_second_cluster(self):
+        # With the file left behind, as by a carillon-start that was killed.
+        self.machine.sh("echo CARILLON_ONCE=--found >/run/carillon-once; systemctl start carillon")
+        self.machine.sh("test ! -e /run/carillon-once; clusterctl status")
+        self.machine.sh("systemctl stop carillon; rm -r /var/lib/carillon")
+        self.assert_gives_up()
+
+    def test_a_port_in_use(self):
+        listen = (
+            "import socket, time; s = socket.create_server(('127.0.0.1', 7600)); time.sleep(600)"
+        )
+        self.machine.sh(f'systemd-run --unit other python3 -c "{listen}"')
+        until("it listens", lambda: ":1DB0 " in self.machine.sh("cat /proc/net/tcp"))
+        said = self.machine.sh("carillon-start --found", 69)
+        self.assertRegex(said, r"(?s)127\.0\.0\.1:7600.*run 'carillon-start --found' again")
+        self.machine.sh("systemctl stop other; carillon-start --found; clusterctl status")
+
+    def test_a_data_directory_of_somebody_else(self):
+        self.machine.sh("touch /var/lib/carillon/theirs; chown -R nobody /var/lib/carillon")
+        said = self.machine.sh("dpkg-reconfigure carillon")
+        self.assertRegex(said, r"belongs to nobody.*\n.*chown -R carillon:carillon")
+        self.assertIn("chown", self.machine.sh("carillon-start --found", 74))
+        self.assertIn("stays", self.machine.sh("dpkg --purge carillon"))
+        self.assertEqual(self.machine.sh("stat -c %U /var/lib/carillon/theirs"), "nobody\n")
+
+    def test_the_check_sees_the_variables_of_the_unit_and_not_the_callers(self):
+        self.machine.write(
+            "/etc/systemd/system/carillon.service.d/own.conf",
+            '[Service]\nEnvironment="CARILLON_LOG_LEVEL=it\'s $loud" A=b\n',
+        )
+        said = self.machine.sh("systemctl daemon-reload; CARILLON_WORKERS=x carillon-start", 78)
+        self.assertRegex(said, r"(?s)it's \$loud.*nothing was started")
+
+
+class WithoutSystemd(unittest.TestCase):
+    def test_the_command_for_another_service_manager_is_named(self):
+        machine = Machine("plain", installed())
+        self.addCleanup(machine.discard)
+        said = machine.sh("carillon-start --found", 69)
+        self.assertIn("/usr/bin/clusterd --config /etc/carillon/clusterd.json", said)
+        machine.sh("dpkg --purge carillon; test ! -e /var/lib/carillon")
