@@ -21,6 +21,7 @@ final class Disk {
   private var isReplacing = false
   let inbox: Inbox
   private(set) var generation: UInt64 = 0
+  var timers: DiskTimers?
 
   /// What the log's thread was asked to write.
   enum LogOperation {
@@ -139,6 +140,7 @@ final class Disk {
 
   private func append(_ batch: LogBatch, _ operation: LogOperation) {
     lastOperation += 1
+    timers?.queued(lastOperation, at: Clock.monotonic)
     unfinishedOperations.append((lastOperation, operation))
     if !logBacklog.isEmpty || !log.append(batch, mark: lastOperation) {
       logBacklog.append((batch, lastOperation))
@@ -148,6 +150,7 @@ final class Disk {
   /// Returns the operations up to `number`, which are durable now, oldest first. Sends batches that
   /// waited for room in the log thread's queue.
   func finishOperations(upTo number: UInt64) -> [LogOperation] {
+    timers?.synced(upTo: number, at: Clock.monotonic)
     var done: [LogOperation] = []
     while let first = unfinishedOperations.first, first.number <= number {
       done.append(first.operation)
@@ -178,7 +181,10 @@ final class Disk {
     submit(.write(number, write))
   }
 
-  func flush(_ number: UInt64) { submit(.flush(number)) }
+  func flush(_ number: UInt64) {
+    timers?.flushing(number, at: Clock.monotonic)
+    submit(.flush(number))
+  }
 
   func checkpoint(_ id: CheckpointID, into directory: String, _ manifest: SnapshotManifest) {
     submit(.checkpoint(id.rawValue, directory: directory, manifest))

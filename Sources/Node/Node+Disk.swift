@@ -21,6 +21,7 @@ extension Node {
       disk?.stateHasRoom()
       step(.written(number))
     case .flushed(let number, .success):
+      disk?.timers?.flushed(number, at: Clock.monotonic)
       disk?.stateHasRoom()
       step(.flushed(number))
     case .flushed(_, .failure(let error)): stopOnDiskError(error)

@@ -10,7 +10,11 @@ import Units
 extension Node {
   func run(_ effect: ReplicaEffect) {
     switch effect {
-    case .persist(let persist, let payloads): disk?.persist(persist, payloads)
+    case .persist(let persist, let payloads):
+      if let metrics, leaderID == id, let last = persist.entries.last {
+        metrics.wrote(upTo: last.index)
+      }
+      disk?.persist(persist, payloads)
     case .readLog(let id, let from, let through, let bytes):
       disk?.readLog(id, from: from, through: through, bytes: bytes)
     case .compactLog(let index): disk?.compactLog(upTo: index)

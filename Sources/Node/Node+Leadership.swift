@@ -38,6 +38,8 @@ extension Node {
     pipeline.cachedTrailers = nil
     if before != leader {
       leadership.since = turn.now
+      metrics?.leaderChanged(to: leader)
+      awaitCatchUp()
       logger.info(
         "leader",
         metadata: ["leader": "\(leader.map { name(of: $0) } ?? "none")", "term": "\(term)"])

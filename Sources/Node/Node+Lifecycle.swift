@@ -23,6 +23,7 @@ extension Node {
       configurations: StoredConfigurations(
         [opened.restored.baseConfiguration].filter { $0.index > .zero }
           + opened.restored.configurations))
+    disk?.timers = metrics?.disk
     if case .truncatedTornTail(let truncation) = opened.decision {
       logger.notice(
         "torn tail cut",
@@ -84,6 +85,7 @@ extension Node {
         identity: ReplicaIdentity(node: node, incarnation: incarnation),
         limits: options.replica, restored: restored, damaged: damaged, machine: machine,
         seed: generator.next()))
+    if metrics != nil { replicaBox?.read { $0.reportAuthoredEntries() } }
     let bound = NIOLoopBound(self, eventLoop: turn.eventLoop)
     replicaBox?.onProgress = { bound.value.repeatHeartbeats() }
     logger.info(

@@ -38,6 +38,7 @@ extension Node {
     guard passesCommit() else { return }
     let start = turn.now
     replicaBox.step(.endOfTurn, now: start, clock: Clock.now, into: &effects.collected)
+    if let metrics { replicaBox.read { metrics.turnApplied(by: &$0, at: start) } }
     // Before the effects, so that none of them reaches somebody who has just lost the right to it.
     updateAccess()
     runEffects()

@@ -1,3 +1,4 @@
+import CoreMetrics
 import Cron
 public import GRPC
 public import Logging
@@ -81,6 +82,7 @@ public final class Node {
   var lateness = LatenessWindow()
   var zoneCache: (hash: Hash128, bundle: ZoneBundle)?
   var logged = LastLogged()
+  let metrics: NodeMetrics?
 
   // MARK: The end
 
@@ -96,6 +98,7 @@ public final class Node {
     self.logger = logger
     address = options.advertise ?? options.listen
     started = turn.now
+    metrics = options.metrics.map(NodeMetrics.init)
     leadership = KnownLeader(since: turn.now)
     turnStatistics = TurnStatistics(threshold: options.limits.slowTurn)
     watchers = Watchers(limit: options.limits.watchers)

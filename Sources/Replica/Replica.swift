@@ -54,6 +54,8 @@ public struct Replica: Sendable {
   var largestCommand: (kind: CommandKind, changes: Int)?
   /// The notices of this turn.
   var notices: [Notice] = []
+  /// Nil unless the node has metrics.
+  var authored: AuthoredEntries?
   var reportedMembers: [MemberRecord] = []
   /// The machine versions that other nodes' builds know, as their newest connections stated.
   var knownVersions: [(node: NodeID, version: UInt32)] = []

@@ -2,8 +2,8 @@ import GRPC
 public import Messages
 public import Units
 
-/// The step "count and time", for metrics: how often a method was called at this node, and how long
-/// that took.
+/// The step "count and time": how often a method was called at this node, also by other nodes, and how
+/// long that took.
 public struct MethodCounts: Sendable {
   public let method: Messages.Method
   /// The calls that have ended, by the number of their gRPC status.
@@ -17,12 +17,13 @@ public struct MethodCounts: Sendable {
     byStatus = Array(repeating: 0, count: Status.Code.allCases.count)
   }
 
-  /// Counts a call that its handler ends now with `code`.
-  mutating func add(_ call: ServerCall, _ code: Status.Code, now: Monotonic) {
+  /// Counts a call that its handler ends now with `code`. Returns the code that the client saw.
+  mutating func add(_ call: ServerCall, _ code: Status.Code, now: Monotonic) -> Status.Code {
     var seen = code
     // If the client or its deadline has ended the call before, the client did not see `code`.
     if call.isEnded { seen = call.deadline <= now ? .deadlineExceeded : .cancelled }
     byStatus[Int(seen.rawValue)] += 1
     time = time + (now - call.start)
+    return seen
   }
 }

@@ -20,6 +20,7 @@ final class ServedMethod {
   let answersLocally: ((NodeCall) -> Bool)?
   let handler: (NodeCall) -> Void
   private(set) var counts: MethodCounts
+  private let metrics: MethodMetrics?
   private let turn: Turn
   private var lastPosition = LogPosition.zero
   private var lastTrailers = Metadata()
@@ -43,6 +44,7 @@ final class ServedMethod {
     self.answersLocally = answersLocally
     self.handler = handler
     counts = MethodCounts(definition)
+    metrics = pipeline.node.metrics.map { MethodMetrics(definition, $0.factory) }
   }
 
   var path: String { definition.path }
@@ -69,9 +71,14 @@ final class ServedMethod {
     return lastTrailers
   }
 
-  func count(_ code: Status.Code, _ call: ServerCall) { counts.add(call, code, now: turn.now) }
-
-  func count(_ code: Status.Code, of call: NodeCall) { count(code, call.call) }
+  func count(_ code: Status.Code, of call: NodeCall) {
+    let seen = counts.add(call.call, code, now: turn.now)
+    // A forwarded call is counted by the node that its client called.
+    guard let metrics, !call.requester.isForwarded else { return }
+    // By the turn's clock, a call that is answered in the turn of its arrival would take no time.
+    let isTimed = !call.isLong && definition.isUnary
+    metrics.count(seen, duration: isTimed ? Clock.monotonic - call.call.start : nil)
+  }
 }
 
 /// Which node handles a method.

@@ -73,7 +73,7 @@ struct LeaderClock: Sendable {
   }
 
   /// What the voter's clock shows at `now`; nil without a recent sample.
-  private func time(of voter: NodeID, now: Monotonic, age: Timeout) -> Instant? {
+  func time(of voter: NodeID, now: Monotonic, age: Timeout) -> Instant? {
     guard let sample = samples.first(where: { $0.node == voter }), now < sample.taken + age else {
       return nil
     }

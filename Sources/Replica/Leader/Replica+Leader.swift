@@ -13,6 +13,7 @@ extension Replica {
     leadership = Leadership(
       term: term, noop: noop, at: now, retention: limits.retentionInterval)
     proposals.lastStamp = .epoch
+    authored?.terms.append(term)
     effects.append(.role(term: term, leader: identity.node, isLeader: true, isReady: false))
   }
 

@@ -57,6 +57,7 @@ extension Replica {
     {
       largestCommand = one
     }
+    if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     for change in output.changes { overlay.put(change) }

@@ -267,6 +267,16 @@ extension ReadyIndex {
     var startable: [Tally] = []
   }
 
+  /// By the queue's slot: the earliest due time of what is ready; the distant future if nothing is.
+  func oldestDueTimes(queues count: Int) -> [Instant] {
+    var times = Array(repeating: Instant.distantFuture, count: count)
+    for group in groups.indices where groups[group].items.count > 0 {
+      let queue = Int(groups[group].queue)
+      times[queue] = min(times[queue], groups[group].items.oldest)
+    }
+    return times
+  }
+
   /// Sums the counters of the first `limit` groups for each of the `wanted` queues. It reads no
   /// execution and no job.
   func tallies(in wanted: [Int32], limit: Int) -> [QueueTallies] {

@@ -56,6 +56,14 @@ public struct FinishedExecution: Hashable, Sendable {
     return record.bytes
   }
 
+  /// The first fields of a record, which is cheaper than to decode it.
+  static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    let job = record.id()
+    return ExecutionState(rawValue: record.byte()).map { (job, $0) }
+  }
+
   public init?(_ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

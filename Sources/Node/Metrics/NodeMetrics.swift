@@ -1,0 +1,64 @@
+import CoreMetrics
+import DequeModule
+import Replica
+import StateMachine
+import Telemetry
+import Units
+
+/// What a node counts as it happens. Confined to the loop; a node without metrics has none.
+final class NodeMetrics {
+  let factory: any MetricsFactory
+  let disk: DiskTimers
+  var jobs = JobOutcomes()
+  var catchUp = Node.CatchUp.behind
+
+  private let lateness: Timer
+  private let startDelays: Timer
+  private let missed: Counter
+  private var report = EntryReport()
+
+  private let leaderChanges: Counter
+  private var lastLeader: NodeID?
+
+  private let commits: Timer
+  /// The last entry of each write of this leader that is not committed yet, oldest first.
+  private var uncommitted: Deque<(index: LogIndex, since: Monotonic)> = []
+
+  init(_ factory: any MetricsFactory) {
+    self.factory = factory
+    disk = DiskTimers(factory)
+    lateness = Family.scheduleLateness.timer(from: factory)
+    startDelays = Family.scheduleStartDelay.timer(from: factory)
+    missed = Family.scheduleMissed.counter(from: factory)
+    leaderChanges = Family.leaderChanges.counter(from: factory)
+    commits = Family.commitDuration.timer(from: factory)
+  }
+
+  func leaderChanged(to leader: NodeID?) {
+    uncommitted.removeAll()
+    guard let leader else { return }
+    if let lastLeader, lastLeader != leader { leaderChanges.increment() }
+    lastLeader = leader
+  }
+
+  /// This node, as the leader, writes entries up to `index`.
+  func wrote(upTo index: LogIndex) { uncommitted.append((index, Clock.monotonic)) }
+
+  /// Counts what the turn has committed and applied.
+  func turnApplied(by replica: inout Replica, at now: Monotonic) {
+    while let first = uncommitted.first, first.index <= replica.commitIndex {
+      commits.record(now - first.since)
+      uncommitted.removeFirst()
+    }
+    replica.takeReport(into: &report)
+    for end in report.ends { jobs.add(end.state, of: end.job, in: replica.machine) }
+    for span in report.lateness { lateness.record(span) }
+    for span in report.startDelays { startDelays.record(span) }
+    if report.missed > 0 { missed.increment(by: Int64(clamping: report.missed)) }
+    report.removeAll()
+  }
+}
+
+extension Timer {
+  func record(_ span: Timeout) { recordNanoseconds(span.nanoseconds) }
+}

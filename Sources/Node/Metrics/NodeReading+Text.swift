@@ -1,0 +1,110 @@
+import StateMachine
+import Storage
+import Telemetry
+import Units
+
+extension NodeReading {
+  func write(to text: inout MetricsText) {
+    text.add(Family.waitingCalls, count: status.waitingCalls)
+    outcomes.write(namedJobs, to: &text)
+    if let work {
+      writeTotals(work, to: &text)
+      writeQueues(work.queues, to: &text)
+      writeMembers(to: &text)
+    }
+    writeConsensus(to: &text)
+    writeNode(to: &text)
+  }
+
+  private func age(of time: Instant) -> Timeout { max(.zero, clock - time) }
+
+  private func writeTotals(_ work: WorkFigures, to text: inout MetricsText) {
+    for state in JobOutcomes.outcomes {
+      text.add(Family.endedExecutions, [state.name.lowercased()], count: work.counts.ended(state))
+    }
+    text.add(Family.liveExecutions, ["waiting"], count: work.counts.waiting)
+    text.add(Family.liveExecutions, ["running"], count: work.counts.running)
+    text.add(Family.deadLetters, count: work.deadLetters)
+    text.add(Family.jobs, count: work.jobs)
+    text.add(Family.queues, count: work.queueCount)
+    text.add(Family.workers, ["active"], count: work.workers.active)
+    text.add(Family.workers, ["draining"], count: work.workers.draining)
+    text.add(Family.workerSlots, ["busy"], count: work.slots.busy)
+    text.add(Family.workerSlots, ["free"], count: work.slots.free)
+    text.add(Family.schedules, count: work.schedules)
+    text.add(Family.scheduleOverdue, span: age(of: work.nextDue ?? clock))
+    text.add(Family.held, flag: work.isHeld)
+    text.add(Family.freezes, count: work.freezes)
+  }
+
+  private func writeQueues(_ queues: [WorkFigures.QueueFigures], to text: inout MetricsText) {
+    let depths = queues.flatMap { queue in
+      queue.depths.map { ([queue.name ?? JobOutcomes.other, $0.reason.lowercased()], $0) }
+    }
+    for (labels, depth) in depths {
+      text.add(Family.queueWaitingExecutions, labels, count: depth.count)
+    }
+    for (labels, depth) in depths {
+      if let oldest = depth.oldest {
+        text.add(Family.queueOldestAge, labels, span: age(of: oldest))
+      }
+    }
+    for queue in queues {
+      text.add(
+        Family.queueRunningExecutions, [queue.name ?? JobOutcomes.other], count: queue.running)
+    }
+    for queue in queues {
+      guard let name = queue.name, let limit = queue.limit else { continue }
+      text.add(Family.queueLimitExecutions, [name], count: limit)
+    }
+  }
+
+  private func writeMembers(to text: inout MetricsText) {
+    let voters = members.filter(\.isVoter)
+    let up = voters.count(where: \.isUp)
+    text.add(Family.voters, count: voters.count)
+    text.add(Family.votersUp, count: up)
+    text.add(Family.votersTolerated, count: max(0, up - (voters.count / 2 + 1)))
+    for member in members { text.add(Family.memberUp, [member.name], flag: member.isUp) }
+    for member in members { text.add(Family.memberLagEntries, [member.name], count: member.lag) }
+    for member in voters {
+      guard let offset = member.clockOffset else { continue }
+      text.add(Family.memberClockOffset, [member.name], span: offset)
+    }
+  }
+
+  private func writeConsensus(to text: inout MetricsText) {
+    text.add(Family.isLeader, flag: work != nil)
+    text.add(Family.hasLeader, flag: status.leader != nil)
+    text.add(Family.ready, flag: isReady)
+    text.add(Family.term, count: status.term.rawValue)
+    text.add(Family.commitIndex, count: status.commitIndex.rawValue)
+    text.add(Family.appliedIndex, count: status.appliedIndex.rawValue)
+    text.add(Family.disputed, flag: status.isDisputed)
+    if let version = machineVersion.inForce { text.add(Family.machineVersion, count: version) }
+  }
+
+  private func writeNode(to text: inout MetricsText) {
+    text.add(Family.buildInfo, [status.version, "\(machineVersion.newest)"], 1)
+    let cluster = status.cluster == .none ? "" : status.cluster.description
+    text.add(Family.nodeInfo, [status.name, cluster, "\(status.role)"], 1)
+    text.add(Family.logSize, count: status.logBytes.rawValue)
+    text.add(Family.stateSize, count: status.stateBytes.rawValue)
+    text.add(Family.logSyncPending, span: unsyncedFor)
+    // Before the first measurement, zero free bytes would raise an alarm.
+    if gauge.free > .zero || gauge.level > .normal {
+      text.add(Family.diskFree, count: gauge.free.rawValue)
+      text.add(Family.diskMark, ["low"], count: gauge.thresholds.low.rawValue)
+      text.add(Family.diskMark, ["critical"], count: gauge.thresholds.critical.rawValue)
+    }
+    text.add(Family.diskLevel, count: gauge.level.rawValue)
+    text.add(Family.turns, count: turns)
+    text.add(Family.slowTurns, count: status.slowTurns)
+    guard let end = status.certificateEnd else { return }
+    text.add(Family.certificateEnd, ["node"], count: end.seconds)
+    if let authorityEnd {
+      text.add(Family.certificateEnd, ["authority"], count: authorityEnd.seconds)
+    }
+    text.add(Family.certificateFilesRefused, flag: status.certificateProblem != nil)
+  }
+}

@@ -1,0 +1,72 @@
+import Certificates
+import GRPC
+import Raft
+import Replica
+import StateMachine
+import Units
+
+/// What a scrape takes from a node, in one turn of its loop. It shares no table with the replica, and
+/// is printed on another thread.
+struct NodeReading: Sendable {
+  var status: NodeStatus
+  var clock: Instant
+  var isReady: Bool
+  var machineVersion: (inForce: UInt32?, newest: UInt32)
+  var turns: UInt64
+  var unsyncedFor: Timeout
+  var gauge: DiskGauge
+  var authorityEnd: Instant?
+  var outcomes: JobOutcomes
+  var namedJobs: [(id: RecordID, name: String)]
+  /// The rest only at the leader.
+  var work: WorkFigures?
+  var members: [MemberReading] = []
+
+  struct MemberReading: Sendable {
+    var name: String
+    var isVoter: Bool
+    var isUp: Bool
+    var lag: UInt64
+    var clockOffset: Timeout?
+  }
+}
+
+extension Node {
+  func readMetrics() -> NodeReading {
+    let outcomes = metrics?.jobs ?? JobOutcomes()
+    let now = Clock.monotonic
+    var reading = NodeReading(
+      status: status(), clock: Clock.now, isReady: whyNotReady == nil,
+      machineVersion: (replicaBox?.summary.version, options.machineVersion),
+      turns: turnStatistics.turns, unsyncedFor: now - (metrics?.disk.unsyncedSince ?? now),
+      gauge: maintenance.gauge, authorityEnd: authorityEnd, outcomes: outcomes,
+      namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
+    guard isLeading, end == nil, let replicaBox else { return reading }
+    reading.work = replicaBox.read { $0.machine.workFigures() }
+    reading.members = reading.status.members.map { read($0, in: reading.status) }
+    return reading
+  }
+
+  /// As in the cluster's status, a member is down after this silence.
+  private static let silenceOfDownMember = Timeout.seconds(3)
+
+  private func read(_ member: MemberStatus, in status: NodeStatus) -> NodeReading.MemberReading {
+    let commit = status.commitIndex.rawValue
+    // Two series with equal labels would spoil the scrape, and a replacement may take the old name.
+    let isUnique = status.members.count { $0.name == member.name } == 1 && !member.name.isEmpty
+    return NodeReading.MemberReading(
+      name: isUnique ? member.name : member.name + member.id.description,
+      isVoter: member.role == .voter,
+      isUp: member.isConnected && member.silence ?? .zero <= Node.silenceOfDownMember,
+      lag: commit - min(commit, member.match.rawValue),
+      clockOffset: replicaBox?.read { $0.clockOffset(of: member.id) })
+  }
+
+  /// The end of the authority that this node's certificate relies on. While an authority is replaced, the
+  /// other one in the file is left out.
+  private var authorityEnd: Instant? {
+    guard let set = tls?.current else { return nil }
+    let issuers = set.authorities.filter { $0.subject == set.chain.last?.issuer }
+    return (issuers.isEmpty ? set.authorities : issuers).map(\.end).max()
+  }
+}

@@ -1,0 +1,24 @@
+public import Telemetry
+
+extension MetricsRegistry {
+  /// For one node: give it to `NodeOptions.metrics` and to `RunningNode.metricsSource`.
+  public static func forNode() -> MetricsRegistry { MetricsRegistry(Family.counted) }
+}
+
+extension RunningNode {
+  /// The node's metrics and its health, for a `MetricsServer`.
+  public func metricsSource(_ registry: MetricsRegistry) -> MetricsServer.Source {
+    MetricsServer.Source(
+      probe: { answer in self.onLoop { answer($0.whyNotReady) } },
+      read: { answer in
+        self.onLoop { node in
+          let reading = node.readMetrics()
+          answer { text in
+            registry.write(to: &text)
+            reading.write(to: &text)
+            ProcessMetrics.write(to: &text)
+          }
+        }
+      })
+  }
+}

@@ -1,0 +1,45 @@
+package import Units
+
+/// What applied entries did, for metrics. It is read from an entry and its output afterwards, so apply
+/// knows nothing of it.
+package struct EntryReport: Sendable {
+  package private(set) var ends: [(job: RecordID, state: ExecutionState)] = []
+  /// From a due time, or the first of a missed range, to the entry that decided it.
+  package private(set) var lateness: [Timeout] = []
+  /// From a due time to the first grant of its execution.
+  package private(set) var startDelays: [Timeout] = []
+  package private(set) var missed: UInt64 = 0
+
+  package init() {}
+
+  /// - Parameter machine: the state right after `batch`, which gave `output`.
+  package mutating func add(
+    _ batch: Bytes, _ output: borrowing ApplyOutput, _ machine: borrowing StateMachine
+  ) {
+    for change in output.changes where change.key.first == Keys.Kind.finished.rawValue {
+      if let end = change.value.flatMap(FinishedExecution.head(of:)) { ends.append(end) }
+    }
+    for case .granted(let grant) in output.notices
+    where grant.attempt == 1 && !grant.schedule.isEmpty {
+      startDelays.append(grant.granted - grant.due)
+    }
+    var reader = CommandBatchReader(batch)
+    while let item = reader?.next() {
+      guard item.kind == CommandKind.fire.rawValue, let command = FireCommand(item.body),
+        let place = machine.schedules.place(of: command.schedule),
+        // Otherwise the command was void.
+        machine.schedules[place].decided >= command.through
+      else { continue }
+      let late = machine.time - command.due
+      lateness.append(late)
+      if late > machine.schedules[place].lateness { missed += command.count }
+    }
+  }
+
+  package mutating func removeAll() {
+    ends.removeAll(keepingCapacity: true)
+    lateness.removeAll(keepingCapacity: true)
+    startDelays.removeAll(keepingCapacity: true)
+    missed = 0
+  }
+}

@@ -1,0 +1,129 @@
+import Messages
+package import Units
+
+/// The cluster's work at one moment, for metrics. It comes from counters: reading it visits no execution
+/// and no schedule.
+package struct WorkFigures: Sendable {
+  package struct Limits: Sendable {
+    /// Queues that are reported by name: those with the most live executions.
+    package var queues = 100
+    /// To find a queue's reasons, every worker is compared with it. The most such pairs.
+    package var pairs = 10_000
+
+    package init() {}
+  }
+
+  package struct Depth: Sendable, Equatable {
+    /// As in `Queue.Depth`.
+    package var reason: String
+    package var count: Int
+    package var oldest: Instant?
+  }
+
+  package struct QueueFigures: Sendable, Equatable {
+    /// Nil for the sum of the queues beyond the limit.
+    package var name: String?
+    package var running = 0
+    package var limit: UInt64?
+    package var depths: [Depth] = []
+  }
+
+  package var queues: [QueueFigures] = []
+  package var queueCount: Int
+  package var counts: Counts
+  package var deadLetters: Int
+  package var jobs: Int
+  package var schedules: Int
+  /// The earliest due time that is not decided; it may lie ahead.
+  package var nextDue: Instant?
+  package var isHeld: Bool
+  package var freezes: Int
+  package var workers = (active: 0, draining: 0)
+  package var slots = (busy: 0, free: 0)
+}
+
+extension StateMachine {
+  /// O(queues + sessions + groups of the ready index + `limits.pairs`).
+  package func workFigures(_ limits: WorkFigures.Limits = WorkFigures.Limits()) -> WorkFigures {
+    var figures = WorkFigures(
+      queues: queueFigures(limits), queueCount: queues.queues.count, counts: counts,
+      deadLetters: deadLetters.count, jobs: jobs.count - jobs.hiddenCount,
+      schedules: schedules.schedules.count - schedules.suspendedCount,
+      nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count)
+    for place in sessions.sessions.indices {
+      if sessions[place].isDraining {
+        figures.workers.draining += 1
+      } else {
+        figures.workers.active += 1
+      }
+      figures.slots.busy += sessions[place].leases.count
+      figures.slots.free += max(0, sessions[place].room)
+    }
+    return figures
+  }
+
+  private func queueFigures(_ limits: WorkFigures.Limits) -> [WorkFigures.QueueFigures] {
+    let slots = queues.queues.indices
+      .map { (-queues.queues[$0].waiting - queues.queues[$0].running, Int32($0)) }
+      .sorted(by: <).map(\.1)
+    let oldest = jobs.ready.oldestDueTimes(queues: slots.count)
+    let classified = classify(slots.prefix(limits.queues), pairs: limits.pairs)
+
+    func figures(of slots: ArraySlice<Int32>, depths: [WorkFigures.Depth]?)
+      -> WorkFigures.QueueFigures
+    {
+      var sum = WorkFigures.QueueFigures(depths: depths ?? [])
+      var (pending, delayed, first) = (0, 0, Instant.distantFuture)
+      for slot in slots {
+        sum.running += queues[slot].running
+        pending += queues[slot].waiting - queues[slot].delayed
+        delayed += queues[slot].delayed
+        first = min(first, oldest[Int(slot)])
+      }
+      if depths == nil, pending > 0 {
+        sum.depths.append(
+          WorkFigures.Depth(reason: QueueDepths.unclassified, count: pending, oldest: first))
+      }
+      if delayed > 0 { sum.depths.append(WorkFigures.Depth(reason: "NOT_BEFORE", count: delayed)) }
+      return sum
+    }
+
+    var all = slots.prefix(limits.queues).map { slot in
+      var one = figures(of: [slot], depths: classified[slot])
+      one.name = queues[slot].name
+      one.limit = queues[slot].depth == 0 ? settings.queueDepth : queues[slot].depth
+      return one
+    }
+    if slots.count > limits.queues { all.append(figures(of: slots[limits.queues...], depths: nil)) }
+    return all
+  }
+
+  /// The reasons of what is ready in the first of these queues, as far as `pairs` allows.
+  private func classify(_ slots: ArraySlice<Int32>, pairs: Int) -> [Int32: [WorkFigures.Depth]] {
+    let chosen = slots.filter { queues[$0].waiting > queues[$0].delayed }
+      .prefix(max(1, pairs / max(1, sessions.sessions.count)))
+    let asked = chosen.map { slot in
+      var queue = Queue(name: queues[slot].name)
+      queue.pending = UInt64(queues[slot].waiting - queues[slot].delayed)
+      return queue
+    }
+    let depths = QueueDepths.adding(to: asked, in: self).map { queue in
+      queue.depths.map {
+        WorkFigures.Depth(reason: $0.reason, count: Int($0.count), oldest: $0.oldestTime)
+      }
+    }
+    return Dictionary(uniqueKeysWithValues: zip(chosen, depths))
+  }
+
+  // MARK: Jobs that metrics name
+
+  /// The oldest jobs. All nodes agree on them, and a job stays among them until it is deleted.
+  package func oldestJobs(_ limit: Int) -> [(id: RecordID, name: String)] {
+    jobs.order.prefix(limit).map { (jobs.jobs[Int($0)].id, jobs.jobs[Int($0)].name) }
+  }
+
+  package func isJob(_ id: RecordID, amongOldest limit: Int) -> Bool {
+    guard jobs.slot(of: id) != nil else { return false }
+    return jobs.order.count <= limit || id < jobs.jobs[Int(jobs.order[limit])].id
+  }
+}

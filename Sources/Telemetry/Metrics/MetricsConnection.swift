@@ -1,0 +1,133 @@
+import NIOCore
+import NIOHTTP1
+import Units
+
+/// A connection of `MetricsServer`. It answers one request and closes, so that a client can queue neither
+/// requests nor answers.
+final class MetricsConnection: ChannelInboundHandler {
+  typealias InboundIn = HTTPServerRequestPart
+
+  /// What all connections have in common.
+  final class Shared {
+    let limits: MetricsServer.Limits
+    fileprivate let probes: SharedReading<String?, String?>
+    fileprivate let pages: SharedReading<MetricsServer.Printer, ByteBuffer>
+    /// Oldest first.
+    fileprivate var open: [MetricsConnection] = []
+
+    init(_ source: MetricsServer.Source, _ limits: MetricsServer.Limits, on loop: any EventLoop) {
+      self.limits = limits
+      let pause = TimeAmount.microseconds(limits.pause.microseconds)
+      probes = SharedReading(on: loop, pause: pause, ask: source.probe) { $0 }
+      pages = SharedReading(on: loop, pause: pause, ask: source.read) { print in
+        var text = MetricsText()
+        print(&text)
+        return ByteBuffer(bytes: text.bytes)
+      }
+    }
+
+    func close() {
+      probes.close()
+      pages.close()
+    }
+  }
+
+  private enum Phase { case reading, waiting, writing }
+
+  private let channel: any Channel
+  private let shared: Shared
+  private var phase = Phase.reading
+  private var isHead = false
+  private var timers: [Scheduled<Void>] = []
+
+  init(_ channel: any Channel, _ shared: Shared) {
+    self.channel = channel
+    self.shared = shared
+  }
+
+  func channelActive(context: ChannelHandlerContext) {
+    if shared.open.count >= shared.limits.connections {
+      // Clients that connect and say nothing must not keep a probe out.
+      let place = shared.open.firstIndex { $0.phase == .reading } ?? 0
+      shared.open.remove(at: place).close()
+    }
+    shared.open.append(self)
+    after(shared.limits.connectionTime) { [self] in close() }
+  }
+
+  func channelInactive(context: ChannelHandlerContext) {
+    shared.open.removeAll { $0 === self }
+    shared.probes.cancel(ObjectIdentifier(self))
+    shared.pages.cancel(ObjectIdentifier(self))
+    for timer in timers { timer.cancel() }
+    timers = []
+  }
+
+  func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    guard phase == .reading, case .head(let head) = unwrapInboundIn(data) else { return }
+    phase = .waiting
+    isHead = head.method == .HEAD
+    _ = channel.setOption(.autoRead, value: false)
+    guard head.method == .GET || isHead else {
+      return answer(.methodNotAllowed, "only GET and HEAD are served")
+    }
+    route(head.uri.prefix { $0 != "?" })
+  }
+
+  func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
+    if phase == .reading, case ChannelEvent.inputClosed = event { close() }
+  }
+
+  func errorCaught(context: ChannelHandlerContext, error: any Error) {
+    guard error is HTTPParserError else { return close() }
+    guard phase == .reading else { return }
+    _ = channel.setOption(.autoRead, value: false)
+    answer(
+      .badRequest,
+      "this port takes plain HTTP/1.1 with at most \(shared.limits.headerBytes) bytes of headers")
+  }
+
+  private func route(_ path: Substring) {
+    let id = ObjectIdentifier(self)
+    switch path {
+    case "/metrics":
+      shared.pages.wait(id) { [self] page in answer(.ok, page, MetricsText.contentType) }
+    case "/livez": shared.probes.wait(id) { [self] _ in answer(.ok, "ok") }
+    case "/readyz":
+      shared.probes.wait(id) { [self] why in
+        answer(why == nil ? .ok : .serviceUnavailable, why ?? "ok")
+      }
+    default: return answer(.notFound, "the paths are /metrics, /livez and /readyz")
+    }
+    let limit = shared.limits.sourceTime
+    after(limit) { [self] in
+      answer(.serviceUnavailable, "the event loop has not answered for \(limit)")
+    }
+  }
+
+  private func answer(_ status: HTTPResponseStatus, _ line: String) {
+    answer(status, ByteBuffer(string: line + "\n"), "text/plain; charset=utf-8")
+  }
+
+  private func answer(_ status: HTTPResponseStatus, _ body: ByteBuffer, _ type: String) {
+    guard phase != .writing else { return }
+    phase = .writing
+    var headers: HTTPHeaders = [
+      "Content-Type": type, "Content-Length": "\(body.readableBytes)", "Connection": "close",
+    ]
+    if status == .methodNotAllowed { headers.add(name: "Allow", value: "GET, HEAD") }
+    let head = HTTPResponseHead(version: .http1_1, status: status, headers: headers)
+    channel.write(HTTPServerResponsePart.head(head), promise: nil)
+    if !isHead { channel.write(HTTPServerResponsePart.body(.byteBuffer(body)), promise: nil) }
+    channel.writeAndFlush(HTTPServerResponsePart.end(nil)).whenComplete { [channel] _ in
+      channel.close(promise: nil)
+    }
+  }
+
+  private func after(_ span: Timeout, _ body: @escaping () -> Void) {
+    let loop = channel.eventLoop.assumeIsolated()
+    timers.append(loop.scheduleTask(in: .microseconds(span.microseconds), body))
+  }
+
+  private func close() { channel.close(promise: nil) }
+}

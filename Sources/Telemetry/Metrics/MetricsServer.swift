@@ -1,0 +1,110 @@
+import Glibc
+import NIOCore
+import NIOHTTP1
+import NIOPosix
+public import Units
+
+/// Serves `/metrics`, `/livez` and `/readyz` over plain HTTP/1.1. It has a thread of its own, so that
+/// printing costs the watched event loop nothing, and a blocked loop gets a 503 and not silence.
+public final class MetricsServer: Sendable {
+  /// Prints what was read before. It runs on the server's thread.
+  public typealias Printer = @Sendable (inout MetricsText) -> Void
+
+  /// What is watched. Both functions must return at once, and answer once, from any thread.
+  public struct Source: Sendable {
+    /// Answers why it is not ready; nil if it is.
+    public var probe: @Sendable (_ answer: @escaping @Sendable (String?) -> Void) -> Void
+    public var read: @Sendable (_ answer: @escaping @Sendable (@escaping Printer) -> Void) -> Void
+
+    public init(
+      probe: @escaping @Sendable (@escaping @Sendable (String?) -> Void) -> Void,
+      read: @escaping @Sendable (@escaping @Sendable (@escaping Printer) -> Void) -> Void
+    ) {
+      self.probe = probe
+      self.read = read
+    }
+  }
+
+  public struct Limits: Sendable {
+    /// One more closes the oldest that has sent no request, or else the oldest.
+    public var connections = 64
+    public var headerBytes = 8 << 10
+    /// For a connection's one request and its answer.
+    public var connectionTime = Timeout.seconds(10)
+    /// How long a request waits for the source before it gets 503.
+    public var sourceTime = Timeout.seconds(3)
+    /// The least time between two readings of the source, and between two probes.
+    public var pause = Timeout.milliseconds(100)
+
+    public init() {}
+  }
+
+  public struct CannotListen: Error {
+    public let why: String
+  }
+
+  /// The actual one, if port 0 was asked for.
+  public let port: Int
+  private let group: MultiThreadedEventLoopGroup
+  private let shared: NIOLoopBound<MetricsConnection.Shared>
+
+  private init(
+    port: Int, _ group: MultiThreadedEventLoopGroup,
+    _ shared: NIOLoopBound<MetricsConnection.Shared>
+  ) {
+    self.port = port
+    self.group = group
+    self.shared = shared
+  }
+
+  public static func start(
+    host: String, port: Int, source: Source, limits: Limits = Limits()
+  ) async throws(CannotListen) -> MetricsServer {
+    let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    let loop = group.next()
+    do {
+      let shared = try await loop.submit {
+        NIOLoopBound(MetricsConnection.Shared(source, limits, on: loop), eventLoop: loop)
+      }.get()
+      let listener = try await ServerBootstrap(group: group)
+        .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
+        .childChannelOption(.allowRemoteHalfClosure, value: true)
+        .childChannelInitializer { channel in
+          loop.makeCompletedFuture { try MetricsServer.accept(channel, shared.value) }
+        }
+        .bind(host: host, port: port).get()
+      return MetricsServer(port: listener.localAddress?.port ?? port, group, shared)
+    } catch {
+      try? await group.shutdownGracefully()
+      throw CannotListen(why: describe(error))
+    }
+  }
+
+  /// Closes the listener and all connections.
+  public func stop() async {
+    let shared = shared
+    _ = try? await shared.eventLoop.submit { shared.value.close() }.get()
+    try? await group.shutdownGracefully()
+  }
+
+  private static func accept(_ channel: any Channel, _ shared: MetricsConnection.Shared) throws {
+    var limits = NIOHTTPDecoderLimitConfiguration()
+    limits.maxHeaderFieldSize = shared.limits.headerBytes
+    limits.maxHeaderListSize = shared.limits.headerBytes
+    let pipeline = channel.pipeline.syncOperations
+    try pipeline.addHandler(HTTPResponseEncoder())
+    try pipeline.addHandler(ByteToMessageHandler(HTTPRequestDecoder(limitConfiguration: limits)))
+    try pipeline.addHandler(MetricsConnection(channel, shared))
+  }
+
+  private static func describe(_ error: any Error) -> String {
+    if error is SocketAddressError.UnknownHost { return "the host is not known" }
+    guard let error = error as? IOError else { return "\(error)" }
+    return switch error.errnoCode {
+    case EADDRINUSE: "the port is in use"
+    case EACCES: "the port needs privileges"
+    case EADDRNOTAVAIL: "the address is not of this machine"
+    default: error.description
+    }
+  }
+}

@@ -1,0 +1,117 @@
+public import Units
+
+/// A page in Prometheus' text format, version 0.0.4. The format wants the series of a family in one
+/// group, so add them one after the other.
+public struct MetricsText: Sendable {
+  public static let contentType = "text/plain; version=0.0.4; charset=utf-8"
+
+  public private(set) var bytes: Bytes = []
+  private var lastFamily = ""
+
+  public init() { bytes.reserveCapacity(64 << 10) }
+
+  /// Adds a series of a counter or gauge, with one value for each label of the family.
+  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], _ value: Double) {
+    begin(family)
+    append(family.name)
+    if !labels.isEmpty {
+      append("{")
+      appendLabels(family.labels, labels)
+      append("}")
+    }
+    endLine(with: value)
+  }
+
+  public mutating func add(
+    _ family: MetricFamily, _ labels: [String] = [], count: some BinaryInteger
+  ) { add(family, labels, Double(count)) }
+
+  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], flag: Bool) {
+    add(family, labels, flag ? 1 : 0)
+  }
+
+  /// In seconds.
+  public mutating func add(_ family: MetricFamily, _ labels: [String] = [], span: Timeout) {
+    add(family, labels, Double(span.microseconds) / 1e6)
+  }
+
+  /// - Parameter buckets: the text of each upper bound, and the values that fell into that bucket
+  ///   and no lower one.
+  mutating func add(
+    histogram family: MetricFamily, _ labels: [String], buckets: [(bound: String, count: UInt64)],
+    sum: Double
+  ) {
+    begin(family)
+    let start = bytes.count
+    appendLabels(family.labels, labels)
+    let pairs = Bytes(bytes[start...])
+    bytes.removeLast(pairs.count)
+    var total: UInt64 = 0
+    for bucket in buckets {
+      total += bucket.count
+      append(family.name)
+      append("_bucket{")
+      bytes += pairs
+      append(pairs.isEmpty ? "le=\"" : ",le=\"")
+      append(bucket.bound)
+      append("\"}")
+      endLine(with: Double(total))
+    }
+    for (suffix, value) in [("_sum", sum), ("_count", Double(total))] {
+      append(family.name)
+      append(suffix)
+      if !pairs.isEmpty {
+        append("{")
+        bytes += pairs
+        append("}")
+      }
+      endLine(with: value)
+    }
+  }
+
+  /// As Go's `ParseFloat` reads it. Whole numbers have no fraction and no exponent.
+  static func text(of value: Double) -> String {
+    if let whole = Int64(exactly: value) { return String(whole) }
+    if value.isNaN { return "NaN" }
+    if value.isInfinite { return value > 0 ? "+Inf" : "-Inf" }
+    return value.description
+  }
+
+  private mutating func begin(_ family: MetricFamily) {
+    guard family.name != lastFamily else { return }
+    lastFamily = family.name
+    append("# HELP \(family.name) ")
+    appendEscaped(family.help, isQuoted: false)
+    append("\n# TYPE \(family.name) \(family.kind.name)\n")
+  }
+
+  private mutating func appendLabels(_ names: [String], _ values: [String]) {
+    precondition(names.count == values.count, "\(values.count) values for the labels \(names)")
+    for place in names.indices {
+      if place > 0 { append(",") }
+      append(names[place])
+      append("=\"")
+      appendEscaped(values[place], isQuoted: true)
+      append("\"")
+    }
+  }
+
+  private mutating func appendEscaped(_ text: String, isQuoted: Bool) {
+    for byte in text.utf8 {
+      switch byte {
+      case UInt8(ascii: "\\"): append("\\\\")
+      case UInt8(ascii: "\n"): append("\\n")
+      case UInt8(ascii: "\"") where isQuoted: append("\\\"")
+      default: bytes.append(byte)
+      }
+    }
+  }
+
+  private mutating func endLine(with value: Double) {
+    bytes.append(UInt8(ascii: " "))
+    append(MetricsText.text(of: value))
+    bytes.append(UInt8(ascii: "\n"))
+  }
+
+  private mutating func append(_ text: String) { bytes.append(contentsOf: text.utf8) }
+}

@@ -1,0 +1,94 @@
+import Glibc
+import Synchronization
+import Units
+
+/// The metrics that Prometheus' client libraries give for every process. What cannot be read is left out.
+public enum ProcessMetrics {
+  static let cpu = MetricFamily(
+    "process_cpu_seconds_total", .counter, "User and system CPU time of the process.")
+  static let resident = MetricFamily("process_resident_memory_bytes", .gauge, "Resident memory.")
+  static let virtual = MetricFamily("process_virtual_memory_bytes", .gauge, "Virtual memory.")
+  static let threads = MetricFamily("process_threads", .gauge, "Threads of the process.")
+  static let start = MetricFamily(
+    "process_start_time_seconds", .gauge, "When the process started, since the Unix epoch.")
+  static let openFiles = MetricFamily("process_open_fds", .gauge, "Open file descriptors.")
+  static let fileLimit = MetricFamily(
+    "process_max_fds", .gauge, "The limit of open file descriptors.")
+
+  public static func write(to text: inout MetricsText) {
+    text.add(cpu, [], seconds(on: CLOCK_PROCESS_CPUTIME_ID))
+    if let stat = Stat(readStat()) {
+      text.add(resident, count: stat.residentPages * sysconf(Int32(_SC_PAGESIZE)))
+      text.add(virtual, count: stat.virtualBytes)
+      text.add(threads, count: stat.threads)
+      text.add(start, [], bootTime + Double(stat.startTicks) / Double(sysconf(Int32(_SC_CLK_TCK))))
+    }
+    if let count = countOpenFiles() { text.add(openFiles, count: count) }
+    text.add(fileLimit, count: sysconf(Int32(_SC_OPEN_MAX)))
+  }
+
+  /// Fields of `/proc/self/stat`; see proc(5).
+  struct Stat: Equatable {
+    var threads: Int
+    var startTicks: Int
+    var virtualBytes: Int
+    var residentPages: Int
+
+    init?(_ line: Bytes) {
+      // The second field is the program's name, which may contain spaces and parentheses.
+      guard let end = line.lastIndex(of: UInt8(ascii: ")")) else { return nil }
+      let fields = line[(end + 1)...].split(separator: UInt8(ascii: " "))
+      func field(_ number: Int) -> Int? {
+        number - 3 < fields.count ? Int(String(decoding: fields[number - 3], as: UTF8.self)) : nil
+      }
+      guard let threads = field(20), let start = field(22), let virtual = field(23),
+        let resident = field(24)
+      else { return nil }
+      (self.threads, startTicks, virtualBytes, residentPages) = (threads, start, virtual, resident)
+    }
+  }
+
+  /// Computed once: a start time that changes looks like a restart.
+  private static let bootTime = seconds(on: CLOCK_REALTIME) - seconds(on: CLOCK_BOOTTIME)
+
+  private static func seconds(on clock: clockid_t) -> Double {
+    var time = timespec()
+    unsafe clock_gettime(clock, &time)
+    return Double(time.tv_sec) + Double(time.tv_nsec) / 1e9
+  }
+
+  private static func readStat() -> Bytes {
+    let file = unsafe open("/proc/self/stat", O_RDONLY | O_CLOEXEC)
+    guard file >= 0 else { return [] }
+    defer { close(file) }
+    let size = 1_024
+    var bytes = Bytes(repeating: 0, count: size)
+    let count = unsafe read(file, &bytes, size)
+    return Bytes(bytes.prefix(max(0, count)))
+  }
+
+  private static let lastListing = Mutex<(count: Int, validUntil: Double)>((0, 0))
+
+  /// From Linux 6.2 on the directory's size is the count. Before, it has to be listed, and the result
+  /// is kept for a thousand times as long as that took.
+  private static func countOpenFiles() -> Int? {
+    var status = stat()
+    if unsafe stat("/proc/self/fd", &status) == 0, status.st_size > 0 { return status.st_size }
+    let began = seconds(on: CLOCK_BOOTTIME)
+    let last = lastListing.withLock { $0 }
+    if began < last.validUntil { return last.count }
+    guard let count = listOpenFiles() else { return nil }
+    let ended = seconds(on: CLOCK_BOOTTIME)
+    lastListing.withLock { $0 = (count, ended + min(60, 1_000 * (ended - began))) }
+    return count
+  }
+
+  static func listOpenFiles() -> Int? {
+    guard let directory = unsafe opendir("/proc/self/fd") else { return nil }
+    defer { unsafe closedir(directory) }
+    var count = 0
+    while unsafe readdir(directory) != nil { count += 1 }
+    // Without ".", ".." and the listing's own descriptor.
+    return count - 3
+  }
+}

@@ -1,0 +1,41 @@
+import GRPC
+import Logging
+import Node
+import Telemetry
+
+/// A node's listener for metrics and probes.
+struct RunningMetrics {
+  private let server: MetricsServer
+
+  /// Returns nil without settings. Stops the node if it throws.
+  static func start(
+    _ settings: MetricsSettings?, of node: RunningNode, logger: Logger
+  ) async throws -> RunningMetrics? {
+    guard let settings else { return nil }
+    do {
+      var address = try settings.address(beside: node.address)
+      let server = try await listen(at: address, node.metricsSource(settings.registry))
+      address.port = server.port
+      logger.notice("serving metrics", metadata: ["url": "http://\(address)/metrics"])
+      return RunningMetrics(server: server)
+    } catch {
+      await node.stop()
+      throw error
+    }
+  }
+
+  func stop() async { await server.stop() }
+
+  private static func listen(
+    at address: Address, _ source: MetricsServer.Source
+  ) async throws(NodeEnd) -> MetricsServer {
+    do {
+      return try await MetricsServer.start(host: address.host, port: address.port, source: source)
+    } catch {
+      throw NodeEnd(
+        .unavailable,
+        "cannot serve metrics on \(address): \(error.why); choose another address with "
+          + "--metrics HOST:PORT or the key metrics")
+    }
+  }
+}
