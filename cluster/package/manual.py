@@ -63,7 +63,7 @@ def described(arguments: list[Argument]) -> Iterator[str]:
         if argument.get("defaultValue") and argument["kind"] != "flag":
             notes.append(f"Default: {argument['defaultValue']}.")
         yield from [".TP", label(argument)]
-        yield from prose("\n".join(filter(None, notes)) or "See the examples.", ".IP")
+        yield from prose("\n".join(filter(None, notes)), ".IP")
 
 
 def shown(command: Command) -> list[Argument]:
