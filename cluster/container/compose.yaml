@@ -1,0 +1,100 @@
+# Three nodes with TLS on one machine (docs/containers.md):
+#
+#   tools/package --out cluster/container/dist
+#   docker compose --file cluster/container/compose.yaml up --build --wait
+#
+# Access control is off until you switch it on, so the ports are published on loopback only.
+name: carillon
+
+x-node: &node
+  image: carillon:local
+  pull_policy: never
+  depends_on:
+    certificates:
+      condition: service_completed_successfully
+  restart: unless-stopped
+  # Handlers and then open calls get 10 s each, and the worker 8 s to report.
+  stop_grace_period: 40s
+  read_only: true
+  tmpfs: [/tmp]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  ulimits:
+    nofile: 65536
+
+x-environment: &environment
+  CARILLON_FOUNDER: n1
+  CARILLON_JOIN: n1:7600,n2:7600,n3:7600
+  CARILLON_LISTEN: 0.0.0.0:7600
+  CARILLON_METRICS: 0.0.0.0:7690
+  CARILLON_CONSOLE_HOSTS: localhost
+  CARILLON_WORKERS: "4"
+  CARILLON_TLS_DIRECTORY: /etc/carillon/tls
+  # For clusterctl in the container.
+  CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
+
+services:
+  # Makes what is missing, renews what ends soon, and gives each node its own key and no other.
+  certificates:
+    image: carillon:local
+    build: .
+    pull_policy: build
+    user: "0:0"
+    entrypoint: [sh, -ec]
+    command:
+      - |
+        clusterctl cert init /pki --node n1=n1 --node n2=n2 --node n3=n3
+        clusterctl cert renew /pki
+        for node in n1 n2 n3; do
+          install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /tls/$$node/
+        done
+    network_mode: none
+    healthcheck:
+      disable: true
+    read_only: true
+    cap_drop: [ALL]
+    cap_add: [CHOWN, FOWNER]
+    security_opt: ["no-new-privileges:true"]
+    volumes: ["pki:/pki", "n1-tls:/tls/n1", "n2-tls:/tls/n2", "n3-tls:/tls/n3"]
+
+  n1:
+    <<: *node
+    hostname: n1
+    environment:
+      <<: *environment
+      CARILLON_NAME: n1
+      CARILLON_ADVERTISE: n1:7600
+      CARILLON_CONSOLE: 0.0.0.0:7681
+    ports: ["127.0.0.1:7601:7600", "127.0.0.1:7681:7681", "127.0.0.1:7691:7690"]
+    volumes: ["n1:/var/lib/carillon", "n1-tls:/etc/carillon/tls:ro"]
+
+  n2:
+    <<: *node
+    hostname: n2
+    environment:
+      <<: *environment
+      CARILLON_NAME: n2
+      CARILLON_ADVERTISE: n2:7600
+      CARILLON_CONSOLE: 0.0.0.0:7682
+    ports: ["127.0.0.1:7602:7600", "127.0.0.1:7682:7682", "127.0.0.1:7692:7690"]
+    volumes: ["n2:/var/lib/carillon", "n2-tls:/etc/carillon/tls:ro"]
+
+  n3:
+    <<: *node
+    hostname: n3
+    environment:
+      <<: *environment
+      CARILLON_NAME: n3
+      CARILLON_ADVERTISE: n3:7600
+      CARILLON_CONSOLE: 0.0.0.0:7683
+    ports: ["127.0.0.1:7603:7600", "127.0.0.1:7683:7683", "127.0.0.1:7693:7690"]
+    volumes: ["n3:/var/lib/carillon", "n3-tls:/etc/carillon/tls:ro"]
+
+volumes:
+  pki:
+  n1:
+  n2:
+  n3:
+  n1-tls:
+  n2-tls:
+  n3-tls:

@@ -1,0 +1,12 @@
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: carillon
+  labels:
+    app.kubernetes.io/name: carillon
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: carillon
+      app.kubernetes.io/component: node

@@ -1,0 +1,24 @@
+# While access control is off, whoever reaches the API can run programs on the workers. So only this
+# namespace reaches it. Add your clients' namespaces to the first rule.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: carillon
+  labels:
+    app.kubernetes.io/name: carillon
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/name: carillon
+      app.kubernetes.io/component: node
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector: {}
+      ports:
+        - port: 7600
+        - port: 7680
+    - from:
+        - namespaceSelector: {}
+      ports:
+        - port: 7690
