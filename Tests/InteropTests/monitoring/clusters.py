@@ -23,7 +23,7 @@ class Node:
     def __init__(self, cluster, name):
         self.cluster, self.name = cluster, name
         port = next(PORTS)
-        self.address, self.instance = f"127.0.0.1:{port}", f"127.0.0.1:{port + 90}"
+        self.address, self.instance = f"127.0.0.1:{port}", f"127.0.0.1:{port + 40}"
         self.api = API(port + 80)
         self.data = cluster.directory / name
         self.prefix, self.program, self.flags = [], BIN / "clusterd", []
@@ -32,7 +32,8 @@ class Node:
     def start(self):
         first = self.cluster.nodes[0]
         command = [*self.prefix, self.program, "--config", "clusterd.json", "--name", self.name]
-        command += ["--listen", self.address, "--data", self.data, *self.flags]
+        command += ["--listen", self.address, "--metrics", self.instance]
+        command += ["--data", self.data, *self.flags]
         command += ["--found"] if self is first else ["--join", first.address]
         self.process = self.cluster.spawn(self.name, command)
 
@@ -127,7 +128,7 @@ class Cluster:
         """Runs again and again while the story waits."""
 
     def start(self):
-        settings = {"console": True, "metrics": True, "disk": DISK}
+        settings = {"console": True, "disk": DISK}
         (self.directory / "clusterd.json").write_text(json.dumps(settings))
         self.prepare()
         for node in self.nodes:
@@ -162,7 +163,7 @@ class Cluster:
             timeout=120,
         )
         said = done.stdout + done.stderr
-        assert done.returncode in statuses, f"{command}: status {done.returncode}\n{said}"
+        assert done.returncode in statuses, f"{command}: {done.returncode}\n{said}{self.logs()}"
 
     def ctl(self, *arguments):
         self.run(["clusterctl", *arguments])
@@ -201,14 +202,15 @@ class Cluster:
         deadline = time.monotonic() + 90
         while not (result := probe()):
             if time.monotonic() > deadline or self.stopped.wait(0.5):
-                raise AssertionError(f"not within 90 s: {what}\n{self.account()}")
+                alerts = [(one["state"], one["labels"]) for one in self.prometheus.alerts(self.job)]
+                raise AssertionError(f"not within 90 s: {what}\n{alerts}\n{self.logs()}")
             self.meanwhile()
         return result
 
-    def account(self):
-        lines = [f"{one['state']} {one['labels']}" for one in self.prometheus.alerts(self.job)]
+    def logs(self):
+        lines = [f"exit statuses: {[process.poll() for process in self.processes]}"]
         for log in sorted(self.directory.glob("*.log")):
-            lines += [f"{log.name}: {line}" for line in log.read_text().splitlines()[-8:]]
+            lines += [f"{log.name}: {line}" for line in log.read_text().splitlines()[-12:]]
         return "\n".join(lines)
 
     def alert(self, alarm, labels):
