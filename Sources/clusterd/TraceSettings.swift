@@ -1,22 +1,91 @@
-import ArgumentParser
 import Configuration
-import Logging
-import Node
-import Worker
+import Sandbox
+import Telemetry
+import Units
 
-struct TraceFlags: ParsableArguments {
-  var values: [(AbsoluteConfigKey, String?)] { [] }
-}
-
+/// Where spans are sent, and how many. Reading them opens the files that they name, and no connection.
 struct TraceSettings {
-  static let keys: [String] = []
-  init?(_ reader: SettingReader) throws(UsageFailure) { nil }
-  init?(_ flags: TraceFlags) throws(UsageFailure) { nil }
-}
+  static let keys = [
+    "traces.endpoint", "traces.sample", "traces.service", "traces.authority", "traces.headers",
+  ]
 
-struct RunningTraces {
-  init(_ settings: TraceSettings?, instance: String, logger: Logger) {}
-  func attach(to options: inout NodeOptions) {}
-  func attach(to options: inout WorkerOptions) {}
-  func stop() async {}
+  let collector: Collector
+  let ratio: Double
+  let service: String
+
+  /// Those of a node; nil if traces are off.
+  init?(_ reader: SettingReader) throws(UsageFailure) { try self.init(reader, service: "carillon") }
+
+  /// Those of a worker, from flags and environment; nil if traces are off.
+  init?(_ flags: TraceFlags) throws(UsageFailure) {
+    var given: [AbsoluteConfigKey: ConfigValue] = [:]
+    for case (let key, let value?) in flags.values {
+      given[key] = ConfigValue(.string(value), isSecret: false)
+    }
+    let providers: [any ConfigProvider] = [
+      InMemoryProvider(name: "flags", values: given),
+      EnvironmentVariablesProvider().prefixKeys(with: "carillon"),
+    ]
+    let reader = SettingReader(
+      config: ConfigReader(providers: providers), flags: Set(given.keys), path: nil, file: nil)
+    try self.init(reader, service: "carillon-worker")
+  }
+
+  private init?(_ reader: SettingReader, service fallback: String) throws(UsageFailure) {
+    let ratio = try TraceSettings.readRatio(reader)
+    let service = try reader.string("traces.service") ?? fallback
+    guard (1...128).contains(service.utf8.count) else {
+      throw reader.invalid("traces.service", "a name has 1 to 128 bytes")
+    }
+    guard let url = try reader.string("traces.endpoint"), !url.isEmpty else { return nil }
+    let authority = try TraceSettings.readFile("traces.authority", reader)
+    let headers = try TraceSettings.readFile("traces.headers", reader)
+    var key = "traces.endpoint"
+    do throws(Collector.Problem) {
+      var collector = try Collector(url: url)
+      key = "traces.authority"
+      if let authority { try collector.trust(authority) }
+      key = "traces.headers"
+      if let headers { try collector.addHeaders(headers) }
+      self.collector = collector
+    } catch {
+      throw reader.invalid(key, error.description)
+    }
+    self.ratio = ratio
+    self.service = service
+  }
+
+  /// A flag or a variable is a text, and the file has a number of either kind.
+  private static func readRatio(_ reader: SettingReader) throws(UsageFailure) -> Double {
+    let (name, key) = ("traces.sample", ConfigKey("traces.sample"))
+    let expected = "a number from 0 to 1 is expected, such as 0.01"
+    let ratio: Double?
+    if let text = reader.config.string(forKey: key) {
+      ratio = Double(text)
+    } else if let number = reader.config.double(forKey: key) {
+      ratio = number
+    } else if let whole = reader.config.int(forKey: key) {
+      ratio = Double(whole)
+    } else {
+      do { _ = try reader.string(name) } catch { throw reader.invalid(name, expected) }
+      return 1
+    }
+    guard let ratio, (0...1).contains(ratio) else { throw reader.invalid(name, expected) }
+    return ratio
+  }
+
+  private static func readFile(_ key: String, _ reader: SettingReader) throws(UsageFailure)
+    -> Bytes?
+  {
+    guard let path = try reader.string(key), !path.isEmpty else { return nil }
+    let most = 1 << 20
+    // The path is not quoted: somebody may have given the header itself.
+    guard HostFiles.isFile(path), let bytes = HostFiles.contents(path, limit: most + 1) else {
+      throw reader.invalid(key, "it must name a file that this user can read")
+    }
+    guard bytes.count <= most else {
+      throw reader.invalid(key, "the file is larger than \(ByteCount(most))")
+    }
+    return bytes
+  }
 }

@@ -24,7 +24,7 @@ extension HTTPField.Name {
 
 extension HTTPFields {
   private static let trailers = [
-    "Carillon-Index", "Carillon-Term", "Carillon-Node", "Carillon-Leader",
+    "Carillon-Index", "Carillon-Term", "Carillon-Node", "Carillon-Leader", "Carillon-Trace-Id",
   ].map(HTTPField.Name.named)
 
   mutating func append(trailers: Metadata) {

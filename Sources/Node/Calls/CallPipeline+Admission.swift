@@ -1,4 +1,5 @@
 import GRPC
+import Logging
 import Messages
 import StateMachine
 import Units
@@ -23,8 +24,13 @@ extension CallPipeline {
         refusal = error
       }
     }
+    var callTrace: CallTrace?
+    if method.isAPI, traces != nil || node.logger.logLevel <= .debug {
+      callTrace = CallTrace(incoming, isForwarded: isForwarded, traces?.tracer, node.logger)
+    }
     let requester = Requester(
-      principal: principal, call: incoming, isForwarded: isForwarded, epoch: directory.epoch)
+      principal: principal, call: incoming, isForwarded: isForwarded, epoch: directory.epoch,
+      callTrace: callTrace)
     let call = NodeCall(requester, method, request)
     if let refusal { return isCurrent ? call.fail(refusal) : recheck(call, refusal) }
     // The node that forwarded a call has counted it.

@@ -7,6 +7,8 @@ import Units
 final class CallPipeline {
   unowned let node: Node
   private(set) var methods: [ServedMethod] = []
+  /// Nil if traces are off.
+  let traces: NodeTraces?
 
   // MARK: Who may call what
 
@@ -32,6 +34,7 @@ final class CallPipeline {
 
   init(_ node: Node) {
     self.node = node
+    traces = node.options.tracer.map { NodeTraces($0) }
     unanswered = CallTable(limit: node.options.limits.openCalls)
     waiting = WaitingCalls(limits: node.options.limits)
   }

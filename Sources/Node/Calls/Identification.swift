@@ -70,6 +70,7 @@ extension CallPipeline {
       metadata.add(Trailers.callerSubject, binary: Bytes(subject.utf8))
     case .certificate, .nothing: break
     }
+    requester.callTrace?.pass(on: &metadata)
     metadata.add(Trailers.origin, requester.origin)
     metadata.add(Trailers.forwarded, String(node.id.rawValue))
     return metadata

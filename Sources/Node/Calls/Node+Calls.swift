@@ -26,6 +26,8 @@ extension Node {
     _ command: Command, for call: NodeCall?, completion: @escaping NodeCompletion
   ) {
     let isReport = command.header.kind == .complete || command.header.kind == .fail
+    var completion = completion
+    if let traces = pipeline.traces { completion = tracingCommit(of: command, completion, traces) }
     guard let id = reserveCallID(completion, call, isReport ? .completion : .answer) else { return }
     step(.command(id, command))
   }

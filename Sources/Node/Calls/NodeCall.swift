@@ -83,14 +83,14 @@ public struct NodeCall {
   func respond(_ response: Bytes, trailers: Metadata) {
     method.count(.ok, of: self)
     if isLong { requester.principal.ended(self) }
-    call.respond(response, trailers: trailers)
+    call.respond(response, trailers: requester.callTrace?.end(self, .ok, trailers) ?? trailers)
   }
 
   func finish(_ status: Status, trailers: Metadata) {
     method.count(status.code, of: self)
     if isLong { requester.principal.ended(self) }
     if !status.isOK { method.pipeline?.countRefusal(of: self, status) }
-    call.finish(status, trailers: trailers)
+    call.finish(status, trailers: requester.callTrace?.end(self, status, trailers) ?? trailers)
   }
 
   /// Ends a call that certainly changed nothing. The node that forwarded it may try again.

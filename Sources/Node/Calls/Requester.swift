@@ -10,6 +10,8 @@ public struct Requester {
   public let isForwarded: Bool
   /// `AccessDirectory.epoch` when the principal was identified.
   let epoch: UInt64
+  /// Nil unless the call is traced or logged.
+  let callTrace: CallTrace?
 
   var proof: CallerProof { CallerProof(call, isForwarded: isForwarded) }
 
@@ -18,8 +20,10 @@ public struct Requester {
     (isForwarded ? call.metadata[Trailers.origin]?.prefix(bytes: 64) : nil) ?? call.host
   }
 
-  /// The call's W3C `traceparent`; empty if it is too long to be one.
+  /// The W3C `traceparent` of the call's work: the call's span, or without traces what the client
+  /// sent. Empty if that is too long to be one.
   public var trace: String {
+    if let own = callTrace?.traceparent { return own }
     let metadata = call.metadata
     guard !metadata.isEmpty, let trace = metadata["traceparent"], trace.utf8.count <= 128 else {
       return ""

@@ -10,6 +10,9 @@ enum Trailers {
   static let node = "carillon-node"
   /// The address of the leader, if one is known, so that a client can connect to it.
   static let leader = "carillon-leader"
+  /// The request id, while traces are on or the log is at level debug. Also on forwarded calls.
+  static let traceID = "carillon-trace-id"
+  static let traceparent = "traceparent"
   /// On calls between nodes: the id of the node that forwarded the call.
   static let forwarded = "carillon-forwarded"
   /// On forwarded calls: the client's host, and what its certificate has proved.

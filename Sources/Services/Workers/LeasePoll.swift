@@ -78,8 +78,10 @@ final class LeasePoll {
 
   private var sink: SessionSink {
     SessionSink(
-      lease: { [self] bytes, _ in
-        guard !isOver, let lease = try? Lease(decoding: bytes) else { return }
+      lease: { [self] granted, _ in
+        guard !isOver else { return }
+        let bytes = node.traced(lease: granted, for: call)
+        guard let lease = try? Lease(decoding: bytes) else { return }
         // A lease that does not fit is left out. The worker's next `last_grant` does not cover it,
         // so the next poll gets it again.
         remainingBytes -= bytes.count

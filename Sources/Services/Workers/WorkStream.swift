@@ -251,7 +251,7 @@ final class WorkStream {
           return finish(Refusal.foreignSession.clientFailure)
         }
         // The lease is encoded already: it becomes field 1 of the response as it is.
-        call.send(WorkStream.wrap(lease))
+        call.send(WorkStream.wrap(node.traced(lease: lease, for: call)))
       },
       cancel: { [self] execution, token, reason, grace in
         cancel(execution, token, reason, grace)

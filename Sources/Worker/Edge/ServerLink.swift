@@ -1,6 +1,7 @@
 import Client
 import GRPC
 import Messages
+import Telemetry
 import Units
 
 /// The worker's stream to the cluster, one at a time, and its downloads. Only used on the event
@@ -12,13 +13,17 @@ final class ServerLink {
   private static let largestBundle = 64 << 20
 
   private let channel: ClusterChannel
+  private let metadata: Metadata
   private var call: ClientCall?
   /// Increases with each stream, so that callbacks of earlier ones are ignored.
   private var generation = 0
   var onMessage: ((WorkResponse) -> Void)?
   var onEnd: ((_ reason: String, _ isExpired: Bool, _ refusal: WorkerInput.Refusal?) -> Void)?
 
-  init(_ channel: ClusterChannel) { self.channel = channel }
+  init(_ channel: ClusterChannel, hasSpans: Bool) {
+    self.channel = channel
+    metadata = hasSpans ? [SpanContext.attemptSpansKey: "1"] : [:]
+  }
 
   // MARK: The stream
 
@@ -42,7 +47,7 @@ final class ServerLink {
         ended(reply, place)
       })
     call = channel.connection(place).stream(
-      ServerLink.work, metadata: Metadata(), deadline: .distantFuture, handlers: handlers)
+      ServerLink.work, metadata: metadata, deadline: .distantFuture, handlers: handlers)
   }
 
   private func ended(_ reply: Reply, _ place: Int) {

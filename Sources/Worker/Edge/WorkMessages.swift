@@ -58,7 +58,7 @@ extension EndReport {
 }
 
 extension Outcome {
-  fileprivate var wire: Attempt.Outcome {
+  var wire: Attempt.Outcome {
     switch self {
     case .failed: .failed
     case .timeout: .timeout

@@ -20,6 +20,7 @@ public final class WorkerLoop {
   private var scratch: ScratchSpace?
   private var state: WorkerState
   private var hello: Hello
+  private var traces: AttemptTraces
   /// By token, as long as the state has the attempt.
   private var leases: [UInt64: Lease] = [:]
   /// Attempts that the pool is preparing. True if the attempt must not be started any more.
@@ -45,7 +46,8 @@ public final class WorkerLoop {
     self.eventLoop = eventLoop
     self.pool = pool
     self.logger = logger
-    server = ServerLink(channel)
+    server = ServerLink(channel, hasSpans: options.tracer != nil)
+    traces = AttemptTraces(options.tracer, logger)
     supervisor = SupervisorLink(eventLoop: eventLoop)
     bundles = try BundleStore(root: options.directory + "/bundles")
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
@@ -83,6 +85,7 @@ public final class WorkerLoop {
   public func close() {
     timer?.cancel()
     supervisorGeneration += 1
+    traces.endAll()
     server.onEnd = nil
     server.close()
     supervisor.close()
@@ -150,6 +153,7 @@ public final class WorkerLoop {
     while place < inputs.count {
       let actions = state.step(
         inputs[place], now: BootClock.now, wall: HostFiles.wallClock())
+      traces.update(state, leases)
       for action in actions { perform(action) }
       place += 1
     }
@@ -186,6 +190,8 @@ public final class WorkerLoop {
     case .clear(let token): clear(token)
     case .restartSupervisor: restartSupervisor()
     case .note(let text): logger.info("\(text)")
+    case .noteAttempt(let token, let text):
+      logger.info("\(text)", metadata: leases[token].map { traces.logFields(of: $0) })
     case .warn(let text): logger.warning("\(text)")
     case .finish:
       server.finish()
@@ -222,7 +228,7 @@ public final class WorkerLoop {
         .report(.refused(attempt: grant.token, message: "there is no scratch directory")))
     }
     let plan = HandlerPlan(
-      lease: lease, grant: grant,
+      lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       handlers: options.handlers, path: options.path, deadline: deadline)
     preparing[grant.token] = false

@@ -1,4 +1,5 @@
 import Sandbox
+public import Telemetry
 public import Units
 
 /// The name and abilities of a worker, and where it keeps its files.
@@ -24,6 +25,8 @@ public struct WorkerOptions: Sendable {
   public var path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
   /// The binary that is started as the supervisor. It must call `SupervisorMain.run` first.
   public var supervisor = "/proc/self/exe"
+  /// Makes the spans of attempts; nil if traces are off.
+  public var tracer: Tracer?
 
   public init(name: String, directory: String) {
     self.name = name

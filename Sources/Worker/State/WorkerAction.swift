@@ -24,6 +24,8 @@ enum WorkerAction: Hashable, Sendable {
   case restartSupervisor
   /// Log a line for the operator.
   case note(String)
+  /// Like `note`, about the attempt with that token.
+  case noteAttempt(UInt64, String)
   /// Log what the operator has to mend.
   case warn(String)
   /// The drain is over: nothing runs, and everything is answered or out of time.

@@ -11,7 +11,8 @@ extension WorkerState {
     knownCredit = max(0, knownCredit - 1)
     let phase = Attempt.Phase.fetching(retryTime: .distantFuture)
     attempts.append(
-      Attempt(grant: grant, phase: phase, deadline: now + grant.timeout, lastActivity: now))
+      Attempt(
+        grant: grant, phase: phase, start: now, deadline: now + grant.timeout, lastActivity: now))
     let place = attempts.count - 1
     if drainUntil != nil { return interrupt(place, now, &actions) }
     guard let unenforced else {

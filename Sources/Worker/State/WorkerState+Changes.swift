@@ -70,22 +70,25 @@ extension WorkerState {
   private mutating func refuse(
     _ pending: PendingChange, _ refusal: WorkerInput.Refusal, _ actions: inout [WorkerAction]
   ) {
+    func note(_ what: String) -> WorkerAction {
+      .noteAttempt(pending.change.token, "\(what): \(refusal.message)")
+    }
     if refusal.isOver {
       if case .end(let endReport) = pending.change {
-        actions.append(.note("the end of \(endReport.execution) came too late: \(refusal.message)"))
+        actions.append(note("the end of \(endReport.execution) came too late"))
       }
       return removeAnswered(pending.sequence, &actions)
     }
     let place = self.place(pending.change.token)
     switch pending.change {
     case .progress(let execution, _, let progress):
-      actions.append(.note("the progress of \(execution) was refused: \(refusal.message)"))
+      actions.append(note("the progress of \(execution) was refused"))
       if let place { attempts[place].handlerReport.refuse(refusal.message, line: progress.line) }
     case .log(let part):
-      actions.append(.note("lines of \(part.execution) were refused: \(refusal.message)"))
+      actions.append(note("lines of \(part.execution) were refused"))
       if let place { attempts[place].log.drop(part) }
     case .end(let endReport):
-      actions.append(.note("the end of \(endReport.execution) was refused: \(refusal.message)"))
+      actions.append(note("the end of \(endReport.execution) was refused"))
       if let next = endReport.reduced(after: refusal) { submit(.end(next), &actions) }
     }
     removeAnswered(pending.sequence, isAccepted: false, &actions)

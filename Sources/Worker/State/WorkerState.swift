@@ -72,6 +72,8 @@ struct WorkerState: Sendable {
 
     let grant: Grant
     var phase: Phase
+    /// When its lease arrived.
+    let start: Monotonic
     let deadline: Monotonic
     var stop: Stop?
     var log = AttemptLog()

@@ -1,0 +1,81 @@
+public import Logging
+import Units
+
+/// Names a span, and says whether its trace is recorded: what a `traceparent` carries (W3C Trace
+/// Context, section 3.2).
+public struct SpanContext: Hashable, Sendable {
+  public let trace: TraceID
+  /// Never zero.
+  let span: UInt64
+  let flags: UInt8
+
+  /// The metadata by which a worker tells the leader that its attempts have spans, which can then be
+  /// the parents of what they cause.
+  public static let attemptSpansKey = "carillon-attempt-spans"
+
+  private static let sampledFlag: UInt8 = 1
+  /// "Sampled", and "random" of Level 2. Others must not be passed on.
+  private static let knownFlags: UInt8 = 3
+  private static let length = 55
+
+  private init(trace: TraceID, span: UInt64, flags: UInt8) {
+    self.trace = trace
+    self.span = max(1, span)
+    self.flags = flags
+  }
+
+  /// The first span of a trace.
+  public init(rootOf trace: TraceID, isSampled: Bool) {
+    self.init(trace: trace, span: RandomID.next(), flags: isSampled ? SpanContext.sampledFlag : 0)
+  }
+
+  /// The first span of a trace that every process derives alike from `words`.
+  init(rootFrom words: [UInt64], _ sampler: TraceSampler) {
+    let hash = SpanContext.hash(words)
+    let trace = TraceID(high: hash.high, low: hash.low)
+    self.init(
+      trace: trace, span: SpanContext.hash([hash.high, hash.low]).low,
+      flags: sampler.samples(trace) ? SpanContext.sampledFlag : 0)
+  }
+
+  /// Nil if the text is no valid `traceparent`. Of a later version, the fields of version 00 are read.
+  public init?(traceparent: String) {
+    guard traceparent.utf8.count >= SpanContext.length else { return nil }
+    let bytes = Bytes(traceparent.utf8.prefix(SpanContext.length + 1))
+    let dash = UInt8(ascii: "-")
+    guard bytes[2] == dash, bytes[35] == dash, bytes[52] == dash,
+      let version = Hex.read(bytes[0..<2]), version != 0xFF,
+      bytes.count == SpanContext.length || (version > 0 && bytes[SpanContext.length] == dash),
+      let trace = TraceID(digits: bytes[3..<35]), let span = Hex.read(bytes[36..<52]), span != 0,
+      let flags = Hex.read(bytes[53..<55])
+    else { return nil }
+    self.init(trace: trace, span: span, flags: UInt8(flags) & SpanContext.knownFlags)
+  }
+
+  public var traceparent: String { "00-\(trace)-\(spanText)-\(Hex.text(UInt64(flags), digits: 2))" }
+  public var isSampled: Bool { flags & SpanContext.sampledFlag != 0 }
+
+  /// The fields by which a log line is joined with its trace.
+  public var logFields: Logger.Metadata { ["trace_id": "\(trace)", "span_id": "\(spanText)"] }
+
+  private var spanText: String { Hex.text(span, digits: 16) }
+
+  /// A new span of the same trace.
+  public func child() -> SpanContext {
+    SpanContext(trace: trace, span: RandomID.next(), flags: flags)
+  }
+
+  /// The span that belongs to this one and to a lease's token. Leader and worker name the same span
+  /// by it without a message, also in different releases, so the derivation must not change.
+  public func child(forLease token: UInt64) -> SpanContext {
+    SpanContext(
+      trace: trace, span: SpanContext.hash([trace.high, trace.low, span, token]).low, flags: flags)
+  }
+
+  private static func hash(_ words: [UInt64]) -> Hash128 {
+    var bytes = Bytes()
+    bytes.reserveCapacity(8 * words.count)
+    for word in words { bytes.append(littleEndian: word) }
+    return Hash128(of: bytes)
+  }
+}

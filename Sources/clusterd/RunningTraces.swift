@@ -1,0 +1,34 @@
+import Logging
+import NIOCore
+import NIOPosix
+import Node
+import Telemetry
+import Units
+import Worker
+
+/// The tracer of the process and its exporter; nothing at all if traces are off.
+struct RunningTraces {
+  /// How long a stop waits for the collector.
+  private static let flushTime = Timeout.seconds(2)
+
+  private var tracer: Tracer?
+  private var exporter: SpanExporter?
+
+  init(_ settings: TraceSettings?, instance: String, logger: Logger) {
+    guard let settings else { return }
+    let tracer = Tracer(ratio: settings.ratio)
+    // The loop lives as long as the process: a lookup of the collector's name cannot be cancelled,
+    // and needs its loop when it returns.
+    let loop = MultiThreadedEventLoopGroup(numberOfThreads: 1).next()
+    let resource = TraceResource(
+      service: settings.service, instance: instance, version: Version.text)
+    self.tracer = tracer
+    exporter = SpanExporter(tracer, of: resource, to: settings.collector, on: loop, logger: logger)
+    logger.info(
+      "tracing", metadata: ["collector": "\(settings.collector)", "sample": "\(settings.ratio)"])
+  }
+
+  func attach(to options: inout NodeOptions) { options.tracer = tracer }
+  func attach(to options: inout WorkerOptions) { options.tracer = tracer }
+  func stop() async { await exporter?.stop(within: RunningTraces.flushTime) }
+}
