@@ -70,18 +70,16 @@ groups:
           summary: "{{ $labels.job }}: {{ $labels.member }} answers, but is more than a minute behind"
           runbook: docs/alarms.md#carillonmemberlags
 
-      # A passed deadline counts only for the methods that have durations: streams and long polls end
-      # that way. A burst counts for the 5 minutes of the range, which is less than `for`.
+      # Only methods that have durations count: streams and long polls end at each election, or by their
+      # deadlines. A burst counts for the 5 minutes of the range, which is less than `for`.
       - alert: CarillonCallsFail
         expr: |
           sum by (job) (
-            rate(carillon_calls_total{code=~"UNAVAILABLE|INTERNAL|UNKNOWN|DATA_LOSS"}[5m])
-            or (
-              rate(carillon_calls_total{code="DEADLINE_EXCEEDED"}[5m])
-              and on (job, method) last_over_time(carillon_call_duration_seconds_count[2m])
-            )
+            rate(carillon_calls_total{code=~"UNAVAILABLE|DEADLINE_EXCEEDED|INTERNAL|UNKNOWN|DATA_LOSS"}[5m])
+            and on (job, method)
+            last_over_time(carillon_call_duration_seconds_count{method!~"PeerService.*"}[2m])
           )
-          / sum by (job) (rate(carillon_calls_total[5m])) > 0.05
+          / sum by (job) (rate(carillon_calls_total{method!~"PeerService.*"}[5m])) > 0.05
         for: 7m
         labels:
           severity: critical

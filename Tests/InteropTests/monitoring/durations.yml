@@ -115,15 +115,18 @@ tests:
           - {labels: '{alertname="CarillonSlowSyncs", job="carillon", instance="n1"}', value: 1}
           - {labels: '{alertname="CarillonSlowSyncs", job="carillon", instance="n2"}', value: 1}
 
-  - name: one burst of failed calls, the mistakes of clients, and long polls
+  - name: one burst of failed calls, the mistakes of clients, long polls, and a node that waits to join
     interval: 1m
     input_series:
-      - {series: 'carillon_calls_total{job="carillon", code="OK"}', values: 0+10x20}
-      - {series: 'carillon_calls_total{job="carillon", code="UNAVAILABLE"}', values: 0x2 900x17}
-      - {series: 'carillon_calls_total{job="carillon", code="NOT_FOUND"}', values: 0+99x20}
-      - {series: 'carillon_calls_total{job="carillon", code="RESOURCE_EXHAUSTED"}', values: 0+99x20}
-      - {series: 'carillon_calls_total{job="carillon", code="DEADLINE_EXCEEDED", method="Await"}', values: 0+99x20}
-      - {series: 'carillon_call_duration_seconds_count{job="carillon", method="Get"}', values: 0+10x20}
+      - {series: 'carillon_call_duration_seconds_count{job="carillon", method="Get"}', values: 1x20}
+      - {series: 'carillon_calls_total{job="carillon", method="Get", code="OK"}', values: 0+10x20}
+      - {series: 'carillon_calls_total{job="carillon", method="Get", code="UNAVAILABLE"}', values: 0x2 900x17}
+      - {series: 'carillon_calls_total{job="carillon", method="Get", code="NOT_FOUND"}', values: 0+99x20}
+      - {series: 'carillon_calls_total{job="carillon", method="Get", code="RESOURCE_EXHAUSTED"}', values: 0+99x20}
+      - {series: 'carillon_calls_total{job="carillon", method="Await", code="DEADLINE_EXCEEDED"}', values: 0+99x20}
+      - {series: 'carillon_call_duration_seconds_count{job="carillon", method="PeerService.Join"}', values: 1x20}
+      - series: 'carillon_calls_total{job="carillon", method="PeerService.Join", code="UNAVAILABLE"}'
+        values: 0+99x20
     promql_expr_test: [*never]
 
   - name: two failures, and a few among many
