@@ -234,6 +234,7 @@ class Container:
         user, group = self._ids
         bounds = ",".join(["-all", *(f"+{name.lower()}" for name in self.definition.capabilities)])
         environment = dict(entry.split("=", 1) for entry in image.config["Env"])
+        environment["HOME"] = "/nonexistent" if user else "/root"
         environment.update(self.definition.environment)
         return [
             *f"setpriv --reuid {user} --regid {group} --groups {group} --no-new-privs".split(),

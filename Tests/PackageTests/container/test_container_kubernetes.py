@@ -93,6 +93,22 @@ class KubernetesTests(deployments.Kubernetes):
         self.create_job("after")
 
     @slow
+    def test_under_access_control(self):
+        self.start_cluster()
+        token = self.control("access", "grant", "workers", "worker", "-o", "name").stdout.strip()
+        (worker,) = self.workers["spec"]["template"]["spec"]["containers"]
+        worker["env"].append({"name": "CARILLON_TOKEN", "value": token})
+        self.start("worker")
+        admin = self.control("access", "enable", "--no-login", "-o", "name").stdout.strip()
+        self.assertEqual(self.control("job", "list", check=False).returncode, 77)
+        for name in self.names:
+            self.containers[name].definition.environment["CARILLON_TOKEN"] = admin
+        self.run_example()
+        del self.containers[THIRD].definition.environment["CARILLON_TOKEN"]
+        self.delete(THIRD)
+        self.assertNotIn("no leader answers", self.containers[THIRD].log)
+
+    @slow
     def test_all_pods_are_deleted_at_once_and_come_back(self):
         self.start_cluster()
         self.create_job("kept")
