@@ -2,7 +2,7 @@ import StateMachine
 import Telemetry
 import Units
 
-/// Ended executions by job and outcome. The oldest jobs have counts of their own, and the others share one.
+/// Ended executions by job and outcome. The oldest jobs have their own counts; the others share one.
 struct JobOutcomes: Sendable {
   /// The value of a label that stands for all beyond a limit. No job or queue can have this name.
   static let other = "(other)"
@@ -28,7 +28,7 @@ struct JobOutcomes: Sendable {
     for job in Array(named.keys) where !machine.isJob(job, amongOldest: limit) { named[job] = nil }
   }
 
-  /// Prints zeros too, and on every node: a rate misses a series' first value, and any node may lead next.
+  /// Prints zeros too, on every node: a rate misses a series' first value, and any node may lead next.
   func write(_ jobs: [(id: RecordID, name: String)], to text: inout MetricsText) {
     let outcomes = JobOutcomes.outcomes.map { (Int($0.rawValue), $0.name.lowercased()) }
     func write(_ name: String, _ counts: Counts) {

@@ -2,8 +2,8 @@ import Raft
 package import StateMachine
 package import Units
 
-/// What the entries did that this process wrote as the leader. A term has one leader, and a restarted node
-/// never leads in an old term, so no entry is reported twice in a cluster.
+/// What the entries did that this process wrote as the leader. A term has one leader, and a restarted
+/// node never leads in an old term, so no entry is reported twice in a cluster.
 struct AuthoredEntries: Sendable {
   /// The terms that this process has led, and of which entries may still be applied.
   var terms: [Term] = []
