@@ -61,7 +61,7 @@ struct OpenState: Sendable {
   }
 
   /// The checksums of the data match, so it is not damaged and stays where it is.
-  private static func unsupported(_ why: String, _ directory: String) -> NodeEnd {
+  static func unsupported(_ why: String, _ directory: String) -> NodeEnd {
     NodeEnd(
       .data,
       "the state in \(directory) is whole, and this build cannot read it: \(why); start the version "

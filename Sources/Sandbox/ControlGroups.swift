@@ -37,7 +37,8 @@ struct ControlGroups {
         path: path, isVersion2: parent.isVersion2, limitsMemory: false, limitsProcesses: false,
         kills: false)
       if parent.isVersion2 {
-        // The kernel refuses both if the parent holds processes itself. Then this group can only
+        ControlGroups.vacate(parent.path)
+        // The kernel refuses both if the parent still holds processes. Then this group can only
         // kill.
         _ = Kernel.put("+memory +pids", into: parent.path + "/cgroup.subtree_control")
         _ = Kernel.put("+memory +pids", into: path + "/cgroup.subtree_control")
@@ -158,7 +159,7 @@ struct ControlGroups {
         mount.isVersion2 == version2 && (version2 || wanted.contains { mount.options.contains($0) })
       }
       guard let mount else { continue }
-      let path = fields[2] == "/" ? mount.path : mount.path + fields[2]
+      let path = base(of: fields[2] == "/" ? mount.path : mount.path + fields[2])
       if !parents.contains(where: { $0.path == path }) { parents.append((path, version2)) }
     }
     return parents
@@ -173,7 +174,7 @@ struct ControlGroups {
       .split(separator: "\n")
   }
 
-  private static func words(_ path: String) -> [Substring] {
+  static func words(_ path: String) -> [Substring] {
     String(decoding: Kernel.contents(path, limit: 1 << 20) ?? [], as: UTF8.self)
       .split { $0 == " " || $0 == "\n" }
   }

@@ -57,14 +57,7 @@ public struct DataDirectory: ~Copyable {
 
   static func acquireLock(_ path: String) throws(StorageError) -> OpenFile {
     let file = try OpenFile(path + "/LOCK", .create)
-    guard file.lock() else {
-      let text = String(decoding: try file.read(count: 32, at: 0), as: UTF8.self)
-      let pid = text.prefix { $0.isNumber }
-      let holder = pid.isEmpty ? "another process" : "process \(pid)"
-      throw StorageError(
-        code: .locked, what: "\(holder) is using the data directory", path: path,
-        advice: "stop it, or give this node a directory of its own")
-    }
+    guard file.lock() else { throw lockedError(file, path) }
     do throws(StorageError) {
       try file.resize(0)
       try file.write(Array("\(System.processID())\n".utf8), at: 0)
@@ -75,9 +68,26 @@ public struct DataDirectory: ~Copyable {
     return file
   }
 
+  static func lockedError(_ file: OpenFile, _ path: String) -> StorageError {
+    let text = String(decoding: (try? file.read(count: 32, at: 0)) ?? [], as: UTF8.self)
+    let pid = text.prefix { $0.isNumber }
+    let holder = pid.isEmpty ? "another process" : "process \(pid)"
+    return StorageError(
+      code: .locked, what: "\(holder) is using the data directory", path: path,
+      advice: "stop it, or give this node a directory of its own")
+  }
+
   private static func readIdentity(
     _ path: String, _ incarnation: Incarnation
   ) throws(StorageError) -> NodeIdentity {
+    if let identity = try storedIdentity(path) { return identity }
+    let identity = NodeIdentity(cluster: .none, node: NodeID(0), incarnation: incarnation)
+    try write(identity, path)
+    return identity
+  }
+
+  /// Nil if the directory is empty.
+  static func storedIdentity(_ path: String) throws(StorageError) -> NodeIdentity? {
     if let bytes = try System.contents(path + "/identity") {
       do throws(DecodingFailure) {
         return try NodeIdentity(decoding: bytes)
@@ -106,9 +116,7 @@ public struct DataDirectory: ~Copyable {
         code: .foreign, what: "\(first) is no part of a data directory, but lies in", path: path,
         advice: "give this node an empty directory")
     }
-    let identity = NodeIdentity(cluster: .none, node: NodeID(0), incarnation: incarnation)
-    try write(identity, path)
-    return identity
+    return nil
   }
 
   static func write(_ identity: NodeIdentity, _ path: String) throws(StorageError) {

@@ -1,6 +1,7 @@
 import Configuration
 import Glibc
 import Messages
+import Telemetry
 import Units
 
 /// A checked configuration file. It keeps the line of each key, so that errors can name it.
@@ -27,7 +28,7 @@ struct ConfigurationFile {
     } catch {
       throw UsageFailure(.configuration, "\(path), \(error)")
     }
-    var scanner = Scanner(bytes: text)
+    var scanner = Scanner(bytes: JSONComments.blanked(text))
     do {
       entries = try scanner.scan()
     } catch {
@@ -35,11 +36,12 @@ struct ConfigurationFile {
     }
     for (place, entry) in entries.enumerated() {
       guard known.contains(entry.path) else {
-        let hint = NearestName.of(entry.path, among: known).map { "did you mean '\($0)'?" }
+        let hint = NearestName.of(entry.path, among: known).map { "did you mean '\($0)'? If not, " }
         throw UsageFailure(
           .configuration,
           "\(path), line \(entry.line): there is no setting '\(entry.path)'; "
-            + (hint ?? "docs/configuration.md lists them"))
+            + "\(hint ?? "")remove it, or put // before it: 'clusterd check --keys' lists the settings "
+            + "of release \(Version.text)")
       }
       if let first = entries[..<place].first(where: { $0.path == entry.path }) {
         throw UsageFailure(
@@ -173,7 +175,9 @@ private struct Scanner {
       skipSpace()
       if peek() == UInt8(ascii: ",") {
         position += 1
-        continue
+        skipSpace()
+        // A comma is left over when the last key is commented out.
+        if peek() != UInt8(ascii: "}") { continue }
       }
       try expect("}", "the value of '\(key)', or ','")
       return

@@ -2,15 +2,23 @@ internal import CLinux
 import Glibc
 import Logging
 import Node
+import Sandbox
 import ServiceLifecycle
+import Synchronization
+import Telemetry
 import UnixSignals
 
 /// Runs a service and exits with the right status; all forms of the daemon use it.
 enum Daemon {
+  /// Nil unless a service manager wants to be notified.
+  static let manager = ServiceManager(variable: HostFiles.variable)
+  /// Nil until the settings are read.
+  private static let output = Mutex<LogOutput?>(nil)
+
   /// Sets up logging and signals and runs the service. Returns after a clean stop; otherwise exits
   /// with one sentence on standard error.
   static func run(
-    level: Logger.Level, label: String, _ make: (Logger) async throws -> some Service
+    _ log: LogSettings, label: String, _ make: (Logger) async throws -> some Service
   ) async {
     // A write to a peer that has disconnected must not end the process.
     signal(SIGPIPE, SIG_IGN)
@@ -18,10 +26,12 @@ enum Daemon {
     // select.
     _ = carillon_raise_open_files()
     explainAborts()
-    LoggingSystem.bootstrap { _ in LineLogHandler(logLevel: level) }
+    let (levels, output) = (LogLevels(log.level), makeOutput(log.format))
+    Daemon.output.withLock { $0 = output }
+    LoggingSystem.bootstrap { _ in DaemonLogHandler(levels: levels, output: output) }
     let logger = Logger(label: label)
     var quiet = logger
-    quiet.logLevel = max(level, .error)
+    quiet.logLevel = .error
     do {
       let group = ServiceGroup(
         services: [try await make(logger)], gracefulShutdownSignals: [.sigterm, .sigint],
@@ -65,10 +75,21 @@ enum Daemon {
       case let end as NodeEnd: UsageFailure(end)
       default: UsageFailure(.configuration, "\(error)")
       }
-    let line = Array("clusterd: \(failure.description)\n".utf8)
-    _ = unsafe line.withUnsafeBytes { unsafe write(2, $0.baseAddress, $0.count) }
+    (output.withLock { $0 } ?? makeOutput(.text)).writeLastLine(failure.description)
+    // Not for `check`, which a service may run before or beside its node.
+    if output.withLock({ $0 != nil }) { manager?.show(failure.description) }
     if atOnce { _exit(failure.status) }
     exit(failure.status)
+  }
+
+  /// For commands that have no log.
+  static func warn(_ sentence: String) {
+    let line = Array("clusterd: warning: \(sentence)\n".utf8)
+    _ = unsafe write(2, line, line.count)
+  }
+
+  private static func makeOutput(_ format: LogFormat) -> LogOutput {
+    LogOutput(format, identifier: "clusterd", variable: HostFiles.variable)
   }
 
   static var hostName: String {

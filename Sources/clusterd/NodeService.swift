@@ -5,6 +5,8 @@ import NIOPosix
 import Node
 import ServiceLifecycle
 import Services
+import Telemetry
+import Units
 import Worker
 
 /// Runs a node until the process is asked to stop or the node ends by itself.
@@ -13,6 +15,11 @@ struct NodeService: Service {
   let logger: Logger
 
   func run() async throws {
+    let check = StartCheck(settings.options)
+    let doubt = try check.checkOwner(isLenient: true)
+    if let doubt { logger.warning("\(doubt)") }
+    let starting = Daemon.manager?.extendStart(status: "opening \(settings.options.dataDirectory)")
+    defer { starting?.cancel() }
     // The only event loop: replica, server and all connections run on it.
     let polls = PollCounter()
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1, metricsDelegate: polls)
@@ -27,6 +34,8 @@ struct NodeService: Service {
       ) { node, router in Services.register(on: node, into: &router) }
     } catch {
       try? await group.shutdownGracefully()
+      // The owner of a file explains more than the call that failed on it.
+      if doubt != nil, error.code == .io { _ = try check.checkOwner() }
       throw error
     }
     var metadata: Logger.Metadata = [
@@ -40,11 +49,20 @@ struct NodeService: Service {
     let console = try await startConsole(node)
     let metrics = try await RunningMetrics.start(settings.metrics, of: node, logger: logger)
     let worker = try await startWorker(node, tracing)
+    starting?.cancel()
+    Daemon.manager?.ready()
+    let watchdog = Daemon.manager?.watch(node.eventLoop) {
+      node.onLoop { Daemon.manager?.show($0.statusLine) }
+    }
     let end = await withTaskGroup(of: NodeEnd?.self) { tasks in
       tasks.addTask { await node.whenEnded() }
       tasks.addTask {
         guard (try? await gracefulShutdown()) != nil else { return nil }
         logger.notice("stopping")
+        // The worker and the node drain one after the other, and then the state is flushed.
+        Daemon.manager?.stopping(
+          within: settings.options.server.drainGrace * 2 + RunningWorker.reportingTime
+            + .seconds(30))
         await worker?.drain(within: settings.options.server.drainGrace)
         // Together: the node's drain is what answers the console's long polls.
         async let closed: Void? = console?.stop(within: settings.options.server.drainGrace)
@@ -60,9 +78,11 @@ struct NodeService: Service {
       }
       return end
     }
+    watchdog?.cancel()
     // After a disk failure nothing may be written, but closing the state would write, and RocksDB
     // aborts the process when it is used after an error.
     if end.code == .io || end.code == .data { Daemon.fail(end, atOnce: true) }
+    await worker?.close()
     if end.code != .ok { await node.stop() }
     await metrics?.stop()
     await tracing.stop()

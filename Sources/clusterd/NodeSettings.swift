@@ -1,6 +1,5 @@
 import Configuration
 import GRPC
-import Logging
 import Node
 import Units
 import Worker
@@ -10,7 +9,7 @@ struct NodeSettings {
   var options: NodeOptions
   /// The queues that the node's own worker serves; empty for all.
   var workerQueues: [String] = []
-  var logLevel: Logger.Level
+  var log: LogSettings
   var console: ConsoleSettings?
   var metrics: MetricsSettings?
   var traces: TraceSettings?
@@ -20,11 +19,11 @@ struct NodeSettings {
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "allowPlaintext",
-      "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum", "log.level",
+      "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
       "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
-    ] + ConsoleSettings.keys + MetricsSettings.keys + TraceSettings.keys
+    ] + LogSettings.keys + ConsoleSettings.keys + MetricsSettings.keys + TraceSettings.keys
 
   static func load(_ flags: NodeFlags) async throws -> NodeSettings {
     NodeSettings.unsetEmptyVariables()
@@ -116,13 +115,7 @@ struct NodeSettings {
       options.limits.openCalls = calls
     }
     try NodeSettings.readDisk(reader, into: &options)
-    let level = try reader.string("log.level") ?? "info"
-    guard let known = Logger.Level(rawValue: level) else {
-      let names = Logger.Level.allCases.map(\.rawValue)
-      throw reader.invalid(
-        "log.level", "'\(level)' is not one of \(names.joined(separator: ", "))")
-    }
-    logLevel = known
+    log = try LogSettings(reader)
     let allowsPlaintext = try reader.bool("allowPlaintext") ?? false
     options.tls = try NodeSettings.readTLS(reader, data: data, allowsPlaintext: allowsPlaintext)
     try NodeSettings.checkPlaintextIsAllowed(

@@ -3,18 +3,20 @@ import GRPC
 import Logging
 import NIOCore
 import NIOPosix
+import Synchronization
 import Units
 import Worker
 
 /// A worker on its own event loop, so that it never delays the node's.
 final class RunningWorker: Sendable {
   /// The time after a drain's deadline for SIGTERM, SIGKILL and the report that the attempts ended.
-  private static let reportingTime = Timeout.seconds(8)
+  static let reportingTime = Timeout.seconds(8)
 
   private let worker: NIOLoopBound<WorkerLoop>
   private let group: MultiThreadedEventLoopGroup
   private let pool: NIOThreadPool
   private let finished: EventLoopPromise<Void>
+  private let isClosed = Atomic(false)
 
   private init(
     _ worker: NIOLoopBound<WorkerLoop>, _ group: MultiThreadedEventLoopGroup,
@@ -56,6 +58,8 @@ final class RunningWorker: Sendable {
     }
   }
 
+  var eventLoop: any EventLoop { worker.eventLoop }
+
   /// Accepts no new work, gives running attempts `span` to end, and closes.
   func drain(within span: Timeout) async {
     let (worker, finished) = (worker, finished)
@@ -66,6 +70,14 @@ final class RunningWorker: Sendable {
       finished.succeed()
     }
     _ = try? await finished.futureResult.get()
+    await close()
+  }
+
+  /// Ends running attempts at once. Does nothing after a drain.
+  func close() async {
+    guard !isClosed.exchange(true, ordering: .relaxed) else { return }
+    let worker = worker
+    finished.succeed()
     _ = try? await worker.eventLoop.submit { worker.value.close() }.get()
     try? await pool.shutdownGracefully()
     try? await group.shutdownGracefully()

@@ -83,7 +83,7 @@ enum NodeProcess {
     // Handlers run as the same user. One could allow core dumps of this process, end it by a signal
     // and find the key in the dump.
     if !settings.keyFiles.isEmpty, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
-    await Daemon.run(level: settings.logLevel, label: "clusterd") { logger in
+    await Daemon.run(settings.log, label: "clusterd") { logger in
       var (settings, logger) = (settings, logger)
       logger[metadataKey: "node"] = "\(settings.options.name)"
       let connections = Daemon.connections(logger: logger)

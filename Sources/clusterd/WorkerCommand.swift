@@ -3,8 +3,10 @@ import Certificates
 import Client
 import GRPC
 import Logging
+import NIOCore
 import Sandbox
 import ServiceLifecycle
+import Telemetry
 import Units
 import Worker
 
@@ -72,9 +74,7 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("How long running attempts may take to end.", valueName: "seconds"))
   var drain = 30
 
-  @Option(help: ArgumentHelp("The lowest level that is logged.", valueName: "level"))
-  var logLevel = "info"
-
+  @OptionGroup var log: LogFlags
   @OptionGroup var traces: TraceFlags
 
   func validate() throws {
@@ -84,9 +84,7 @@ struct WorkerCommand: AsyncParsableCommand {
     guard (0...86_400).contains(drain) else {
       throw ValidationError("--drain is \(drain): 0 to 86,400 seconds are possible")
     }
-    guard Logger.Level(rawValue: logLevel) != nil else {
-      throw ValidationError("--log-level '\(logLevel)' is not one of the levels")
-    }
+    do { _ = try LogSettings(log) } catch { throw ValidationError(error.description) }
     for text in endpoints.split(separator: ",") where Address(String(text)) == nil {
       throw ValidationError("'\(text)' is no address: write host:port, as in 127.0.0.1:7600")
     }
@@ -104,7 +102,7 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   func run() async throws {
-    await Daemon.run(level: Logger.Level(rawValue: logLevel) ?? .info, label: "worker") { logger in
+    await Daemon.run(try LogSettings(log), label: "worker") { logger in
       var options = WorkerOptions(name: name ?? Daemon.hostName, directory: absolute(data))
       options.version = Version.text
       options.capacity = slots
@@ -170,8 +168,14 @@ struct WorkerService: Service {
       options, addresses: addresses, client: client, logger: logger)
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
     let watching = certificates.map { certificates in Task { await certificates.run() } }
+    Daemon.manager?.show("worker \(options.name), \(options.capacity) slots")
+    Daemon.manager?.ready()
+    let watchdog = Daemon.manager?.watch(worker.eventLoop)
     try? await gracefulShutdown()
     watching?.cancel()
+    Daemon.manager?.stopping(within: drain + RunningWorker.reportingTime + .seconds(10))
+    // The drain ends the loop.
+    watchdog?.cancel()
     logger.notice("stopping")
     await worker.drain(within: drain)
     await tracing.stop()

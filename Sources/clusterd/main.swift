@@ -17,13 +17,19 @@ struct Clusterd: AsyncParsableCommand {
       configuration file.
       """,
     version: Version.text,
-    subcommands: [ServeCommand.self, WorkerCommand.self, DevCommand.self, AccessResetCommand.self],
+    subcommands: [
+      ServeCommand.self, WorkerCommand.self, DevCommand.self, CheckCommand.self,
+      AccessResetCommand.self,
+    ],
     defaultSubcommand: ServeCommand.self)
 }
 
 // The supervisor of handlers is this binary, started again. This must come before any thread
 // starts.
 if let status = SupervisorMain.run(CommandLine.arguments) { exit(status) }
+
+// Where a thread may not raise its priority, libdispatch says so in the middle of the log.
+unsafe setenv("LIBDISPATCH_LOG", "NO", 0)
 
 /// Inside an async function this call means the async `main`.
 func start() async { await Clusterd.main() }

@@ -32,7 +32,9 @@ extension ProcessTests {
       #expect(status == 78)
       #expect(
         message
-          == "clusterd: \(path), line 2: there is no setting 'worker'; did you mean 'workers'?")
+          == "clusterd: \(path), line 2: there is no setting 'worker'; did you mean 'workers'? If not, "
+          + "remove it, or put // before it: 'clusterd check --keys' lists the settings of release "
+          + Release.version)
     }
 
     @Test(

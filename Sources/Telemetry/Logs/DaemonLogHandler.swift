@@ -1,0 +1,40 @@
+public import Logging
+
+/// Writes the events that `LogLevels` lets through to a `LogOutput`. All copies of a logger follow a
+/// change of the levels.
+public struct DaemonLogHandler: LogHandler {
+  public let levels: LogLevels
+  public var metadata: Logger.Metadata = [:]
+  private let output: LogOutput
+  /// The level that was set on this logger, to keep a library quiet.
+  private var floor: Logger.Level?
+
+  public init(levels: LogLevels, output: LogOutput) {
+    self.levels = levels
+    self.output = output
+  }
+
+  public var logLevel: Logger.Level {
+    get { floor.map { max($0, levels.lowest) } ?? levels.lowest }
+    set { floor = newValue }
+  }
+
+  public subscript(metadataKey key: String) -> Logger.Metadata.Value? {
+    get { metadata[key] }
+    set { metadata[key] = newValue }
+  }
+
+  public func log(event: LogEvent) {
+    guard event.level >= levels.level(of: LogPart(source: event.source)) else { return }
+    write(event.level, "\(event.message)", event.metadata ?? [:])
+  }
+
+  /// Writes an event whatever the levels are.
+  public func write(_ level: Logger.Level, _ message: String, _ more: Logger.Metadata) {
+    let fields = metadata.merging(more) { $1 }.map { (key: $0.key, value: "\($0.value)") }
+    output.write(
+      LogRecord(
+        time: WallClock.now, level: level, message: message,
+        fields: fields.sorted { $0.key < $1.key }))
+  }
+}

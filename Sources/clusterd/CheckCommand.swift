@@ -1,0 +1,94 @@
+import ArgumentParser
+import Certificates
+import GRPC
+import Gateway
+import Node
+
+/// `clusterd check`: says whether a node would start.
+struct CheckCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "check", abstract: "Check the settings, certificates and data of a node.",
+    discussion: """
+      Takes the flags of a node, starts nothing and changes nothing. Run it as the node's user. The \
+      node may be running.
+
+      Examples:
+        runuser -u carillon -- clusterd check --config /etc/carillon/clusterd.json
+        clusterd check --config clusterd.json --settings-only
+        clusterd check --keys
+
+      Exit status: 0 nothing keeps the node from starting; else that of the start.
+      """)
+
+  @OptionGroup var flags: NodeFlags
+
+  @Flag(help: "Check the settings and certificates, and not the data directory or the ports.")
+  var settingsOnly = false
+
+  @Flag(help: "Also fail if a port or the data directory is in use.")
+  var beforeStart = false
+
+  @Flag(help: "List the keys of the configuration file with their variables, and check nothing.")
+  var keys = false
+
+  func validate() throws {
+    if settingsOnly && beforeStart {
+      throw ValidationError(
+        "--before-start checks what --settings-only leaves out: give one of them")
+    }
+  }
+
+  func run() async throws {
+    if keys {
+      for key in NodeSettings.keys.sorted() {
+        print(
+          key + String(repeating: " ", count: max(2, 26 - key.count)) + SettingReader.variable(key))
+      }
+      return
+    }
+    do {
+      print(try check(try await NodeSettings.load(flags)))
+    } catch { Daemon.fail(error) }
+  }
+
+  private func check(_ settings: NodeSettings) throws -> String {
+    let (check, name) = (StartCheck(settings.options), settings.options.name)
+    try check.checkCertificates()
+    if let files = settings.console?.files {
+      _ = try ServerCertificate(
+        .files(certificate: files.certificate, key: files.key),
+        minimum: settings.options.tls?.minimum ?? .v13)
+    }
+    if settingsOnly { return "the settings of \(name) are valid" }
+    if let warning = try check.checkOwner() { Daemon.warn(warning) }
+    try check.checkData()
+    if let holder = check.holder {
+      if beforeStart { throw holder }
+      return "\(name) can start once the process that uses its data directory has stopped"
+    }
+    var isFree = true
+    for (address, flag) in try settings.listeners() {
+      guard let why = StartCheck.obstacle(at: address) else { continue }
+      let sentence =
+        "cannot listen on \(address): \(why); stop whoever holds the address, or choose another with "
+        + flag
+      if beforeStart { throw NodeEnd(.unavailable, sentence) }
+      Daemon.warn(sentence)
+      isFree = false
+    }
+    return "\(name) can start" + (isFree ? "" : " once it can listen")
+  }
+}
+
+extension NodeSettings {
+  /// The addresses that the node listens on, as far as they are known before it does.
+  fileprivate func listeners() throws(UsageFailure) -> [(Address, flag: String)] {
+    var all = [(options.listen, flag: "--listen")]
+    if let address = console?.address {
+      all.append((address, "--console"))
+    } else if console != nil, options.listen.port != 0 {
+      all.append((try ConsoleSettings.defaultAddress(beside: options.listen), "--console"))
+    }
+    return all
+  }
+}
