@@ -22,6 +22,7 @@ struct Clusterctl: AsyncParsableCommand {
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
+      DoctorCommand.self, LogLevelCommand.self, ZonesCommand.self,
       VersionCommand.self, CompletionCommand.self,
     ])
 

@@ -37,6 +37,12 @@ public enum ZoneFiles {
     }
   }
 
+  /// The release of the data in the directory, as `bundle` names it. Nil if it has no zones.
+  static func release(in directory: String) -> String? {
+    if let index = Files.read(directory + "/tzdata.zi", limit: 1 << 20) { return release(index) }
+    return Files.names(in: directory).isEmpty ? nil : ""
+  }
+
   /// Systems keep copies with other leap seconds or POSIX rules here.
   private static let skippedNames: Set<String> = ["posix", "right", "posixrules", "localtime"]
 

@@ -558,6 +558,13 @@ CONSOLE: list[Case] = [
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
 ]
 
+# Served by a node of a release that has them, whatever the machine version.
+MAINTENANCE: list[Case] = [
+    ("MaintenanceService.SetLogLevel", "|UNIMPLEMENTED", {"level": "info", "expires_after": "1s"}),
+    ("MaintenanceService.SetLogLevel", "FIELD_INVALID|UNIMPLEMENTED", {"level": LONG}),
+    ("MaintenanceService.SetLogLevel", "FIELD_INVALID|UNIMPLEMENTED", {"level": "info", "label": "~"}),
+]
+
 # Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
@@ -581,5 +588,5 @@ NOT_KEPT = {
 BLOCKS = {
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
-    "operations": OPERATIONS, "console": CONSOLE,
+    "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
 }

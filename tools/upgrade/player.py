@@ -22,6 +22,7 @@ UNKEYED = {
     "WorkerService.KeepAlive",
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
+    "MaintenanceService.SetLogLevel",
 }
 MALFORMED = b"\x0a\xff"
 

@@ -5,7 +5,8 @@ internal import NIOCore
 internal import NIOPosix
 internal import Units
 
-/// A command's connection to the cluster: typed calls whose errors are made for people.
+/// A command's connection to the cluster: typed calls whose errors are made for people. Its calls
+/// are not specialized: a copy for each method took a sixth of this module's code.
 struct Cluster {
   let client: Client
   let context: Context
@@ -34,6 +35,7 @@ struct Cluster {
       limit: options.timeout == nil ? nil : timeout, output: options.outputFormat)
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func read<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     timeout: Timeout? = nil
@@ -45,6 +47,7 @@ struct Cluster {
   }
 
   /// A write under a fresh idempotency key, so that it can be retried safely.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self
   ) async throws -> Response {
@@ -56,6 +59,7 @@ struct Cluster {
 
   /// A change that must not be hedged like a keyed write: if two member changes arrive at once, one
   /// is refused. Retried only if it certainly was not begun.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func change<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
     timeout: Timeout? = nil
@@ -65,6 +69,7 @@ struct Cluster {
     return try await call(method, request, options)
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   private func call<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, _ options: CallOptions
   ) async throws -> Response {

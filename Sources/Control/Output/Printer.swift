@@ -5,6 +5,7 @@ struct Printer {
   let format: OutputFormat
 
   /// A list: a table for people, one object a line as JSON.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func list<Item: WireMessage>(
     _ items: [Item], names: (Item) -> String, table: ([Item], _ wide: Bool) -> Table
   ) {

@@ -1,0 +1,82 @@
+internal import ArgumentParser
+internal import Client
+internal import GRPC
+internal import Messages
+internal import Units
+
+struct DoctorCommand: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "doctor", abstract: "Check every node, and say what to mend.",
+    discussion: """
+      Looks at the quorum, versions, control groups, and each node's clock, lag, sync latency, disk
+      space, file limit, certificate and time zone data. It needs no leader. Exit status: 0 nothing is
+      bad, though there may be warnings; 1 something is bad; 2 no node answers.
+
+      Examples:
+        clusterctl doctor
+        clusterctl doctor --node n2 -o wide
+        clusterctl doctor -o json
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Option(help: ArgumentHelp("Only this node, and the cluster as it sees it.", valueName: "name"))
+  var node: String?
+
+  func run(on cluster: Cluster) async throws {
+    let roster = try await Roster(cluster)
+    let chosen = try roster.chosen(node)
+    var report = DoctorReport()
+    let direct = await concurrently(chosen) { member -> Result<[DiagnoseResponse], Problem>? in
+      guard let address = member.address else { return nil }
+      return await DoctorCommand.diagnose("", at: address, cluster)
+    }
+    var relays: [Address] = []
+    for (member, result) in zip(chosen, direct) {
+      guard let result, let address = member.address else { continue }
+      try report.add(result, of: member.name)
+      if case .success = result { relays.append(address) }
+    }
+    // Behind a port forward, members answer each other and not this program.
+    let hidden = chosen.filter { $0.address == nil && !report.isDown($0.name) }
+    let relay = relays.first ?? roster.members.compactMap(\.address).first
+    let relayed = await concurrently(hidden) { member -> Result<[DiagnoseResponse], Problem>? in
+      guard let relay else { return nil }
+      return await DoctorCommand.diagnose(member.name, at: relay, cluster)
+    }
+    for (member, result) in zip(hidden, relayed) {
+      if case .failure(let problem)? = result, problem.status == .notPermitted { throw problem }
+      let findings = try? result?.get()
+      try report.add(
+        findings.map { .success($0) } ?? .failure(Problem(member.failure, status: .unavailable)),
+        of: member.name)
+    }
+    report.addQuorumIfMissing(roster.status)
+    let findings = report.findings(of: chosen.map(\.name))
+    switch cluster.output {
+    case .table, .wide:
+      Terminal.print(
+        DoctorReport.lines(findings, all: cluster.output == .wide).joined(separator: "\n"))
+    case .json, .yaml, .name:
+      let shown = cluster.output == .name ? findings.filter { $0.verdict != .good } : findings
+      Printer(format: cluster.output).list(shown, names: DoctorReport.name) { _, _ in Table([]) }
+    }
+    let bad = findings.filter { $0.verdict == .bad }.map(DoctorReport.name)
+    guard bad.isEmpty else { throw Problem("bad: \(bad.joined(separator: ", "))", status: .failed) }
+  }
+
+  private static func diagnose(
+    _ node: String, at address: Address, _ cluster: Cluster
+  ) async -> Result<[DiagnoseResponse], Problem> {
+    await cluster.only(at: address, within: cluster.timeout) { client, options in
+      var findings: [DiagnoseResponse] = []
+      let request = DiagnoseRequest(node: node).encoded()
+      for try await message in client.stream(
+        Methods.MaintenanceService.diagnose.path, request, options)
+      {
+        findings.append(try DiagnoseResponse(decoding: message))
+        if findings.count == 1_024 { break }
+      }
+      return findings
+    }
+  }
+}

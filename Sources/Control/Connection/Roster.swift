@@ -1,0 +1,156 @@
+internal import Certificates
+internal import Client
+internal import GRPC
+internal import Messages
+internal import NIOCore
+internal import NIOPosix
+internal import Units
+
+/// The members of a cluster, and the address at which each one answers this program itself. For commands
+/// that act on single nodes, also while there is no leader or some nodes hang.
+struct Roster {
+  struct Member {
+    var name: String
+    /// Nil if it does not answer here.
+    var address: Address?
+    /// Why it does not.
+    var failure = ""
+  }
+
+  private(set) var members: [Member] = []
+  /// The newest of the answers.
+  let status: ClusterStatus
+
+  private struct Answer: Sendable {
+    var address: Address
+    var result: Result<ClusterStatus, Problem>
+    var status: ClusterStatus? { try? result.get() }
+  }
+
+  /// Asks all endpoints at once, and then the members that were not among them. Throws if none answers.
+  init(_ cluster: Cluster) async throws {
+    var answers = await Roster.ask(cluster.context.addresses, cluster)
+    // The first endpoint that belongs to a cluster says which one is meant.
+    let all = answers.compactMap(\.status)
+    let meant = (all.first { !$0.members.isEmpty } ?? all.first)?.cluster
+    let newest = all.filter { $0.cluster == meant }.max {
+      ($0.term, $0.committed) < ($1.term, $1.committed)
+    }
+    guard let status = newest else { throw Roster.worst(answers, cluster) }
+    self.status = status
+    func address(of name: String) -> Address? {
+      answers.first { $0.status?.cluster == status.cluster && $0.status?.node == name }?.address
+    }
+    let listed = status.members.filter { $0.role != .announced }
+    let further = listed.filter { address(of: $0.name) == nil }.compactMap { Address($0.address) }
+    answers += await Roster.ask(further.filter { !cluster.context.addresses.contains($0) }, cluster)
+    members = listed.map { member in
+      var failure = "another node answers at \(member.address)"
+      if case .failure(let problem)? = answers.first(where: {
+        $0.address == Address(member.address)
+      })?.result {
+        failure = problem.message
+      }
+      return Member(
+        name: member.name.isEmpty ? "#\(member.id)" : member.name,
+        address: address(of: member.name),
+        failure: failure)
+    }
+    // A node that is still asking to join is nobody's member.
+    for answer in answers {
+      guard let other = answer.status, other.members.isEmpty,
+        !members.contains(where: { $0.name == other.node })
+      else { continue }
+      members.append(Member(name: other.node, address: answer.address))
+    }
+  }
+
+  /// All members, or the one with this name.
+  func chosen(_ name: String?) throws(Problem) -> [Member] {
+    guard let name else { return members }
+    guard let member = members.first(where: { $0.name == name }) else {
+      throw Problem(
+        "there is no member '\(name)'",
+        hint: "the members are \(members.map(\.name).joined(separator: ", "))", status: .missing)
+    }
+    return [member]
+  }
+
+  private static func ask(_ addresses: [Address], _ cluster: Cluster) async -> [Answer] {
+    await concurrently(addresses) { address in
+      let result = await cluster.only(at: address, within: cluster.limit ?? .seconds(3)) {
+        client, options in
+        let request = GetStatusRequest(local: true).encoded()
+        let answer = try await client.unary(Methods.ClusterService.getStatus.path, request, options)
+        return try ClusterStatus(decoding: answer.message)
+      }
+      return Answer(address: address, result: result)
+    }
+  }
+
+  /// A refusal says more than a node that is down.
+  private static func worst(_ answers: [Answer], _ cluster: Cluster) -> Problem {
+    let problems = answers.compactMap { answer -> Problem? in
+      if case .failure(let problem) = answer.result { problem } else { nil }
+    }
+    return problems.first { !$0.isUnanswered }
+      ?? Problem(
+        problems.map(\.message).joined(separator: "; "),
+        hint:
+          "the addresses come from \(cluster.context.origin); on a node's machine, 'clusterd check' "
+          + "says why it does not start", status: .noLeader)
+  }
+}
+
+/// The results in the order of the items.
+func concurrently<Item: Sendable, Value: Sendable>(
+  _ items: [Item], _ body: @escaping @Sendable (Item) async -> Value
+) async -> [Value] {
+  var values: [Value] = []
+  for task in items.map({ item in Task { await body(item) } }) { values.append(await task.value) }
+  return values
+}
+
+extension Cluster {
+  /// Runs `body` with a client that talks to one node and never to another, and with options for calls
+  /// that can be repeated.
+  func only<Value>(
+    at address: Address, within timeout: Timeout,
+    _ body: (Client, CallOptions) async throws -> Value
+  ) async -> Result<Value, Problem> {
+    var call = CallOptions()
+    call.timeout = timeout
+    call.isRead = true
+    call.followsLeader = false
+    call.retry.unprocessedRetryTime = .zero
+    call.retry.attempts = 2
+    var client: Client?
+    let result: Result<Value, Problem>
+    do {
+      var options = options
+      try options.setToken(options.token, for: [address])
+      let made = try await Client.connect(
+        to: [address], options: options, on: MultiThreadedEventLoopGroup.singleton.any())
+      client = made
+      result = .success(try await body(made, call))
+    } catch let error as CallError {
+      var problem = Problem(error, Context(addresses: [address], origin: context.origin))
+      if error.status.code == .deadlineExceeded {
+        problem.message = "\(address) does not answer within \(timeout)"
+      }
+      result = .failure(problem)
+    } catch let error as CertificateProblem {
+      result = .failure(Problem(error, status: .usage))
+    } catch {
+      result = .failure(
+        Problem("the answer of \(address) cannot be read: \(error)", status: .software))
+    }
+    await client?.close()
+    return result
+  }
+}
+
+extension Problem {
+  /// Whether the node is of a release that lacks the method.
+  var isUnimplemented: Bool { code.hasPrefix("UNIMPLEMENTED") }
+}

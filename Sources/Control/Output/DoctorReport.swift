@@ -1,0 +1,86 @@
+internal import Messages
+
+/// The findings of all nodes. Every node judges the whole cluster, and the worst verdict counts: a broken
+/// link shows only from its ends.
+struct DoctorReport {
+  private var all: [DiagnoseResponse] = []
+
+  /// Adds a node's answer, or a finding for the lack of one. Throws if the caller may not ask.
+  mutating func add(_ result: Result<[DiagnoseResponse], Problem>, of node: String) throws(Problem)
+  {
+    switch result {
+    case .success(let findings): for finding in findings { add(finding) }
+    case .failure(let problem) where problem.status == .notPermitted: throw problem
+    case .failure(let problem) where problem.isUnimplemented:
+      add(
+        DiagnoseResponse(
+          node: node, check: "doctor", verdict: .warning,
+          finding: "its release cannot check its own machine", remedy: "upgrade it"))
+    case .failure(let problem):
+      add(
+        DiagnoseResponse(
+          node: node, check: "member", verdict: .bad, finding: problem.message,
+          remedy: "start it, or restart it if it hangs, and check the network"))
+    }
+  }
+
+  /// For a cluster in which no node can diagnose.
+  mutating func addQuorumIfMissing(_ status: ClusterStatus) {
+    guard !all.contains(where: { $0.check == "quorum" }) else { return }
+    let isLed = !status.leader.isEmpty
+    add(
+      DiagnoseResponse(
+        check: "quorum", verdict: isLed ? .good : .bad,
+        finding: isLed ? "\(status.leader) leads" : "\(status.node) knows no leader",
+        remedy: isLed ? "" : "bring back a majority of the voters"))
+  }
+
+  func isDown(_ node: String) -> Bool {
+    all.contains { $0.node == node && $0.check == "member" && $0.verdict == .bad }
+  }
+
+  /// Those about the cluster, and then those of each node.
+  func findings(of nodes: [String]) -> [DiagnoseResponse] {
+    ([""] + nodes).flatMap { node in all.filter { $0.node == node } }
+  }
+
+  private mutating func add(_ finding: DiagnoseResponse) {
+    guard
+      let place = all.firstIndex(where: { $0.node == finding.node && $0.check == finding.check })
+    else { return all.append(finding) }
+    if finding.verdict.rawValue > all[place].verdict.rawValue { all[place] = finding }
+  }
+
+  static func name(_ finding: DiagnoseResponse) -> String {
+    "\(finding.node.isEmpty ? "cluster" : finding.node)/\(finding.check)"
+  }
+
+  /// Unless `all`, the good findings of a node share one line.
+  static func lines(_ findings: [DiagnoseResponse], all: Bool) -> [String] {
+    var rows: [[String]] = []
+    var nodes: [String] = []
+    for finding in findings where !nodes.contains(finding.node) { nodes.append(finding.node) }
+    for node in nodes {
+      let own = findings.filter { $0.node == node }
+      let short = all || node.isEmpty ? [] : own.filter { $0.verdict == .good }
+      let name = node.isEmpty ? "cluster" : node
+      if !short.isEmpty {
+        rows.append(["✓", name, "", short.map(\.check).joined(separator: ", ")])
+      }
+      for finding in own where !short.contains(finding) {
+        let mark = finding.verdict == .good ? "✓" : finding.verdict == .warning ? "!" : "✗"
+        rows.append([mark, name, finding.check, finding.finding])
+        if !finding.remedy.isEmpty { rows.append(["", "", "", "mend: \(finding.remedy)"]) }
+      }
+    }
+    var table = Table([.init(" "), .init("NODE"), .init("CHECK"), .init("FINDING")])
+    for row in rows { table.add(row) }
+    let bad = findings.count { $0.verdict == .bad }
+    let warnings = findings.count { $0.verdict == .warning }
+    let summary =
+      "\(findings.count) checks: "
+      + (bad + warnings == 0
+        ? "all good" : "\(bad) bad, \(warnings) \(warnings == 1 ? "warning" : "warnings")")
+    return table.lines + [summary]
+  }
+}

@@ -1,0 +1,167 @@
+internal import Cron
+internal import GRPC
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// `Diagnose`: gathers the facts and answers with the findings. It needs no leader, and waits for nobody
+/// longer than a few seconds.
+struct Diagnosis {
+  let node: Node
+  let probe: HostProbe
+
+  /// How long the other members have to report their status.
+  static let memberPatience = Timeout.seconds(2)
+  /// How long another member has for its own diagnosis.
+  static let relayPatience = HostProbe.patience + .seconds(2)
+
+  func start(_ request: DiagnoseRequest, _ call: NodeCall) throws(Failure) {
+    if request.node.isEmpty || request.node == node.options.name { return diagnose(call) }
+    let members = node.status().members
+    guard let id = node.member(named: request.node), members.contains(where: { $0.id == id }) else {
+      var failure = Failure.notFound("member", request.node.prefix(bytes: 128))
+      failure.message += "; the members are \(Findings.list(members.map { node.name(of: $0.id) }))"
+      throw failure
+    }
+    if id == node.id { diagnose(call) } else { relay(to: id, call) }
+  }
+
+  private func diagnose(_ call: NodeCall) {
+    var facts = ownFacts()
+    var missing = 2
+    func arrived() {
+      missing -= 1
+      if missing == 0 { answer(Findings(facts: facts).all.map { $0.encoded() }, call) }
+    }
+    probe.measure { host in
+      facts.host = host
+      arrived()
+    }
+    askMembers(call) { members in
+      facts.members = members
+      arrived()
+    }
+  }
+
+  /// A member that cannot answer is a finding, not a failure of the call.
+  private func relay(to id: NodeID, _ call: NodeCall) {
+    let name = node.name(of: id)
+    node.collect(
+      from: id, Methods.MaintenanceService.diagnose, [], for: call, limit: 1_024,
+      deadline: node.turn.now + Diagnosis.relayPatience
+    ) { messages, status in
+      if status.isOK { return answer(messages, call) }
+      answer([Findings.unanswered(by: name, at: node.options.name, status).encoded()], call)
+    }
+  }
+
+  private func answer(_ messages: [Bytes], _ call: NodeCall) {
+    if call.isEnded { return call.release() }
+    for message in messages { call.send(message) }
+    call.finish()
+  }
+
+  private func ownFacts() -> Facts {
+    let own = node.status()
+    var facts = Facts(name: own.name, now: node.wallClock)
+    facts.leader = own.leader.map { node.name(of: $0) }
+    facts.isDisputed = own.isDisputed
+    facts.machineVersion = node.machineVersion
+    facts.knownVersion = node.options.machineVersion
+    facts.zones = node.zones?.release
+    facts.workers =
+      node.readMachine { machine in
+        machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }
+      } ?? []
+    facts.certificate = Facts.Certificate(
+      end: own.certificateEnd, acceptsPlaintext: own.transport != .tls,
+      isLoopback: node.options.listen.isLoopback, problem: own.certificateProblem,
+      warnings: own.certificateWarnings)
+    facts.space = Facts.Space(level: own.disk, free: own.freeBytes, lowMark: node.lowDiskMark)
+    return facts
+  }
+
+  /// Asks with `GetStatus`, which every release serves.
+  private func askMembers(_ call: NodeCall, _ completion: @escaping ([Facts.Member]) -> Void) {
+    let own = node.status()
+    var members = own.members.map { member in
+      Facts.Member(
+        name: node.name(of: member.id), address: member.address,
+        isVoter: member.role == .voter || member.role == .leaving)
+    }
+    /// Only the leader knows who is silent, and who is being sent a snapshot.
+    func learn(from status: ClusterStatus) {
+      guard status.leader == status.node, status.term >= own.term.rawValue else { return }
+      let silent = ClusterService.silentVoters(status)
+      for (place, member) in own.members.enumerated() {
+        let known = status.members.first { $0.id == member.id.rawValue }
+        members[place].isSilent = silent.contains(member.id.rawValue)
+        members[place].snapshotPercent = Int(known?.snapshotPercent ?? 0)
+      }
+    }
+    var missing = 1
+    func arrived() {
+      missing -= 1
+      if missing == 0 { completion(members) }
+    }
+    for (place, member) in own.members.enumerated() {
+      guard member.id != node.id else {
+        members[place].report = Facts.Report(
+          release: own.version, applied: own.appliedIndex.rawValue,
+          committed: own.commitIndex.rawValue)
+        learn(from: ClusterService(context: ServiceContext(node: node)).status(nil))
+        continue
+      }
+      missing += 1
+      let sent = node.wallClock
+      node.collect(
+        from: member.id, Methods.ClusterService.getStatus, GetStatusRequest(local: true).encoded(),
+        for: call, limit: 1, deadline: node.turn.now + Diagnosis.memberPatience
+      ) { messages, status in
+        if status.isOK, let theirs = try? ClusterStatus(decoding: messages.first ?? []) {
+          let isMember = theirs.cluster == own.cluster.description
+          members[place].report = isMember ? report(of: member, theirs, sent: sent) : nil
+          members[place].failure = "another node answers there"
+          if members[place].report != nil { learn(from: theirs) }
+        } else {
+          members[place].failure = member.connectFailure ?? Findings.reason(status)
+        }
+        arrived()
+      }
+    }
+    arrived()
+  }
+
+  /// Nil if the status is not that member's: only a node's report of itself has an uptime.
+  private func report(of member: MemberStatus, _ status: ClusterStatus, sent: Instant) -> Facts
+    .Report?
+  {
+    let found = status.members.first {
+      $0.id == member.id.rawValue && $0.incarnation == member.incarnation.rawValue
+    }
+    guard let found, found.uptime != nil, let time = status.time else { return nil }
+    let half = Timeout.microseconds(max(0, (node.wallClock - sent).microseconds / 2))
+    return Facts.Report(
+      release: found.version, applied: found.applied, committed: found.committed,
+      clockOffset: time - (sent + half), clockError: half)
+  }
+}
+
+extension Findings {
+  static func reason(_ status: Status) -> String {
+    status.code == .deadlineExceeded ? "it is connected, and silent" : status.message
+  }
+
+  /// What to say about a member that was asked for its diagnosis and gave none.
+  static func unanswered(by name: String, at asker: String, _ status: Status) -> DiagnoseResponse {
+    guard status.code == .unimplemented else {
+      return Finding.bad(
+        "gives \(asker) no diagnosis: \(reason(status))",
+        "start it, or restart it if it hangs, and check the network"
+      ).of(name, "member")
+    }
+    return Finding.warning("its release cannot check its own machine", "upgrade it").of(
+      name, "doctor")
+  }
+}

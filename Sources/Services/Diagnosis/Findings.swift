@@ -1,0 +1,68 @@
+internal import Messages
+internal import Units
+
+/// The checks of `clusterctl doctor` (docs/doctor.md), as functions of the facts alone. There is at most
+/// one finding for a node and a check; those about the whole cluster name no node.
+struct Findings {
+  let facts: Facts
+
+  var all: [DiagnoseResponse] {
+    // A node without a cluster speaks for itself only.
+    let cluster = facts.members.isEmpty ? facts.name : ""
+    var found = [
+      quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
+    ]
+    for member in facts.members {
+      found += [
+        presence(of: member).of(member.name, "member"), clock(of: member)?.of(member.name, "clock"),
+        lag(of: member)?.of(member.name, "lag"),
+      ]
+    }
+    let name = facts.name
+    found += [
+      sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
+      certificate.of(name, "certificate"), zones?.of(name, "zones"),
+    ]
+    return found.compactMap { $0 }
+  }
+
+  /// At most eight of them.
+  static func list(_ names: [String]) -> String {
+    names.prefix(8).joined(separator: ", ")
+      + (names.count > 8 ? " and \(names.count - 8) more" : "")
+  }
+
+  /// `0.3 ms`, `12 ms`, `4.2 s`.
+  static func text(_ span: Timeout) -> String {
+    let count = span.microseconds.magnitude
+    if count < 10_000 { return "\(count / 1_000).\(count / 100 % 10) ms" }
+    if count < 1_000_000 { return "\(count / 1_000) ms" }
+    return "\(count / 1_000_000).\(count / 100_000 % 10) s"
+  }
+}
+
+/// The result of one check.
+struct Finding {
+  var verdict: DiagnoseResponse.Verdict
+  var text: String
+  var remedy = ""
+  var measured: Timeout?
+
+  static func good(_ text: String, measured: Timeout? = nil) -> Finding {
+    Finding(verdict: .good, text: text, measured: measured)
+  }
+
+  static func warning(_ text: String, _ remedy: String) -> Finding {
+    Finding(verdict: .warning, text: text, remedy: remedy)
+  }
+
+  static func bad(_ text: String, _ remedy: String) -> Finding {
+    Finding(verdict: .bad, text: text, remedy: remedy)
+  }
+
+  func of(_ node: String, _ check: String) -> DiagnoseResponse {
+    DiagnoseResponse(
+      node: node.withoutNUL, check: check, verdict: verdict, finding: text.withoutNUL,
+      remedy: remedy.withoutNUL, measured: measured)
+  }
+}
