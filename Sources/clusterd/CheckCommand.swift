@@ -89,6 +89,9 @@ extension NodeSettings {
     } else if console != nil, options.listen.port != 0 {
       all.append((try ConsoleSettings.defaultAddress(beside: options.listen), "--console"))
     }
+    if let metrics, options.listen.port != 0 {
+      all.append((try metrics.address(beside: options.listen), "--metrics"))
+    }
     return all
   }
 }

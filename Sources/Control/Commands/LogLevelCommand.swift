@@ -66,7 +66,8 @@ struct LogLevelCommand: ClusterCommand {
     guard failures.isEmpty else {
       throw Problem(
         "\(failures.count) of \(members.count) nodes were not changed", excerpt: failures,
-        hint: "name an address of such a node with --endpoint, or restart it with --log-level",
+        hint:
+          "a restart with --log-level works too; if a node runs, name its address with --endpoint",
         status: .unavailable)
     }
   }

@@ -41,7 +41,7 @@ struct Roster {
     func address(of name: String) -> Address? {
       answers.first { $0.status?.cluster == status.cluster && $0.status?.node == name }?.address
     }
-    let listed = status.members.filter { $0.role != .announced }
+    let listed = status.members.filter { $0.role != .announced }.sorted { $0.name < $1.name }
     let further = listed.filter { address(of: $0.name) == nil }.compactMap { Address($0.address) }
     answers += await Roster.ask(further.filter { !cluster.context.addresses.contains($0) }, cluster)
     members = listed.map { member in

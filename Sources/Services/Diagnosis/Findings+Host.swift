@@ -21,7 +21,7 @@ extension Findings {
     let sorted = host.syncs.sorted()
     let median = sorted.isEmpty ? .zero : sorted[sorted.count / 2]
     let text =
-      "a sync takes \(Findings.text(median)), the slowest of \(sorted.count) "
+      "a sync takes \(Findings.text(median)), and the slowest took "
       + Findings.text(sorted.last ?? .zero)
     guard median > Findings.doubtfulSync else { return .good(text, measured: median) }
     return Finding(
