@@ -10,7 +10,7 @@ internal import Units
 final class LogLevelChanges {
   struct Change: Equatable {
     var level: Logger.Level
-    var parts: [LogPart]
+    var parts: [DaemonPart]
     var span: Timeout
   }
 
@@ -26,9 +26,9 @@ final class LogLevelChanges {
     guard let level = Logger.Level(rawValue: request.level) else {
       throw unknown("level", request.level, Logger.Level.allCases.map(\.rawValue))
     }
-    let parts = LogPart.allCases.filter { request.label.isEmpty || $0.rawValue == request.label }
+    let parts = DaemonPart.allCases.filter { request.label.isEmpty || $0.rawValue == request.label }
     guard !parts.isEmpty else {
-      throw unknown("label", request.label, LogPart.allCases.map(\.rawValue))
+      throw unknown("label", request.label, DaemonPart.allCases.map(\.rawValue))
     }
     let span = request.expiresAfter ?? .zero
     guard (.zero...longestSpan).contains(span) else {
@@ -81,7 +81,7 @@ final class LogLevelChanges {
     }
   }
 
-  private static func names(_ parts: [LogPart]) -> Logger.MetadataValue {
+  private static func names(_ parts: [DaemonPart]) -> Logger.MetadataValue {
     .string(parts.map(\.rawValue).joined(separator: ","))
   }
 }

@@ -25,7 +25,7 @@ public struct DaemonLogHandler: LogHandler {
   }
 
   public func log(event: LogEvent) {
-    guard event.level >= levels.level(of: LogPart(source: event.source)) else { return }
+    guard event.level >= levels.level(of: DaemonPart(source: event.source)) else { return }
     write(event.level, "\(event.message)", event.metadata ?? [:])
   }
 

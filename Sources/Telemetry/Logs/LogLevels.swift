@@ -3,7 +3,7 @@ import Synchronization
 public import Units
 
 /// A part of the daemon that can have a log level of its own.
-public enum LogPart: String, CaseIterable, Sendable {
+public enum DaemonPart: String, CaseIterable, Sendable {
   case node
   case worker
   case gateway
@@ -34,7 +34,7 @@ public enum LogPart: String, CaseIterable, Sendable {
 /// a time, and then the configured level returns.
 public final class LogLevels: Sendable {
   public let configured: Logger.Level
-  private let changes = Mutex<[LogPart: (level: Logger.Level, end: Monotonic)]>([:])
+  private let changes = Mutex<[DaemonPart: (level: Logger.Level, end: Monotonic)]>([:])
   /// A byte for each part, and after them one for the lowest of all.
   private let packed: Atomic<UInt64>
 
@@ -46,7 +46,7 @@ public final class LogLevels: Sendable {
     packed = Atomic(LogLevels.pack { _ in configured })
   }
 
-  public func level(of part: LogPart) -> Logger.Level { level(at: part.place) }
+  public func level(of part: DaemonPart) -> Logger.Level { level(at: part.place) }
 
   /// Nothing below it is logged by any part.
   var lowest: Logger.Level { level(at: LogLevels.lowestPlace) }
@@ -55,7 +55,7 @@ public final class LogLevels: Sendable {
   public var nextEnd: Monotonic? { changes.withLock { $0.values.map(\.end).min() } }
 
   /// Replaces earlier changes of these parts, and their ends.
-  public func set(_ level: Logger.Level, of parts: [LogPart], until end: Monotonic) {
+  public func set(_ level: Logger.Level, of parts: [DaemonPart], until end: Monotonic) {
     changes.withLock { changes in
       for part in parts { changes[part] = level == configured ? nil : (level, end) }
       publish(changes)
@@ -63,16 +63,16 @@ public final class LogLevels: Sendable {
   }
 
   /// Takes back the changes whose time is over, and returns their parts.
-  public func expire(at now: Monotonic) -> [LogPart] {
+  public func expire(at now: Monotonic) -> [DaemonPart] {
     changes.withLock { changes in
-      let over = LogPart.allCases.filter { changes[$0].map { $0.end <= now } ?? false }
+      let over = DaemonPart.allCases.filter { changes[$0].map { $0.end <= now } ?? false }
       for part in over { changes[part] = nil }
       publish(changes)
       return over
     }
   }
 
-  private func publish(_ changes: [LogPart: (level: Logger.Level, end: Monotonic)]) {
+  private func publish(_ changes: [DaemonPart: (level: Logger.Level, end: Monotonic)]) {
     packed.store(LogLevels.pack { changes[$0]?.level ?? configured }, ordering: .relaxed)
   }
 
@@ -80,10 +80,10 @@ public final class LogLevels: Sendable {
     LogLevels.all[Int(packed.load(ordering: .relaxed) >> (8 * place) & 0xFF)]
   }
 
-  private static func pack(_ level: (LogPart) -> Logger.Level) -> UInt64 {
+  private static func pack(_ level: (DaemonPart) -> Logger.Level) -> UInt64 {
     var word: UInt64 = 0
     var lowest = all.count - 1
-    for part in LogPart.allCases {
+    for part in DaemonPart.allCases {
       let rank = all.firstIndex(of: level(part)) ?? 0
       word |= UInt64(rank) << (8 * part.place)
       lowest = min(lowest, rank)
