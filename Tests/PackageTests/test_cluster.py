@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from machine import ALL, Machine, connect, deb_of_version, installed, manual
+from machine import ALL, Machine, connect, deb_of_version, installed, manual, until
 
 PROBE = """#!/bin/sh
 can() { if (eval "$2") >/dev/null 2>&1; then echo "can: $1"; else echo "cannot: $1"; fi; }
@@ -74,9 +74,13 @@ class ThreeMachines(unittest.TestCase):
         )
         self.assertEqual(log.count("can: "), 8)
         self.assertRegex(log, r"0::/system.slice/carillon.service/carillon\.[^/]+/\d+")
-        # The kernel hands the memory controller down only from a group without processes.
+
+    def test_attempts_get_the_memory_controller(self):
         group = "/sys/fs/cgroup/system.slice/carillon.service"
-        self.assertEqual(self.machines[0].sh(f"cat {group}/cgroup.procs"), "")
+        if "memory" not in self.machines[0].sh(f"cat {group}/cgroup.controllers"):
+            self.skipTest("this host gives the machines no memory controller of version 2")
+        below = f"cat {group}/carillon.*/cgroup.subtree_control"
+        self.assertIn("memory", self.machines[0].sh(below))
 
     @unittest.skipUnless(ALL, "--all")
     def test_an_upgrade_one_by_one(self):
@@ -93,5 +97,5 @@ class ThreeMachines(unittest.TestCase):
         self.machines[0].sh("systemctl stop carillon; rm -r /var/lib/carillon")
         self.machines[0].sh("carillon-start --found", 78)
         self.machines[0].sh("carillon-start")
-        status = self.ctl("status -o json --endpoint 10.0.0.1:7600 --timeout 60s")
-        self.assertEqual(json.loads(status)["cluster"], cluster)
+        status = "status -o json --endpoint 10.0.0.1:7600 || true"
+        until("it is a member again", lambda: f'"cluster":"{cluster}"' in self.ctl(status))

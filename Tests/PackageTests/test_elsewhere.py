@@ -76,7 +76,7 @@ class WithoutThePackage(unittest.TestCase):
 @unittest.skipUnless(ALL, "--all")
 class FromAGitURL(unittest.TestCase):
     def test_the_package_is_installed_and_outlives_the_checkout(self):
-        """Everything but the compiler's run: the programs are given."""
+        # Everything but the compiler's run: the programs are given.
         machine = Machine("clone", downloaded()[0])
         self.addCleanup(machine.discard)
         tools = "git, dpkg-dev, patchelf, gcc, libc6-dev, python3, $(dpkg-deb -f *.deb Depends)"
