@@ -67,7 +67,7 @@ class WithoutThePackage(unittest.TestCase):
             cwd="/",
         )
         shutil.rmtree(clone)
-        self.machine.sh("systemd-run '/opt/my tools/bin/clusterd' dev")
+        self.machine.sh("systemd-run --service-type=notify '/opt/my tools/bin/clusterd' dev")
         self.machine.sh(
             "'/opt/my tools/bin/clusterctl' job create one --handler none --timeout 30s"
         )

@@ -82,12 +82,14 @@ stage_documents() {
 
 # stage_examples PREFIX: everything in cluster/ that an operator uses, and the quickstart.
 stage_examples() {
-  local share=$1/share/carillon folder
+  local share=$1/share/carillon
   mkdir -p "$share/tools"
-  for folder in cluster/*/; do
-    [ "$folder" = $from/ ] || cp -r "$folder" "$share"
-  done
-  find "$share" -name __pycache__ -prune -exec rm -r {} +
+  (
+    cd cluster || exit
+    # Only what is committed, since people leave keys and packages beside the container's recipe.
+    if [ -e ../.git ]; then git ls-files -z; else find . -type f -printf '%P\0'; fi |
+      grep -zvE '^package/|(^|/)(\.gitignore$|__pycache__/)' | xargs -0 cp --parents -t "$share"
+  )
   cp tools/cluster tools/kill-leader "$share/tools"
   cp tools/quickstart "$1/bin/carillon-quickstart"
 }
