@@ -1,0 +1,163 @@
+import Messages
+import Node
+import Testing
+import Units
+
+@testable import Services
+
+@Suite struct FindingsTests {
+  /// Three voters, seen from n1.
+  static var healthy: Facts {
+    var facts = Facts(name: "n1", now: Instant(seconds: 1_000_000))
+    facts.members = ["n1", "n2", "n3"].map {
+      Facts.Member(
+        name: $0, report: Facts.Report(release: "1.0", applied: 50_000, committed: 50_000))
+    }
+    facts.leader = "n2"
+    (facts.machineVersion, facts.knownVersion, facts.zones) = (7, 7, "2025b")
+    facts.workers = [
+      Facts.Worker(
+        name: "n1",
+        isolation: [
+          "memory of the attempt by control group", "processes of the attempt by control group",
+        ]),
+      Facts.Worker(name: "python", isolation: []),
+    ]
+    facts.certificate = Facts.Certificate(end: facts.now + .hours(90 * 24), acceptsPlaintext: false)
+    facts.space = Facts.Space(free: .gibibytes(9), lowMark: .gibibytes(1))
+    var host = HostFacts()
+    host.syncs = [.milliseconds(1), .milliseconds(900), .milliseconds(2)]
+    (host.openFiles, host.fileLimit, host.zones) = (100, 65_536, "2025b")
+    facts.host = host
+    return facts
+  }
+
+  /// Changes the healthy facts, and expects exactly these findings not to be good.
+  private func expect(
+    _ expected: [String], saying words: String = "",
+    sourceLocation: SourceLocation = #_sourceLocation,
+    _ change: (inout Facts) -> Void
+  ) {
+    var facts = FindingsTests.healthy
+    change(&facts)
+    let found = Findings(facts: facts).all.filter { $0.verdict != .good }
+    #expect(
+      found.map { "\($0.node)/\($0.check) \($0.verdict)" } == expected,
+      sourceLocation: sourceLocation)
+    #expect(found.allSatisfy { !$0.remedy.isEmpty }, sourceLocation: sourceLocation)
+    let text = found.map { "\($0.finding) \($0.remedy)" }.joined()
+    #expect(words.isEmpty || text.contains(words), "\(text)", sourceLocation: sourceLocation)
+  }
+
+  @Test func healthyClusterPassesEveryCheck() {
+    expect([]) { _ in }
+    #expect(
+      Set(Findings(facts: FindingsTests.healthy).all.map(\.check)) == [
+        "quorum", "version", "cgroups", "member", "clock", "lag", "sync", "disk", "files",
+        "certificate",
+        "zones",
+      ])
+  }
+
+  @Test func quorum() {
+    expect(["/quorum warning", "n3/member bad"], saying: "bring back n3") {
+      $0.members[2].report = nil
+    }
+    expect(["/quorum warning", "n3/member bad"], saying: "hears nothing") {
+      $0.members[2].isSilent = true
+    }
+    expect(["/quorum bad", "n2/member bad", "n3/member bad"], saying: "writes need 2") {
+      for place in 1...2 { $0.members[place].report = nil }
+    }
+    expect(["n4/member bad"]) { $0.members.append(Facts.Member(name: "n4", isVoter: false)) }
+    expect(["/quorum bad"], saying: "no leader") { $0.leader = nil }
+    expect(["/quorum bad"], saying: "cluster check") { $0.isDisputed = true }
+    expect(["/quorum warning"], saying: "third voter") { $0.members.removeLast() }
+    expect([]) { $0.members.removeLast(2) }
+    expect(["n1/quorum bad"], saying: "no cluster") { $0.members = [] }
+  }
+
+  @Test func clocks() {
+    expect([]) { $0.members[2].report?.clockOffset = .milliseconds(100) }
+    expect(["n3/clock warning"], saying: "101 ms ahead") {
+      $0.members[2].report?.clockOffset = .milliseconds(101)
+    }
+    expect(["n3/clock bad"], saying: "2.0 s behind") {
+      $0.members[2].report?.clockOffset = .seconds(-2)
+    }
+    // The node that measures is the wrong one.
+    expect(["n1/clock bad"], saying: "behind") {
+      for place in 1...2 { $0.members[place].report?.clockOffset = .seconds(2) }
+    }
+    // A slow answer is not a wrong clock.
+    expect([]) {
+      $0.members[2].report?.clockOffset = .milliseconds(900)
+      $0.members[2].report?.clockError = .milliseconds(900)
+    }
+  }
+
+  @Test func lagAndVersions() {
+    expect([]) { $0.members[0].report?.applied = 49_000 }
+    expect(["n1/lag warning"], saying: "1001 entries") { $0.members[0].report?.applied = 48_999 }
+    expect(["n1/lag bad"]) { $0.members[0].report?.applied = 0 }
+    expect(["n1/lag warning"], saying: "40 % of a snapshot") {
+      $0.members[0].report?.applied = 0
+      $0.members[0].snapshotPercent = 40
+    }
+    expect(["/version warning"], saying: "0.9 on n3; 1.0 on n1, n2") {
+      $0.members[2].report?.release = "0.9"
+    }
+    expect(["/version warning"], saying: "machine version 6 is in force") { $0.machineVersion = 6 }
+  }
+
+  @Test func machine() {
+    expect(["n1/sync warning"]) { $0.host?.syncs = [.milliseconds(21)] }
+    expect(["n1/sync bad"]) { $0.host?.syncs = [.milliseconds(251)] }
+    expect(["n1/sync bad"], saying: "Input/output") { $0.host?.syncError = "Input/output error" }
+    expect(["n1/sync bad"], saying: "does not finish") { $0.host = nil }
+    expect(["n1/disk warning"]) { $0.space.free = .mebibytes(2_047) }
+    expect(["n1/disk bad"]) { $0.space.level = .low }
+    expect(["n1/disk bad"]) { $0.space.level = .critical }
+    expect(["n1/files warning"], saying: "leaves 640") { $0.host?.fileLimit = 1_024 }
+    expect(["n1/files bad"]) { $0.host?.openFiles = 60_000 }
+    expect(["n1/zones warning"], saying: "upgrade tzdata there") { $0.host?.zones = "2024a" }
+    expect(["n1/zones warning"], saying: "zones update") { $0.host?.zones = "2026a" }
+    expect(["n1/zones warning"], saying: "install tzdata") { $0.host?.zones = nil }
+    expect(["n1/zones warning"], saying: "UTC only") { $0.zones = nil }
+    expect(["/cgroups warning"], saying: "on n1:") { $0.workers[0].isolation.removeLast() }
+  }
+
+  @Test func certificates() {
+    let now = FindingsTests.healthy.now
+    expect(["n1/certificate warning"], saying: "in 30 days") {
+      $0.certificate.end = now + .hours(720)
+    }
+    expect(["n1/certificate bad"], saying: "cert renew") { $0.certificate.end = now + .hours(168) }
+    expect(["n1/certificate bad"], saying: "ended on") { $0.certificate.end = now }
+    expect(["n1/certificate warning"], saying: "no key") { $0.certificate.problem = "no key" }
+    expect(["n1/certificate warning"], saying: "chmod") { $0.certificate.warnings = ["chmod"] }
+    expect(["n1/certificate warning"]) { $0.certificate.acceptsPlaintext = true }
+    expect([]) { $0.certificate = Facts.Certificate() }
+    expect(["n1/certificate warning"]) { $0.certificate = Facts.Certificate(isLoopback: false) }
+  }
+}
+
+@Suite struct LogLevelRequestTests {
+  @Test(
+    arguments: [
+      ("debug", "", nil, "4 parts for 3600s"), ("trace", "worker", 5, "1 parts for 5s"),
+      ("", "", nil, "level: '' is not one of trace, debug, info"),
+      ("debug", "raft", nil, "label: 'raft' is not one of node, worker, gateway, daemon"),
+      ("debug", "", -1, "expires_after: a change lasts for up to 7 days"),
+      ("debug", "", 604_801, "expires_after: a change lasts for up to 7 days"),
+    ] as [(String, String, Int64?, String)])
+  func everyChangeIsBounded(_ level: String, _ label: String, _ seconds: Int64?, _ expected: String)
+  {
+    let request = SetLogLevelRequest(
+      level: level, label: label, expiresAfter: seconds.map { .seconds($0) })
+    do throws(Failure) {
+      let change = try LogLevelChanges.change(request)
+      #expect("\(change.parts.count) parts for \(change.span)" == expected)
+    } catch { #expect(error.message.hasPrefix(expected)) }
+  }
+}
