@@ -1,6 +1,7 @@
 import ArgumentParser
 import FaultLab
 import Glibc
+import Units
 
 /// The namespaces in which the process runs, and the owner of its ledger. Set before anything else.
 struct RunContext: Sendable {
@@ -24,6 +25,7 @@ struct Failover: AsyncParsableCommand {
       missing, 71 a program such as ip or mount failed, 73 a file or directory cannot be created, 77 root
       is needed.
       """,
+    version: Release.version,
     subcommands: [RunCommand.self, ListCommand.self, CleanCommand.self, WatchCommand.self])
 
   static func start(_ context: RunContext) async {
@@ -63,7 +65,7 @@ struct RunCommand: ParsableCommand {
 
   @Argument(help: "Names in --scenarios, or paths of scenario files.") var scenario: [String]
   @Option(help: ArgumentHelp("The folder of scenario files.", valueName: "directory"))
-  var scenarios = "cluster/scenarios"
+  var scenarios = Layout.current.scenarios
   @Option(help: "How often to run the steps (default: as the scenario says).") var tries: Int?
   @Option(help: "The seed of all random choices.") var seed: UInt64 = 1
   @Option(name: .shortAndLong, help: "table, or json: one object per line.")
@@ -73,7 +75,7 @@ struct RunCommand: ParsableCommand {
   @Option(help: ArgumentHelp("Write the history as JSON lines.", valueName: "file"))
   var history: String?
   @Option(help: ArgumentHelp("The directory of clusterd.", valueName: "directory"))
-  var bin = ".build/release"
+  var bin = Layout.current.programs
   @Option(
     help: ArgumentHelp("The directory of the build to upgrade to.", valueName: "directory"))
   var nextBin: String?
@@ -145,7 +147,7 @@ struct ListCommand: ParsableCommand {
     commandName: "list", abstract: "List the scenarios with their descriptions.")
 
   @Option(help: ArgumentHelp("The folder of scenario files.", valueName: "directory"))
-  var scenarios = "cluster/scenarios"
+  var scenarios = Layout.current.scenarios
 
   func run() throws {
     let found = Session.scenarios(in: scenarios)

@@ -134,10 +134,10 @@ final class Lab {
         .unavailable,
         "\(scenario.path), line \(line): there is no libfaketime: tools/setup --faults installs it")
     }
-    for name in ["clusterd"] + (usesSlowDisk ? ["libSlowDisk.so"] : []) {
-      let path = System.absolute(options.programs) + "/" + name
+    let library = usesSlowDisk ? [Layout.slowDisk(beside: options.programs)] : []
+    for path in [System.absolute(options.programs) + "/clusterd"] + library {
       guard System.exists(path) else {
-        throw LabError(.unavailable, "there is no \(path); build it: swift build -c release")
+        throw LabError(.unavailable, "there is no \(path); tools/build makes it")
       }
     }
     if let next = options.nextPrograms, !System.exists(Lab.node(in: next)) {
@@ -212,7 +212,7 @@ final class Lab {
       environment["DONT_FAKE_MONOTONIC"] = "1"
     }
     if usesSlowDisk {
-      preloads.append(System.absolute(options.programs) + "/libSlowDisk.so")
+      preloads.append(Layout.slowDisk(beside: options.programs))
       environment["CARILLON_SLOW_DISK"] = diskFaultFile(place)
     }
     if !preloads.isEmpty { environment["LD_PRELOAD"] = preloads.joined(separator: ":") }
