@@ -109,6 +109,7 @@ public final class ClientConnection {
     // 0 selects the system's default.
     let userTimeout = options.tcpUserTimeout.microseconds / 1_000
     ClientBootstrap(group: turn.eventLoop)
+      .resolver(HostResolver(address, on: turn.eventLoop))
       .connectTimeout(.microseconds(max(options.connectTimeout.microseconds, 1)))
       .channelOption(.tcpOption(.tcp_nodelay), value: 1)
       .channelOption(
@@ -131,8 +132,10 @@ public final class ClientConnection {
   }
 
   static func text(_ error: any Error) -> String {
-    if let error = error as? NIOConnectionError, let first = error.connectionErrors.first {
-      return text(first.error)
+    if let error = error as? NIOConnectionError,
+      let first = error.connectionErrors.first?.error ?? error.dnsAError
+    {
+      return text(first)
     }
     guard let error = error as? IOError, let message = unsafe strerror(error.errnoCode) else {
       return "\(error)"

@@ -19,6 +19,7 @@ public enum TLSProbe {
       promise.fail(CertificateProblem("\(address) did not answer within \(limit)"))
     }
     ClientBootstrap(group: loop)
+      .resolver(HostResolver(address, on: loop))
       .connectTimeout(.microseconds(max(limit.microseconds, 1)))
       .channelInitializer { channel in
         // Whatever ends first, the other ends with it.
