@@ -25,11 +25,13 @@ struct MessageError: Error {
   var what: String
   var reason: Reason = .fieldInvalid
 
+  @inline(never)
   func inside(_ field: StaticString, at place: Int? = nil) -> MessageError {
     let head = place.map { "\(field)[\($0)]" } ?? "\(field)"
     return MessageError(path: path.isEmpty ? head : "\(head).\(path)", what: what, reason: reason)
   }
 
+  @inline(never)
   func failure(in type: String) -> Failure {
     switch reason {
     case .fieldInvalid: .field(path, .fieldInvalid, what)
@@ -41,6 +43,9 @@ struct MessageError: Error {
 }
 
 /// Converts bytes to values and back, through protobuf-c's structs in this thread's arena.
+///
+/// What does not depend on a message's type is neither generic nor inlined, here and in `Reading`,
+/// `Writing` and `JSONWriter`: the compiler would optimize a copy for each of 400 types.
 public enum Codec {
   /// The deepest nesting of messages, including the outermost one.
   public static let depthLimit = 100
@@ -52,54 +57,60 @@ public enum Codec {
   /// of hundreds of bytes.
   static let arenaPerByte = 16
 
+  @inline(__always)
   static func decoded<Message: Carried>(
     _ bytes: ArraySlice<UInt8>, as type: Message.Type
   ) throws(Failure) -> Message {
     do {
-      return try unsafe bytes.withUnsafeBufferPointer {
-        (buffer) throws(MessageError) -> Message in
-        try unsafe unpacked(buffer)
-      }
+      let carrier = try unsafe unpacked(bytes, Message.descriptor, mayNest: Message.mayNest)
+      defer { carillon_arena_end() }
+      return try unsafe Message(carrier: carrier.assumingMemoryBound(to: Message.Carrier.self))
     } catch {
       throw error.failure(in: Message.typeName)
     }
   }
 
-  private static func unpacked<Message: Carried>(
-    _ buffer: UnsafeBufferPointer<UInt8>
-  ) throws(MessageError) -> Message {
-    guard UInt64(buffer.count) <= sizeLimit.rawValue else {
+  /// Begins the arena and unpacks into it. The caller ends the arena, unless this throws. The result
+  /// does not point into `bytes`: protobuf-c copies.
+  @inline(never)
+  private static func unpacked(
+    _ bytes: ArraySlice<UInt8>, _ descriptor: UnsafePointer<ProtobufCMessageDescriptor>,
+    mayNest: Bool
+  ) throws(MessageError) -> UnsafeRawPointer {
+    guard UInt64(bytes.count) <= sizeLimit.rawValue else {
       throw MessageError(
-        path: "", what: "\(buffer.count) bytes, at most \(sizeLimit.rawValue) are allowed",
+        path: "", what: "\(bytes.count) bytes, at most \(sizeLimit.rawValue) are allowed",
         reason: .messageMalformed)
     }
-    // protobuf-c does not limit its recursion.
-    if Message.mayNest {
-      try unsafe MessageScanner.check(buffer, Message.descriptor)
-    }
-    carillon_arena_begin(arenaBaseSize + arenaPerByte * buffer.count)
-    defer { carillon_arena_end() }
-    guard
-      let message = unsafe protobuf_c_message_unpack(
-        Message.descriptor, carillon_arena_allocator(), buffer.count, buffer.baseAddress)
-    else {
-      try unsafe MessageScanner.check(buffer, Message.descriptor)
+    return try unsafe bytes.withUnsafeBufferPointer { (buffer) throws(MessageError) in
+      // protobuf-c does not limit its recursion.
+      if mayNest { try unsafe MessageScanner.check(buffer, descriptor) }
+      carillon_arena_begin(arenaBaseSize + arenaPerByte * buffer.count)
+      if let message = unsafe protobuf_c_message_unpack(
+        descriptor, carillon_arena_allocator(), buffer.count, buffer.baseAddress)
+      {
+        return unsafe UnsafeRawPointer(message)
+      }
+      defer { carillon_arena_end() }
+      try unsafe MessageScanner.check(buffer, descriptor)
       let what =
         carillon_arena_is_over_budget() != 0
         ? "\(buffer.count) bytes hold more messages than are taken at once"
         : "no valid protobuf"
       throw MessageError(path: "", what: what, reason: .messageMalformed)
     }
-    return try unsafe Message(
-      carrier: UnsafeRawPointer(message).assumingMemoryBound(to: Message.Carrier.self))
   }
 
+  @inline(__always)
   static func encoded<Message: Carried>(_ message: Message) -> Bytes {
     carillon_arena_begin(Int.max)
     defer { carillon_arena_end() }
-    let carrier: UnsafeMutablePointer<Message.Carrier> = unsafe Writing.allocate(1)
-    unsafe message.fill(carrier)
-    let base = unsafe UnsafeRawPointer(carrier).assumingMemoryBound(to: ProtobufCMessage.self)
+    return unsafe packed(Writing.message(message))
+  }
+
+  @inline(never)
+  private static func packed(_ carrier: UnsafeRawPointer) -> Bytes {
+    let base = unsafe carrier.assumingMemoryBound(to: ProtobufCMessage.self)
     let size = unsafe protobuf_c_message_get_packed_size(base)
     guard size > 0 else { return [] }
     return unsafe Bytes(unsafeUninitializedCapacity: size) { buffer, count in

@@ -16,12 +16,14 @@ public struct JSONWriter: Sendable {
   public mutating func beginArray() { open(UInt8(ascii: "[")) }
   public mutating func endArray() { close(UInt8(ascii: "]")) }
 
+  @inline(never)
   private mutating func open(_ bracket: UInt8) {
     separate()
     bytes.append(bracket)
     needsComma = false
   }
 
+  @inline(never)
   private mutating func close(_ bracket: UInt8) {
     bytes.append(bracket)
     needsComma = true
@@ -153,38 +155,70 @@ public struct JSONWriter: Sendable {
 
 /// Functions for generated code. `field` omits a default value, `present` does not.
 extension JSONWriter {
-  mutating func field(_ key: String, _ value: String) { if !value.isEmpty { present(key, value) } }
-  mutating func field(_ key: String, _ value: Bool) { if value { present(key, value) } }
-  mutating func field(_ key: String, _ value: Bytes) { if !value.isEmpty { present(key, value) } }
-  mutating func field(_ key: String, _ value: Int32) { if value != 0 { present(key, value) } }
-  mutating func field(_ key: String, _ value: UInt32) { if value != 0 { present(key, value) } }
-  mutating func field(_ key: String, _ value: Int64) { if value != 0 { present(key, value) } }
-  mutating func field(_ key: String, _ value: UInt64) { if value != 0 { present(key, value) } }
+  @inline(never) mutating func field(_ key: String, _ value: String) {
+    if !value.isEmpty { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: Bool) {
+    if value { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: Bytes) {
+    if !value.isEmpty { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: Int32) {
+    if value != 0 { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: UInt32) {
+    if value != 0 { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: Int64) {
+    if value != 0 { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: UInt64) {
+    if value != 0 { present(key, value) }
+  }
 
-  mutating func field(_ key: String, _ value: Instant?) { if let value { present(key, value) } }
-  mutating func field(_ key: String, _ value: Timeout?) { if let value { present(key, value) } }
+  @inline(never) mutating func field(_ key: String, _ value: Instant?) {
+    if let value { present(key, value) }
+  }
+  @inline(never) mutating func field(_ key: String, _ value: Timeout?) {
+    if let value { present(key, value) }
+  }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func field<Value: WireEnum>(_ key: String, _ value: Value) {
     if value.rawValue != 0 { present(key, value) }
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func field<Message: WireMessage>(_ key: String, _ message: Message?) {
     if let message { present(key, message) }
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func field<Message: WireMessage>(_ key: String, _ messages: [Message]) {
     list(key, messages) { $0.value($1) }
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func field<Value: WireEnum>(_ key: String, _ values: [Value]) {
     list(key, values) { $0.value($1) }
   }
 
-  mutating func field(_ key: String, _ values: [String]) { list(key, values) { $0.value($1) } }
-  mutating func field(_ key: String, _ values: [Bytes]) { list(key, values) { $0.value($1) } }
-  mutating func field(_ key: String, _ values: [Int32]) { list(key, values) { $0.value($1) } }
-  mutating func field(_ key: String, _ values: [UInt64]) { list(key, values) { $0.value($1) } }
-  mutating func field(_ key: String, _ values: [Instant]) { list(key, values) { $0.value($1) } }
+  @inline(never) mutating func field(_ key: String, _ values: [String]) {
+    list(key, values) { $0.value($1) }
+  }
+  @inline(never) mutating func field(_ key: String, _ values: [Bytes]) {
+    list(key, values) { $0.value($1) }
+  }
+  @inline(never) mutating func field(_ key: String, _ values: [Int32]) {
+    list(key, values) { $0.value($1) }
+  }
+  @inline(never) mutating func field(_ key: String, _ values: [UInt64]) {
+    list(key, values) { $0.value($1) }
+  }
+  @inline(never) mutating func field(_ key: String, _ values: [Instant]) {
+    list(key, values) { $0.value($1) }
+  }
 
   private mutating func list<Element>(
     _ key: String, _ elements: [Element], _ write: (inout JSONWriter, Element) -> Void
@@ -196,7 +230,7 @@ extension JSONWriter {
     endArray()
   }
 
-  mutating func field(_ key: String, labels: [Label]) {
+  @inline(never) mutating func field(_ key: String, labels: [Label]) {
     if labels.isEmpty { return }
     self.key(key)
     beginObject()
@@ -208,7 +242,7 @@ extension JSONWriter {
   }
 
   /// As proto3 JSON writes a FieldMask: paths in lowerCamelCase, separated by commas.
-  mutating func field(_ key: String, mask: [String]) {
+  @inline(never) mutating func field(_ key: String, mask: [String]) {
     if mask.isEmpty { return }
     present(key, mask.map(JSONWriter.lowerCamel).joined(separator: ","))
   }
@@ -229,7 +263,7 @@ extension JSONWriter {
   }
 
   /// Writes the bytes as JSON if `contentType` says so and they are valid, else as base64.
-  mutating func field(_ key: String, json blob: Bytes, contentType: String) {
+  @inline(never) mutating func field(_ key: String, json blob: Bytes, contentType: String) {
     if blob.isEmpty { return }
     let isJSON = contentType.isEmpty || contentType == "application/json"
     guard isJSON, (try? JSON.validate(blob)) != nil else { return present(key, blob) }
@@ -237,46 +271,48 @@ extension JSONWriter {
     json(blob)
   }
 
-  mutating func present(_ key: String, _ text: String) {
+  @inline(never) mutating func present(_ key: String, _ text: String) {
     self.key(key)
     value(text)
   }
-  mutating func present(_ key: String, _ flag: Bool) {
+  @inline(never) mutating func present(_ key: String, _ flag: Bool) {
     self.key(key)
     value(flag)
   }
-  mutating func present(_ key: String, _ blob: Bytes) {
+  @inline(never) mutating func present(_ key: String, _ blob: Bytes) {
     self.key(key)
     value(blob)
   }
-  mutating func present(_ key: String, _ number: Int32) {
+  @inline(never) mutating func present(_ key: String, _ number: Int32) {
     self.key(key)
     value(number)
   }
-  mutating func present(_ key: String, _ number: UInt32) {
+  @inline(never) mutating func present(_ key: String, _ number: UInt32) {
     self.key(key)
     value(number)
   }
-  mutating func present(_ key: String, _ number: Int64) {
+  @inline(never) mutating func present(_ key: String, _ number: Int64) {
     self.key(key)
     value(number)
   }
-  mutating func present(_ key: String, _ number: UInt64) {
+  @inline(never) mutating func present(_ key: String, _ number: UInt64) {
     self.key(key)
     value(number)
   }
-  mutating func present(_ key: String, _ instant: Instant) {
+  @inline(never) mutating func present(_ key: String, _ instant: Instant) {
     self.key(key)
     value(instant)
   }
-  mutating func present(_ key: String, _ timeout: Timeout) {
+  @inline(never) mutating func present(_ key: String, _ timeout: Timeout) {
     self.key(key)
     value(timeout)
   }
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func present<Value: WireEnum>(_ key: String, _ value: Value) {
     self.key(key)
     self.value(value)
   }
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   mutating func present<Message: WireMessage>(_ key: String, _ message: Message) {
     self.key(key)
     value(message)

@@ -5,17 +5,11 @@ internal import Units
 /// Converts protobuf-c's members to Swift values. The pointers lead into a struct in the arena and
 /// are valid until the codec's call ends, so nothing here stores one.
 enum Reading {
-  @inline(__always)
+  @inline(never)
   static func text(_ data: ProtobufCBinaryData, _ field: StaticString) throws(MessageError)
     -> String
   {
     if unsafe data.len == 0 { return "" }
-    return try unsafe nonemptyText(data, field)
-  }
-
-  private static func nonemptyText(
-    _ data: ProtobufCBinaryData, _ field: StaticString
-  ) throws(MessageError) -> String {
     switch unsafe carillon_text_check(data.data, data.len) {
     case CARILLON_TEXT_GOOD:
       // The text was checked above, so decoding repairs nothing.
@@ -28,7 +22,7 @@ enum Reading {
     }
   }
 
-  @inline(__always)
+  @inline(never)
   static func bytes(_ data: ProtobufCBinaryData) -> Bytes {
     if unsafe data.len == 0 { return [] }
     return unsafe Bytes(unsafeUninitializedCapacity: data.len) { buffer, count in
@@ -68,6 +62,7 @@ enum Reading {
     return messages
   }
 
+  @inline(never)
   static func texts(
     _ count: Int, _ data: UnsafeMutablePointer<ProtobufCBinaryData>?, _ field: StaticString
   ) throws(MessageError) -> [String] {
@@ -84,6 +79,7 @@ enum Reading {
     return texts
   }
 
+  @inline(never)
   static func blobs(
     _ count: Int, _ data: UnsafeMutablePointer<ProtobufCBinaryData>?, _ field: StaticString
   ) throws(MessageError) -> [Bytes] {
@@ -107,6 +103,7 @@ enum Reading {
     return values
   }
 
+  @inline(never)
   static func instants(
     _ count: Int,
     _ times: UnsafeMutablePointer<UnsafeMutablePointer<Google__Protobuf__Timestamp>?>?,
@@ -125,7 +122,7 @@ enum Reading {
   }
 
   /// Accepts 0001-01-01 to 9999-12-31. Anything finer than a microsecond is cut off.
-  @inline(__always)
+  @inline(never)
   static func instant(
     _ time: UnsafeMutablePointer<Google__Protobuf__Timestamp>?, _ field: StaticString
   ) throws(MessageError) -> Instant? {
@@ -141,7 +138,7 @@ enum Reading {
   }
 
   /// Accepts up to 10,000 years in either direction. Anything finer than a microsecond is cut off.
-  @inline(__always)
+  @inline(never)
   static func timeout(
     _ span: UnsafeMutablePointer<Google__Protobuf__Duration>?, _ field: StaticString
   ) throws(MessageError) -> Timeout? {
@@ -159,6 +156,7 @@ enum Reading {
     return Timeout(microseconds: seconds * 1_000_000 + Int64(nanos) / 1_000)
   }
 
+  @inline(never)
   static func mask(
     _ mask: UnsafeMutablePointer<Google__Protobuf__FieldMask>?, _ field: StaticString
   ) throws(MessageError) -> [String] {

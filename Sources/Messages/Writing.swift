@@ -12,11 +12,13 @@ enum Writing {
     return unsafe memory.assumingMemoryBound(to: Value.self)
   }
 
+  @inline(never)
   static func bytes(_ text: String) -> ProtobufCBinaryData {
     var text = text
     return text.withUTF8 { unsafe copy($0) }
   }
 
+  @inline(never)
   static func bytes(_ bytes: Bytes) -> ProtobufCBinaryData {
     unsafe bytes.withUnsafeBufferPointer { unsafe copy($0) }
   }
@@ -31,12 +33,14 @@ enum Writing {
     return unsafe ProtobufCBinaryData(len: buffer.count, data: memory)
   }
 
+  @inline(never)
   static func all(_ texts: [String]) -> UnsafeMutablePointer<ProtobufCBinaryData> {
     let memory: UnsafeMutablePointer<ProtobufCBinaryData> = unsafe allocate(texts.count)
     for place in texts.indices { unsafe memory[place] = bytes(texts[place]) }
     return unsafe memory
   }
 
+  @inline(never)
   static func all(_ blobs: [Bytes]) -> UnsafeMutablePointer<ProtobufCBinaryData> {
     let memory: UnsafeMutablePointer<ProtobufCBinaryData> = unsafe allocate(blobs.count)
     for place in blobs.indices { unsafe memory[place] = bytes(blobs[place]) }
@@ -77,6 +81,7 @@ enum Writing {
   }
 
   /// A time outside the range of a Timestamp becomes the nearest one inside it.
+  @inline(never)
   static func instant(_ instant: Instant) -> UnsafeMutablePointer<Google__Protobuf__Timestamp> {
     let time: UnsafeMutablePointer<Google__Protobuf__Timestamp> = unsafe allocate(1)
     unsafe google__protobuf__timestamp__init(time)
@@ -90,6 +95,7 @@ enum Writing {
     return unsafe time
   }
 
+  @inline(never)
   static func instants(
     _ instants: [Instant]
   ) -> UnsafeMutablePointer<UnsafeMutablePointer<Google__Protobuf__Timestamp>?> {
@@ -100,6 +106,7 @@ enum Writing {
   }
 
   /// A span outside the range of a Duration becomes the nearest one inside it.
+  @inline(never)
   static func timeout(_ timeout: Timeout) -> UnsafeMutablePointer<Google__Protobuf__Duration> {
     let span: UnsafeMutablePointer<Google__Protobuf__Duration> = unsafe allocate(1)
     unsafe google__protobuf__duration__init(span)
@@ -111,6 +118,7 @@ enum Writing {
     return unsafe span
   }
 
+  @inline(never)
   static func mask(_ paths: [String]) -> UnsafeMutablePointer<Google__Protobuf__FieldMask> {
     let mask: UnsafeMutablePointer<Google__Protobuf__FieldMask> = unsafe allocate(1)
     unsafe google__protobuf__field_mask__init(mask)

@@ -361,6 +361,7 @@ class Generator:
             lines += self.read(field, spelled, f"self.{label} = ", "")
         used = bool(lines)
         return [
+            "@inline(never)",
             f"init(carrier {'c' if used else '_'}: UnsafePointer<Carrier>) throws(MessageError) {{",
             "  self.init()",
             *indented(lines),
@@ -484,7 +485,8 @@ class Generator:
                 )
             else:
                 lines += self.write(field, spelled, label)
-        return ["func fill(_ c: UnsafeMutablePointer<Carrier>) {"] + indented(lines) + ["}"]
+        head = ["@inline(never)", "func fill(_ c: UnsafeMutablePointer<Carrier>) {"]
+        return head + indented(lines) + ["}"]
 
     def write(self, field, spelled, value):
         member = f"c.pointee.{spelled}"

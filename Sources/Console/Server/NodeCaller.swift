@@ -5,6 +5,8 @@ import Messages
 import Units
 
 /// Calls the node in a visitor's name.
+///
+/// Its calls are not specialized: a copy for each method took a tenth of this module's code.
 struct NodeCaller: Sendable {
   let access: NodeAccess
   var token: AccessToken?
@@ -24,6 +26,7 @@ struct NodeCaller: Sendable {
     return options
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func read<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer
   {
@@ -34,6 +37,7 @@ struct NodeCaller: Sendable {
   /// - Parameter form: identifies the form that was sent. The same form with the same content is
   ///   carried out once, however often it arrives.
   /// - Parameter isDrawn: whether the request has a random part. A repeat of its form is then refused.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Answer: WireMessage>(
     _ method: Messages.Method, _ request: some WireMessage, form: String = "", isDrawn: Bool = false
   ) async throws -> Answer {

@@ -51,6 +51,7 @@ struct Visit: Sendable {
     return identity.principal + " " + identity.bindings.map(\.json).joined()
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func read<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer
   {
@@ -59,6 +60,7 @@ struct Visit: Sendable {
 
   /// For the lesser parts of a page: nil if the record is gone, the visitor may not see it, or the
   /// cluster does not serve the method yet.
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func readIfServed<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer?
   {
@@ -71,6 +73,7 @@ struct Visit: Sendable {
     }
   }
 
+  @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer
   {

@@ -506,6 +506,7 @@ extension Token: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -527,6 +528,7 @@ extension Token: @unsafe Carried {
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__token__init(c)
     if !name.isEmpty {
@@ -614,6 +616,7 @@ extension CreateTokenRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.token != nil {
@@ -627,6 +630,7 @@ extension CreateTokenRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_token_request__init(c)
     if let token {
@@ -672,6 +676,7 @@ extension CreateTokenResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.token != nil {
@@ -683,6 +688,7 @@ extension CreateTokenResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_token_response__init(c)
     if let token {
@@ -723,6 +729,7 @@ extension ListTokensRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -731,6 +738,7 @@ extension ListTokensRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_tokens_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -773,6 +781,7 @@ extension ListTokensResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_tokens > 0 {
@@ -781,6 +790,7 @@ extension ListTokensResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_tokens_response__init(c)
     if !tokens.isEmpty {
@@ -818,6 +828,7 @@ extension RotateTokenRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.token.len > 0 { self.token = try unsafe Reading.text(c.pointee.token, "token") }
@@ -826,6 +837,7 @@ extension RotateTokenRequest: @unsafe Carried {
     if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__rotate_token_request__init(c)
     if !token.isEmpty {
@@ -869,12 +881,14 @@ extension RevokeTokenRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.token.len > 0 { self.token = try unsafe Reading.text(c.pointee.token, "token") }
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__revoke_token_request__init(c)
     if !token.isEmpty {
@@ -911,6 +925,7 @@ extension Binding: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -938,6 +953,7 @@ extension Binding: @unsafe Carried {
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__binding__init(c)
     if !name.isEmpty {
@@ -1022,6 +1038,7 @@ extension Binding.Quota: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.callsPerSecond = unsafe c.pointee.calls_per_second
@@ -1029,6 +1046,7 @@ extension Binding.Quota: @unsafe Carried {
     self.bytesPerSecond = unsafe c.pointee.bytes_per_second
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__binding__quota__init(c)
     unsafe c.pointee.calls_per_second = callsPerSecond
@@ -1063,6 +1081,7 @@ extension CreateBindingRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.binding != nil {
@@ -1071,6 +1090,7 @@ extension CreateBindingRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_binding_request__init(c)
     if let binding {
@@ -1105,6 +1125,7 @@ extension ListBindingsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1113,6 +1134,7 @@ extension ListBindingsRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_bindings_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1155,6 +1177,7 @@ extension ListBindingsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_bindings > 0 {
@@ -1163,6 +1186,7 @@ extension ListBindingsResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_bindings_response__init(c)
     if !bindings.isEmpty {
@@ -1200,12 +1224,14 @@ extension DeleteBindingRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.binding.len > 0 { self.binding = try unsafe Reading.text(c.pointee.binding, "binding") }
     self.expectedVersion = unsafe c.pointee.expected_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_binding_request__init(c)
     if !binding.isEmpty {
@@ -1240,12 +1266,14 @@ extension SignInRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.secret_hash.len > 0 { self.secretHash = unsafe Reading.bytes(c.pointee.secret_hash) }
     self.ticket = unsafe c.pointee.ticket != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__sign_in_request__init(c)
     if !secretHash.isEmpty {
@@ -1279,10 +1307,12 @@ extension SignOutRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__sign_out_request__init(c)
   }
@@ -1311,10 +1341,12 @@ extension WhoAmIRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__who_am_irequest__init(c)
   }
@@ -1343,6 +1375,7 @@ extension WhoAmIResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
@@ -1355,6 +1388,7 @@ extension WhoAmIResponse: @unsafe Carried {
     self.accessEnabled = unsafe c.pointee.access_enabled != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__who_am_iresponse__init(c)
     if !principal.isEmpty {
@@ -1404,6 +1438,7 @@ extension EnableAccessRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
@@ -1411,6 +1446,7 @@ extension EnableAccessRequest: @unsafe Carried {
     if unsafe c.pointee.lifetime != nil { self.lifetime = try unsafe Reading.timeout(c.pointee.lifetime, "lifetime") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enable_access_request__init(c)
     if !principal.isEmpty {
@@ -1450,10 +1486,12 @@ extension DisableAccessRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__disable_access_request__init(c)
   }
@@ -1482,6 +1520,7 @@ extension AccessStatus: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.enabled = unsafe c.pointee.enabled != 0
@@ -1490,6 +1529,7 @@ extension AccessStatus: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__access_status__init(c)
     unsafe c.pointee.enabled = enabled ? 1 : 0
@@ -1524,6 +1564,7 @@ extension CheckAccessRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.method.len > 0 { self.method = try unsafe Reading.text(c.pointee.method, "method") }
@@ -1531,6 +1572,7 @@ extension CheckAccessRequest: @unsafe Carried {
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_access_request__init(c)
     if !method.isEmpty {
@@ -1571,6 +1613,7 @@ extension CheckAccessResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.allowed = unsafe c.pointee.allowed != 0
@@ -1579,6 +1622,7 @@ extension CheckAccessResponse: @unsafe Carried {
     self.accessEnabled = unsafe c.pointee.access_enabled != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_access_response__init(c)
     unsafe c.pointee.allowed = allowed ? 1 : 0
@@ -1619,10 +1663,12 @@ extension GetAccessReportRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_access_report_request__init(c)
   }
@@ -1651,6 +1697,7 @@ extension AccessReport: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.enabled = unsafe c.pointee.enabled != 0
@@ -1668,6 +1715,7 @@ extension AccessReport: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__access_report__init(c)
     unsafe c.pointee.enabled = enabled ? 1 : 0
@@ -1718,6 +1766,7 @@ extension AccessReport.Caller: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.principal.len > 0 { self.principal = try unsafe Reading.text(c.pointee.principal, "principal") }
@@ -1729,6 +1778,7 @@ extension AccessReport.Caller: @unsafe Carried {
     self.openStreams = unsafe c.pointee.open_streams
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__access_report__caller__init(c)
     if !principal.isEmpty {
@@ -1774,6 +1824,7 @@ extension AccessReport.Session: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.worker.len > 0 { self.worker = try unsafe Reading.text(c.pointee.worker, "worker") }
@@ -1781,6 +1832,7 @@ extension AccessReport.Session: @unsafe Carried {
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__access_report__session__init(c)
     if !worker.isEmpty {
@@ -1821,6 +1873,7 @@ extension AuditEvent: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -1835,6 +1888,7 @@ extension AuditEvent: @unsafe Carried {
     self.count = unsafe c.pointee.count
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__audit_event__init(c)
     if !id.isEmpty {
@@ -1899,6 +1953,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1907,6 +1962,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_audit_events_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1949,6 +2005,7 @@ extension ListAuditEventsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_events > 0 {
@@ -1960,6 +2017,7 @@ extension ListAuditEventsResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_audit_events_response__init(c)
     if !events.isEmpty {

@@ -707,6 +707,7 @@ extension ClusterMember: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -753,6 +754,7 @@ extension ClusterMember: @unsafe Carried {
     if unsafe c.pointee.console_url.len > 0 { self.consoleUrl = try unsafe Reading.text(c.pointee.console_url, "console_url") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__cluster_member__init(c)
     if !name.isEmpty {
@@ -888,11 +890,13 @@ extension GetStatusRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.local = unsafe c.pointee.local != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_status_request__init(c)
     unsafe c.pointee.local = local ? 1 : 0
@@ -923,6 +927,7 @@ extension ClusterStatus: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.cluster.len > 0 { self.cluster = try unsafe Reading.text(c.pointee.cluster, "cluster") }
@@ -963,6 +968,7 @@ extension ClusterStatus: @unsafe Carried {
     self.events = unsafe c.pointee.events
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__cluster_status__init(c)
     if !cluster.isEmpty {
@@ -1074,10 +1080,12 @@ extension ListMembersRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_members_request__init(c)
   }
@@ -1106,6 +1114,7 @@ extension ListMembersResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_members > 0 {
@@ -1115,6 +1124,7 @@ extension ListMembersResponse: @unsafe Carried {
     self.joint = unsafe c.pointee.joint != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_members_response__init(c)
     if !members.isEmpty {
@@ -1152,6 +1162,7 @@ extension AddMemberRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.address.len > 0 { self.address = try unsafe Reading.text(c.pointee.address, "address") }
@@ -1161,6 +1172,7 @@ extension AddMemberRequest: @unsafe Carried {
     self.expectedConfigurationIndex = unsafe c.pointee.expected_configuration_index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__add_member_request__init(c)
     if !address.isEmpty {
@@ -1203,6 +1215,7 @@ extension PromoteMemberRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.member.len > 0 { self.member = try unsafe Reading.text(c.pointee.member, "member") }
@@ -1210,6 +1223,7 @@ extension PromoteMemberRequest: @unsafe Carried {
     self.expectedConfigurationIndex = unsafe c.pointee.expected_configuration_index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__promote_member_request__init(c)
     if !member.isEmpty {
@@ -1246,6 +1260,7 @@ extension RemoveMemberRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.member.len > 0 { self.member = try unsafe Reading.text(c.pointee.member, "member") }
@@ -1253,6 +1268,7 @@ extension RemoveMemberRequest: @unsafe Carried {
     self.expectedConfigurationIndex = unsafe c.pointee.expected_configuration_index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__remove_member_request__init(c)
     if !member.isEmpty {
@@ -1289,6 +1305,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.member.len > 0 { self.member = try unsafe Reading.text(c.pointee.member, "member") }
@@ -1298,6 +1315,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
     self.expectedConfigurationIndex = unsafe c.pointee.expected_configuration_index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__replace_member_request__init(c)
     if !member.isEmpty {
@@ -1342,6 +1360,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.step = ReplaceMemberResponse.Step(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.step.rawValue))
@@ -1351,6 +1370,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
     self.configurationIndex = unsafe c.pointee.configuration_index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__replace_member_response__init(c)
     unsafe c.pointee.step = .init(rawValue: .init(truncatingIfNeeded: step.rawValue))
@@ -1387,11 +1407,13 @@ extension TransferLeadershipRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.member.len > 0 { self.member = try unsafe Reading.text(c.pointee.member, "member") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__transfer_leadership_request__init(c)
     if !member.isEmpty {
@@ -1424,6 +1446,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.leader.len > 0 { self.leader = try unsafe Reading.text(c.pointee.leader, "leader") }
@@ -1431,6 +1454,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
     if unsafe c.pointee.took != nil { self.took = try unsafe Reading.timeout(c.pointee.took, "took") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__transfer_leadership_response__init(c)
     if !leader.isEmpty {
@@ -1469,11 +1493,13 @@ extension CheckConsistencyRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.full = unsafe c.pointee.full != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_consistency_request__init(c)
     unsafe c.pointee.full = full ? 1 : 0
@@ -1504,6 +1530,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.index = unsafe c.pointee.index
@@ -1513,6 +1540,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_consistency_response__init(c)
     unsafe c.pointee.index = index
@@ -1550,6 +1578,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
@@ -1559,6 +1588,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
     if unsafe c.pointee.contents.len > 0 { self.contents = unsafe Reading.bytes(c.pointee.contents) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__check_consistency_response__node_digest__init(c)
     if !node.isEmpty {
@@ -1605,6 +1635,7 @@ extension ReleaseRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.validateOnly = unsafe c.pointee.validate_only != 0
@@ -1612,6 +1643,7 @@ extension ReleaseRequest: @unsafe Carried {
     self.rerunRunning = unsafe c.pointee.rerun_running != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__release_request__init(c)
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
@@ -1646,6 +1678,7 @@ extension ReleaseResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.held = unsafe c.pointee.held != 0
@@ -1659,6 +1692,7 @@ extension ReleaseResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__release_response__init(c)
     unsafe c.pointee.held = held ? 1 : 0
@@ -1704,6 +1738,7 @@ extension UpdateZonesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.bundle.len > 0 { self.bundle = unsafe Reading.bytes(c.pointee.bundle) }
@@ -1711,6 +1746,7 @@ extension UpdateZonesRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_zones_request__init(c)
     if !bundle.isEmpty {
@@ -1747,6 +1783,7 @@ extension UpdateZonesResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.zones != nil {
@@ -1757,6 +1794,7 @@ extension UpdateZonesResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_zones_response__init(c)
     if let zones {
@@ -1794,6 +1832,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1801,6 +1840,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
     if unsafe c.pointee.after_time != nil { self.afterTime = try unsafe Reading.instant(c.pointee.after_time, "after_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_zones_response__move__init(c)
     if !schedule.isEmpty {
@@ -1841,10 +1881,12 @@ extension GetZonesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_zones_request__init(c)
   }
@@ -1873,6 +1915,7 @@ extension ZoneData: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
@@ -1884,6 +1927,7 @@ extension ZoneData: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__zone_data__init(c)
     if !hash.isEmpty {

@@ -552,6 +552,7 @@ extension Consumer: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -598,6 +599,7 @@ extension Consumer: @unsafe Carried {
     self.lost = unsafe c.pointee.lost
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consumer__init(c)
     if !name.isEmpty {
@@ -729,6 +731,7 @@ extension CreateConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer != nil {
@@ -737,6 +740,7 @@ extension CreateConsumerRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_consumer_request__init(c)
     if let consumer {
@@ -771,11 +775,13 @@ extension GetConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_consumer_request__init(c)
     if !consumer.isEmpty {
@@ -808,6 +814,7 @@ extension ListConsumersRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -816,6 +823,7 @@ extension ListConsumersRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_consumers_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -858,6 +866,7 @@ extension ListConsumersResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_consumers > 0 {
@@ -866,6 +875,7 @@ extension ListConsumersResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_consumers_response__init(c)
     if !consumers.isEmpty {
@@ -903,6 +913,7 @@ extension UpdateConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer != nil {
@@ -913,6 +924,7 @@ extension UpdateConsumerRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_consumer_request__init(c)
     if let consumer {
@@ -953,6 +965,7 @@ extension DeleteConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -960,6 +973,7 @@ extension DeleteConsumerRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_consumer_request__init(c)
     if !consumer.isEmpty {
@@ -996,6 +1010,7 @@ extension PauseConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -1003,6 +1018,7 @@ extension PauseConsumerRequest: @unsafe Carried {
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__pause_consumer_request__init(c)
     if !consumer.isEmpty {
@@ -1043,11 +1059,13 @@ extension ResumeConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__resume_consumer_request__init(c)
     if !consumer.isEmpty {
@@ -1080,6 +1098,7 @@ extension SeekConsumerRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -1093,6 +1112,7 @@ extension SeekConsumerRequest: @unsafe Carried {
     self.expectedVersion = unsafe c.pointee.expected_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__seek_consumer_request__init(c)
     if !consumer.isEmpty {
@@ -1143,6 +1163,7 @@ extension Delivery: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event != nil {
@@ -1153,6 +1174,7 @@ extension Delivery: @unsafe Carried {
     if unsafe c.pointee.deadline_time != nil { self.deadlineTime = try unsafe Reading.instant(c.pointee.deadline_time, "deadline_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delivery__init(c)
     if let event {
@@ -1193,6 +1215,7 @@ extension FetchRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -1200,6 +1223,7 @@ extension FetchRequest: @unsafe Carried {
     if unsafe c.pointee.wait != nil { self.wait = try unsafe Reading.timeout(c.pointee.wait, "wait") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__fetch_request__init(c)
     if !consumer.isEmpty {
@@ -1238,6 +1262,7 @@ extension FetchResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_deliveries > 0 {
@@ -1248,6 +1273,7 @@ extension FetchResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__fetch_response__init(c)
     if !deliveries.isEmpty {
@@ -1285,12 +1311,14 @@ extension DeliveryMark: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.offset = unsafe c.pointee.offset
     self.token = unsafe c.pointee.token
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delivery_mark__init(c)
     unsafe c.pointee.offset = offset
@@ -1323,6 +1351,7 @@ extension ConsumeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.sequence = unsafe c.pointee.sequence
@@ -1339,6 +1368,7 @@ extension ConsumeRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__init(c)
     unsafe c.pointee.sequence = sequence
@@ -1395,11 +1425,13 @@ extension ConsumeRequest.Open: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__open__init(c)
     if !consumer.isEmpty {
@@ -1432,11 +1464,13 @@ extension ConsumeRequest.Credit: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.count = unsafe c.pointee.count
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__credit__init(c)
     unsafe c.pointee.count = count
@@ -1467,6 +1501,7 @@ extension ConsumeRequest.Marks: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_marks > 0 {
@@ -1474,6 +1509,7 @@ extension ConsumeRequest.Marks: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__marks__init(c)
     if !marks.isEmpty {
@@ -1507,6 +1543,7 @@ extension ConsumeRequest.Rejection: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_marks > 0 {
@@ -1517,6 +1554,7 @@ extension ConsumeRequest.Rejection: @unsafe Carried {
     self.final = unsafe c.pointee.final != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_request__rejection__init(c)
     if !marks.isEmpty {
@@ -1560,6 +1598,7 @@ extension ConsumeResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.message_case.rawValue {
@@ -1575,6 +1614,7 @@ extension ConsumeResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_response__init(c)
     switch message {
@@ -1629,6 +1669,7 @@ extension ConsumeResponse.Result: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.sequence = unsafe c.pointee.sequence
@@ -1637,6 +1678,7 @@ extension ConsumeResponse.Result: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__consume_response__result__init(c)
     unsafe c.pointee.sequence = sequence
@@ -1671,6 +1713,7 @@ extension AcknowledgeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -1680,6 +1723,7 @@ extension AcknowledgeRequest: @unsafe Carried {
     self.upToOffset = unsafe c.pointee.up_to_offset
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__acknowledge_request__init(c)
     if !consumer.isEmpty {
@@ -1719,6 +1763,7 @@ extension AcknowledgeResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.acknowledgedOffset = unsafe c.pointee.acknowledged_offset
@@ -1727,6 +1772,7 @@ extension AcknowledgeResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__acknowledge_response__init(c)
     unsafe c.pointee.acknowledged_offset = acknowledgedOffset
@@ -1762,6 +1808,7 @@ extension RejectRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -1773,6 +1820,7 @@ extension RejectRequest: @unsafe Carried {
     self.final = unsafe c.pointee.final != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__reject_request__init(c)
     if !consumer.isEmpty {
@@ -1820,6 +1868,7 @@ extension RejectResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_unknown > 0 {
@@ -1827,6 +1876,7 @@ extension RejectResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__reject_response__init(c)
     if !unknown.isEmpty {
@@ -1860,6 +1910,7 @@ extension DeadLetter: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event != nil {
@@ -1870,6 +1921,7 @@ extension DeadLetter: @unsafe Carried {
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__dead_letter__init(c)
     if let event {
@@ -1912,6 +1964,7 @@ extension ListDeadLettersRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1921,6 +1974,7 @@ extension ListDeadLettersRequest: @unsafe Carried {
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_dead_letters_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1967,6 +2021,7 @@ extension ListDeadLettersResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_dead_letters > 0 {
@@ -1975,6 +2030,7 @@ extension ListDeadLettersResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_dead_letters_response__init(c)
     if !deadLetters.isEmpty {
@@ -2012,6 +2068,7 @@ extension RequeueDeadLettersRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -2021,6 +2078,7 @@ extension RequeueDeadLettersRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__requeue_dead_letters_request__init(c)
     if !consumer.isEmpty {
@@ -2059,6 +2117,7 @@ extension DiscardDeadLettersRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.consumer.len > 0 { self.consumer = try unsafe Reading.text(c.pointee.consumer, "consumer") }
@@ -2068,6 +2127,7 @@ extension DiscardDeadLettersRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__discard_dead_letters_request__init(c)
     if !consumer.isEmpty {

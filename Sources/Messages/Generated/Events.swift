@@ -488,6 +488,7 @@ extension Event: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -520,6 +521,7 @@ extension Event: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__event__init(c)
     if !id.isEmpty {
@@ -622,6 +624,7 @@ extension PublishEventsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_events > 0 {
@@ -630,6 +633,7 @@ extension PublishEventsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__publish_events_request__init(c)
     if !events.isEmpty {
@@ -665,6 +669,7 @@ extension PublishEventsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_items > 0 {
@@ -672,6 +677,7 @@ extension PublishEventsResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__publish_events_response__init(c)
     if !items.isEmpty {
@@ -705,6 +711,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -714,6 +721,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__publish_events_response__item__init(c)
     if !id.isEmpty {
@@ -753,11 +761,13 @@ extension GetEventRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_event_request__init(c)
     if !event.isEmpty {
@@ -790,6 +800,7 @@ extension EventFilter: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_names > 0 {
@@ -801,6 +812,7 @@ extension EventFilter: @unsafe Carried {
     self.includeSystem = unsafe c.pointee.include_system != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__event_filter__init(c)
     if !names.isEmpty {
@@ -848,6 +860,7 @@ extension ListEventsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -858,6 +871,7 @@ extension ListEventsRequest: @unsafe Carried {
     self.omitPayloads = unsafe c.pointee.omit_payloads != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_events_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -906,6 +920,7 @@ extension ListEventsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_events > 0 {
@@ -922,6 +937,7 @@ extension ListEventsResponse: @unsafe Carried {
     self.lastOffset = unsafe c.pointee.last_offset
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_events_response__init(c)
     if !events.isEmpty {
@@ -972,6 +988,7 @@ extension SubscribeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.start_case.rawValue {
@@ -987,6 +1004,7 @@ extension SubscribeRequest: @unsafe Carried {
     self.historyOnly = unsafe c.pointee.history_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__subscribe_request__init(c)
     switch start {
@@ -1037,6 +1055,7 @@ extension SubscribeResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.item_case.rawValue {
@@ -1050,6 +1069,7 @@ extension SubscribeResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__subscribe_response__init(c)
     switch item {
@@ -1099,6 +1119,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.firstOffset = unsafe c.pointee.first_offset
@@ -1106,6 +1127,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__subscribe_response__gap__init(c)
     unsafe c.pointee.first_offset = firstOffset
@@ -1142,12 +1164,14 @@ extension SubscribeResponse.Mark: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.offset = unsafe c.pointee.offset
     self.live = unsafe c.pointee.live != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__subscribe_response__mark__init(c)
     unsafe c.pointee.offset = offset
@@ -1180,6 +1204,7 @@ extension TraceEventRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -1187,6 +1212,7 @@ extension TraceEventRequest: @unsafe Carried {
     self.limit = unsafe c.pointee.limit
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_event_request__init(c)
     if !id.isEmpty {
@@ -1223,6 +1249,7 @@ extension TraceEventResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_nodes > 0 {
@@ -1231,6 +1258,7 @@ extension TraceEventResponse: @unsafe Carried {
     self.more = unsafe c.pointee.more
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_event_response__init(c)
     if !nodes.isEmpty {
@@ -1266,6 +1294,7 @@ extension TraceEventResponse.Node: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -1282,6 +1311,7 @@ extension TraceEventResponse.Node: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_event_response__node__init(c)
     if !id.isEmpty {
@@ -1341,6 +1371,7 @@ extension TraceEventResponse.TracedEvent: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -1349,6 +1380,7 @@ extension TraceEventResponse.TracedEvent: @unsafe Carried {
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_event_response__traced_event__init(c)
     if !name.isEmpty {
@@ -1391,6 +1423,7 @@ extension TraceEventResponse.TracedExecution: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
@@ -1402,6 +1435,7 @@ extension TraceEventResponse.TracedExecution: @unsafe Carried {
     if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_event_response__traced_execution__init(c)
     if !job.isEmpty {
@@ -1458,6 +1492,7 @@ extension ReplayEventsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.firstOffset = unsafe c.pointee.first_offset
@@ -1481,6 +1516,7 @@ extension ReplayEventsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__replay_events_request__init(c)
     unsafe c.pointee.first_offset = firstOffset
@@ -1543,6 +1579,7 @@ extension EventType: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -1567,6 +1604,7 @@ extension EventType: @unsafe Carried {
     self.bytes = unsafe c.pointee.bytes
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__event_type__init(c)
     if !name.isEmpty {
@@ -1652,6 +1690,7 @@ extension CreateEventTypeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event_type != nil {
@@ -1660,6 +1699,7 @@ extension CreateEventTypeRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_event_type_request__init(c)
     if let eventType {
@@ -1694,11 +1734,13 @@ extension GetEventTypeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event_type.len > 0 { self.eventType = try unsafe Reading.text(c.pointee.event_type, "event_type") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_event_type_request__init(c)
     if !eventType.isEmpty {
@@ -1731,6 +1773,7 @@ extension ListEventTypesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1739,6 +1782,7 @@ extension ListEventTypesRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_event_types_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1781,6 +1825,7 @@ extension ListEventTypesResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_event_types > 0 {
@@ -1789,6 +1834,7 @@ extension ListEventTypesResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_event_types_response__init(c)
     if !eventTypes.isEmpty {
@@ -1826,6 +1872,7 @@ extension UpdateEventTypeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event_type != nil {
@@ -1836,6 +1883,7 @@ extension UpdateEventTypeRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_event_type_request__init(c)
     if let eventType {
@@ -1876,6 +1924,7 @@ extension DeleteEventTypeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event_type.len > 0 { self.eventType = try unsafe Reading.text(c.pointee.event_type, "event_type") }
@@ -1883,6 +1932,7 @@ extension DeleteEventTypeRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_event_type_request__init(c)
     if !eventType.isEmpty {

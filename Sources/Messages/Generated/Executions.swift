@@ -1314,6 +1314,7 @@ extension Execution: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -1408,6 +1409,7 @@ extension Execution: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__execution__init(c)
     if !id.isEmpty {
@@ -1659,6 +1661,7 @@ extension Waiting: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.reason = Waiting.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
@@ -1671,6 +1674,7 @@ extension Waiting: @unsafe Carried {
     if unsafe c.pointee.estimate != nil { self.estimate = try unsafe Reading.timeout(c.pointee.estimate, "estimate") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__waiting__init(c)
     unsafe c.pointee.reason = .init(rawValue: .init(truncatingIfNeeded: reason.rawValue))
@@ -1720,6 +1724,7 @@ extension Attempt: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.number = unsafe c.pointee.number
@@ -1746,6 +1751,7 @@ extension Attempt: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__attempt__init(c)
     unsafe c.pointee.number = number
@@ -1834,6 +1840,7 @@ extension DueTime: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1851,6 +1858,7 @@ extension DueTime: @unsafe Carried {
     if unsafe c.pointee.backfill.len > 0 { self.backfill = try unsafe Reading.text(c.pointee.backfill, "backfill") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__due_time__init(c)
     if !schedule.isEmpty {
@@ -1917,6 +1925,7 @@ extension ExecutionProgress: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.percent = unsafe c.pointee.percent
@@ -1924,6 +1933,7 @@ extension ExecutionProgress: @unsafe Carried {
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__execution_progress__init(c)
     unsafe c.pointee.percent = percent
@@ -1962,6 +1972,7 @@ extension ApprovalState: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.decision = ApprovalState.Decision(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.decision.rawValue))
@@ -1971,6 +1982,7 @@ extension ApprovalState: @unsafe Carried {
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__approval_state__init(c)
     unsafe c.pointee.decision = .init(rawValue: .init(truncatingIfNeeded: decision.rawValue))
@@ -2018,6 +2030,7 @@ extension EnqueueRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
@@ -2064,6 +2077,7 @@ extension EnqueueRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enqueue_request__init(c)
     if !job.isEmpty {
@@ -2196,6 +2210,7 @@ extension EnqueueResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -2209,6 +2224,7 @@ extension EnqueueResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enqueue_response__init(c)
     if !execution.isEmpty {
@@ -2256,6 +2272,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_requests > 0 {
@@ -2263,6 +2280,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enqueue_batch_request__init(c)
     if !requests.isEmpty {
@@ -2297,6 +2315,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_responses > 0 {
@@ -2304,6 +2323,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enqueue_batch_response__init(c)
     if !responses.isEmpty {
@@ -2337,12 +2357,14 @@ extension GetExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.omitPayload = unsafe c.pointee.omit_payload != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_execution_request__init(c)
     if !execution.isEmpty {
@@ -2377,6 +2399,7 @@ extension ListExecutionsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -2391,6 +2414,7 @@ extension ListExecutionsRequest: @unsafe Carried {
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_executions_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -2451,6 +2475,7 @@ extension ListExecutionsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_executions > 0 {
@@ -2465,6 +2490,7 @@ extension ListExecutionsResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_executions_response__init(c)
     if !executions.isEmpty {
@@ -2511,11 +2537,13 @@ extension AwaitExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__await_execution_request__init(c)
     if !execution.isEmpty {
@@ -2548,6 +2576,7 @@ extension CancelExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -2556,6 +2585,7 @@ extension CancelExecutionRequest: @unsafe Carried {
     self.expectedVersion = unsafe c.pointee.expected_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__cancel_execution_request__init(c)
     if !execution.isEmpty {
@@ -2598,12 +2628,14 @@ extension DeleteExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.expectedVersion = unsafe c.pointee.expected_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_execution_request__init(c)
     if !execution.isEmpty {
@@ -2638,6 +2670,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.selection != nil {
@@ -2650,6 +2683,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__requeue_executions_request__init(c)
     if let selection {
@@ -2696,6 +2730,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_items > 0 {
@@ -2707,6 +2742,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
     self.wouldTouch = unsafe c.pointee.would_touch
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__requeue_executions_response__init(c)
     if !items.isEmpty {
@@ -2746,6 +2782,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -2758,6 +2795,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
     if unsafe c.pointee.requeued_before.len > 0 { self.requeuedBefore = try unsafe Reading.text(c.pointee.requeued_before, "requeued_before") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__requeue_executions_response__item__init(c)
     if !execution.isEmpty {
@@ -2806,6 +2844,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.selection != nil {
@@ -2814,6 +2853,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__discard_executions_request__init(c)
     if let selection {
@@ -2848,6 +2888,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.selection != nil {
@@ -2858,6 +2899,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__cancel_executions_request__init(c)
     if let selection {
@@ -2900,6 +2942,7 @@ extension LogLine: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.offset = unsafe c.pointee.offset
@@ -2910,6 +2953,7 @@ extension LogLine: @unsafe Carried {
     self.droppedBytes = unsafe c.pointee.dropped_bytes
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__log_line__init(c)
     unsafe c.pointee.offset = offset
@@ -2954,6 +2998,7 @@ extension ListLogsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -2964,6 +3009,7 @@ extension ListLogsRequest: @unsafe Carried {
     self.tail = unsafe c.pointee.tail != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_logs_request__init(c)
     if !execution.isEmpty {
@@ -3008,6 +3054,7 @@ extension ListLogsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_lines > 0 {
@@ -3021,6 +3068,7 @@ extension ListLogsResponse: @unsafe Carried {
     if unsafe c.pointee.follow_position.len > 0 { self.followPosition = try unsafe Reading.text(c.pointee.follow_position, "follow_position") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_logs_response__init(c)
     if !lines.isEmpty {
@@ -3072,6 +3120,7 @@ extension FollowExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -3080,6 +3129,7 @@ extension FollowExecutionRequest: @unsafe Carried {
     self.children = unsafe c.pointee.children != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__follow_execution_request__init(c)
     if !execution.isEmpty {
@@ -3120,6 +3170,7 @@ extension FollowExecutionResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.position.len > 0 { self.position = try unsafe Reading.text(c.pointee.position, "position") }
@@ -3135,6 +3186,7 @@ extension FollowExecutionResponse: @unsafe Carried {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__follow_execution_response__init(c)
     if !position.isEmpty {
@@ -3192,12 +3244,14 @@ extension ListOutcomesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_outcomes_request__init(c)
     if !job.isEmpty {
@@ -3234,6 +3288,7 @@ extension ListOutcomesResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_minutes > 0 {
@@ -3241,6 +3296,7 @@ extension ListOutcomesResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_outcomes_response__init(c)
     if !minutes.isEmpty {
@@ -3274,6 +3330,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
@@ -3284,6 +3341,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
     self.expired = unsafe c.pointee.expired
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_outcomes_response__minute__init(c)
     if let startTime {
@@ -3326,6 +3384,7 @@ extension GetFlowRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -3334,6 +3393,7 @@ extension GetFlowRequest: @unsafe Carried {
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_flow_request__init(c)
     if !execution.isEmpty {
@@ -3374,6 +3434,7 @@ extension FlowNode: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution != nil {
@@ -3384,6 +3445,7 @@ extension FlowNode: @unsafe Carried {
     self.moreChildren = unsafe c.pointee.more_children != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__flow_node__init(c)
     if let execution {
@@ -3424,6 +3486,7 @@ extension GetFlowResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_nodes > 0 {
@@ -3432,6 +3495,7 @@ extension GetFlowResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_flow_response__init(c)
     if !nodes.isEmpty {
@@ -3469,12 +3533,14 @@ extension ApproveExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__approve_execution_request__init(c)
     if !execution.isEmpty {
@@ -3511,12 +3577,14 @@ extension RefuseExecutionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__refuse_execution_request__init(c)
     if !execution.isEmpty {

@@ -154,6 +154,7 @@ extension Google.ErrorInfo: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
@@ -163,6 +164,7 @@ extension Google.ErrorInfo: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__error_info__init(c)
     if !reason.isEmpty {
@@ -207,11 +209,13 @@ extension Google.RetryInfo: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.retry_delay != nil { self.retryDelay = try unsafe Reading.timeout(c.pointee.retry_delay, "retry_delay") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__retry_info__init(c)
     if let retryDelay {
@@ -243,6 +247,7 @@ extension Google.QuotaFailure: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_violations > 0 {
@@ -250,6 +255,7 @@ extension Google.QuotaFailure: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__quota_failure__init(c)
     if !violations.isEmpty {
@@ -282,12 +288,14 @@ extension Google.QuotaFailure.Violation: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__quota_failure__violation__init(c)
     if !subject.isEmpty {
@@ -323,6 +331,7 @@ extension Google.PreconditionFailure: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_violations > 0 {
@@ -330,6 +339,7 @@ extension Google.PreconditionFailure: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__precondition_failure__init(c)
     if !violations.isEmpty {
@@ -362,6 +372,7 @@ extension Google.PreconditionFailure.Violation: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.type.len > 0 { self.type = try unsafe Reading.text(c.pointee.type, "type") }
@@ -369,6 +380,7 @@ extension Google.PreconditionFailure.Violation: @unsafe Carried {
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__precondition_failure__violation__init(c)
     if !type.isEmpty {
@@ -408,6 +420,7 @@ extension Google.BadRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_field_violations > 0 {
@@ -415,6 +428,7 @@ extension Google.BadRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__bad_request__init(c)
     if !fieldViolations.isEmpty {
@@ -447,12 +461,14 @@ extension Google.BadRequest.FieldViolation: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.field.len > 0 { self.field = try unsafe Reading.text(c.pointee.field, "field") }
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__bad_request__field_violation__init(c)
     if !field.isEmpty {
@@ -488,6 +504,7 @@ extension Google.ResourceInfo: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.resource_type.len > 0 { self.resourceType = try unsafe Reading.text(c.pointee.resource_type, "resource_type") }
@@ -496,6 +513,7 @@ extension Google.ResourceInfo: @unsafe Carried {
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__resource_info__init(c)
     if !resourceType.isEmpty {
@@ -539,6 +557,7 @@ extension Google.Help: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_links > 0 {
@@ -546,6 +565,7 @@ extension Google.Help: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__help__init(c)
     if !links.isEmpty {
@@ -578,12 +598,14 @@ extension Google.Help.Link: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
     if unsafe c.pointee.url.len > 0 { self.url = try unsafe Reading.text(c.pointee.url, "url") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__help__link__init(c)
     if !description.isEmpty {

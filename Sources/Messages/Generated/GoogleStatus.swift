@@ -38,6 +38,7 @@ extension Google.Status: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.code = unsafe c.pointee.code
@@ -47,6 +48,7 @@ extension Google.Status: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__rpc__status__init(c)
     unsafe c.pointee.code = code

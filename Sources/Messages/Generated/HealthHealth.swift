@@ -87,11 +87,13 @@ extension Health.HealthCheckRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.service.len > 0 { self.service = try unsafe Reading.text(c.pointee.service, "service") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__health__v1__health_check_request__init(c)
     if !service.isEmpty {
@@ -123,11 +125,13 @@ extension Health.HealthCheckResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.status = Health.HealthCheckResponse.ServingStatus(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.status.rawValue))
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__health__v1__health_check_response__init(c)
     unsafe c.pointee.status = .init(rawValue: .init(truncatingIfNeeded: status.rawValue))

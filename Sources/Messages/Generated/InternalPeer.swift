@@ -595,6 +595,7 @@ extension Internal.ProposeRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
@@ -602,6 +603,7 @@ extension Internal.ProposeRequest: @unsafe Carried {
     if unsafe c.pointee.admin_token_hash.len > 0 { self.adminTokenHash = unsafe Reading.bytes(c.pointee.admin_token_hash) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__propose_request__init(c)
     if !node.isEmpty {
@@ -641,10 +643,12 @@ extension Internal.ProposeResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__propose_response__init(c)
   }
@@ -672,12 +676,14 @@ extension Internal.LogPosition: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.term = unsafe c.pointee.term
     self.index = unsafe c.pointee.index
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__log_position__init(c)
     unsafe c.pointee.term = term
@@ -709,6 +715,7 @@ extension Internal.PeerMessage: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.group = unsafe c.pointee.group
@@ -754,6 +761,7 @@ extension Internal.PeerMessage: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__peer_message__init(c)
     unsafe c.pointee.group = group
@@ -879,6 +887,7 @@ extension Internal.PeerAcknowledgement: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.clusterHigh = unsafe c.pointee.cluster_high
@@ -889,6 +898,7 @@ extension Internal.PeerAcknowledgement: @unsafe Carried {
     self.machineVersion = unsafe c.pointee.machine_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__peer_acknowledgement__init(c)
     unsafe c.pointee.cluster_high = clusterHigh
@@ -930,6 +940,7 @@ extension Internal.PeerHello: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.clusterHigh = unsafe c.pointee.cluster_high
@@ -942,6 +953,7 @@ extension Internal.PeerHello: @unsafe Carried {
     if unsafe c.pointee.client_address.len > 0 { self.clientAddress = try unsafe Reading.text(c.pointee.client_address, "client_address") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__peer_hello__init(c)
     unsafe c.pointee.cluster_high = clusterHigh
@@ -991,6 +1003,7 @@ extension Internal.Entry: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.term = unsafe c.pointee.term
@@ -999,6 +1012,7 @@ extension Internal.Entry: @unsafe Carried {
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__entry__init(c)
     unsafe c.pointee.term = term
@@ -1036,6 +1050,7 @@ extension Internal.AppendRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.previous != nil {
@@ -1048,6 +1063,7 @@ extension Internal.AppendRequest: @unsafe Carried {
     self.epoch = unsafe c.pointee.epoch
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__append_request__init(c)
     if let previous {
@@ -1088,6 +1104,7 @@ extension Internal.EntriesWanted: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_positions > 0 {
@@ -1095,6 +1112,7 @@ extension Internal.EntriesWanted: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__entries_wanted__init(c)
     if !positions.isEmpty {
@@ -1127,6 +1145,7 @@ extension Internal.EntriesFound: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_entries > 0 {
@@ -1134,6 +1153,7 @@ extension Internal.EntriesFound: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__entries_found__init(c)
     if !entries.isEmpty {
@@ -1166,6 +1186,7 @@ extension Internal.AppendResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.outcome_case.rawValue {
@@ -1179,6 +1200,7 @@ extension Internal.AppendResponse: @unsafe Carried {
     self.damagedFrom = unsafe c.pointee.damaged_from
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__append_response__init(c)
     switch outcome {
@@ -1226,12 +1248,14 @@ extension Internal.AppendResponse.Accepted: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.persisted = unsafe c.pointee.persisted
     self.matched = unsafe c.pointee.matched
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__append_response__accepted__init(c)
     unsafe c.pointee.persisted = persisted
@@ -1263,6 +1287,7 @@ extension Internal.AppendResponse.Rejected: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.previous = unsafe c.pointee.previous
@@ -1271,6 +1296,7 @@ extension Internal.AppendResponse.Rejected: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__append_response__rejected__init(c)
     unsafe c.pointee.previous = previous
@@ -1304,6 +1330,7 @@ extension Internal.Heartbeat: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.commit = unsafe c.pointee.commit
@@ -1314,6 +1341,7 @@ extension Internal.Heartbeat: @unsafe Carried {
     self.epoch = unsafe c.pointee.epoch
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__heartbeat__init(c)
     unsafe c.pointee.commit = commit
@@ -1353,6 +1381,7 @@ extension Internal.HeartbeatResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.round = unsafe c.pointee.round
@@ -1365,6 +1394,7 @@ extension Internal.HeartbeatResponse: @unsafe Carried {
     self.disk = unsafe c.pointee.disk
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__heartbeat_response__init(c)
     unsafe c.pointee.round = round
@@ -1408,11 +1438,13 @@ extension Internal.ReadIndexRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.number = unsafe c.pointee.number
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__read_index_request__init(c)
     unsafe c.pointee.number = number
@@ -1442,6 +1474,7 @@ extension Internal.ReadIndexResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.number = unsafe c.pointee.number
@@ -1450,6 +1483,7 @@ extension Internal.ReadIndexResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__read_index_response__init(c)
     unsafe c.pointee.number = number
@@ -1484,6 +1518,7 @@ extension Internal.PreVoteRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.candidateTerm = unsafe c.pointee.candidate_term
@@ -1492,6 +1527,7 @@ extension Internal.PreVoteRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__pre_vote_request__init(c)
     unsafe c.pointee.candidate_term = candidateTerm
@@ -1525,12 +1561,14 @@ extension Internal.PreVoteResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.candidateTerm = unsafe c.pointee.candidate_term
     self.granted = unsafe c.pointee.granted != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__pre_vote_response__init(c)
     unsafe c.pointee.candidate_term = candidateTerm
@@ -1562,6 +1600,7 @@ extension Internal.VoteRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.last != nil {
@@ -1570,6 +1609,7 @@ extension Internal.VoteRequest: @unsafe Carried {
     self.isTransfer = unsafe c.pointee.is_transfer != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__vote_request__init(c)
     if let last {
@@ -1603,11 +1643,13 @@ extension Internal.VoteResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.granted = unsafe c.pointee.granted != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__vote_response__init(c)
     unsafe c.pointee.granted = granted ? 1 : 0
@@ -1637,10 +1679,12 @@ extension Internal.TimeoutNow: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__timeout_now__init(c)
   }
@@ -1668,6 +1712,7 @@ extension Internal.InstallSnapshotResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.persisted_presence_case.rawValue == 1 {
@@ -1675,6 +1720,7 @@ extension Internal.InstallSnapshotResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__install_snapshot_response__init(c)
     if let persisted {
@@ -1707,6 +1753,7 @@ extension Internal.DigestReport: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.index = unsafe c.pointee.index
@@ -1716,6 +1763,7 @@ extension Internal.DigestReport: @unsafe Carried {
     self.contents = unsafe c.pointee.contents != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__digest_report__init(c)
     unsafe c.pointee.index = index
@@ -1753,6 +1801,7 @@ extension Internal.SnapshotFile: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -1760,6 +1809,7 @@ extension Internal.SnapshotFile: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_file__init(c)
     if !name.isEmpty {
@@ -1795,6 +1845,7 @@ extension Internal.SnapshotHeader: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.clusterHigh = unsafe c.pointee.cluster_high
@@ -1817,6 +1868,7 @@ extension Internal.SnapshotHeader: @unsafe Carried {
     self.stampedMicroseconds = unsafe c.pointee.stamped_microseconds
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_header__init(c)
     unsafe c.pointee.cluster_high = clusterHigh
@@ -1879,6 +1931,7 @@ extension Internal.SnapshotData: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.file = unsafe c.pointee.file
@@ -1887,6 +1940,7 @@ extension Internal.SnapshotData: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_data__init(c)
     unsafe c.pointee.file = file
@@ -1924,6 +1978,7 @@ extension Internal.SnapshotChunk: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.item_case.rawValue {
@@ -1937,6 +1992,7 @@ extension Internal.SnapshotChunk: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_chunk__init(c)
     switch item {
@@ -1985,11 +2041,13 @@ extension Internal.SnapshotEnd: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.bytes = unsafe c.pointee.bytes
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_end__init(c)
     unsafe c.pointee.bytes = bytes
@@ -2019,6 +2077,7 @@ extension Internal.SnapshotProgress: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.bytes = unsafe c.pointee.bytes
@@ -2028,6 +2087,7 @@ extension Internal.SnapshotProgress: @unsafe Carried {
     self.resumeOffset = unsafe c.pointee.resume_offset
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__snapshot_progress__init(c)
     unsafe c.pointee.bytes = bytes
@@ -2067,6 +2127,7 @@ extension Internal.PeerAddress: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.node = unsafe c.pointee.node
@@ -2076,6 +2137,7 @@ extension Internal.PeerAddress: @unsafe Carried {
     self.voter = unsafe c.pointee.voter != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__peer_address__init(c)
     unsafe c.pointee.node = node
@@ -2117,6 +2179,7 @@ extension Internal.JoinRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -2133,6 +2196,7 @@ extension Internal.JoinRequest: @unsafe Carried {
     self.onlyAsks = unsafe c.pointee.only_asks != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__join_request__init(c)
     if !name.isEmpty {
@@ -2192,6 +2256,7 @@ extension Internal.JoinResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.clusterHigh = unsafe c.pointee.cluster_high
@@ -2205,6 +2270,7 @@ extension Internal.JoinResponse: @unsafe Carried {
     if unsafe c.pointee.cluster_name.len > 0 { self.clusterName = try unsafe Reading.text(c.pointee.cluster_name, "cluster_name") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__internal__v1__join_response__init(c)
     unsafe c.pointee.cluster_high = clusterHigh

@@ -235,6 +235,7 @@ extension SaveSnapshotRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.rate = unsafe c.pointee.rate
@@ -242,6 +243,7 @@ extension SaveSnapshotRequest: @unsafe Carried {
     self.offset = unsafe c.pointee.offset
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__save_snapshot_request__init(c)
     unsafe c.pointee.rate = rate
@@ -278,6 +280,7 @@ extension SaveSnapshotResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     switch unsafe c.pointee.item_case.rawValue {
@@ -289,6 +292,7 @@ extension SaveSnapshotResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__save_snapshot_response__init(c)
     switch item {
@@ -333,6 +337,7 @@ extension SaveSnapshotResponse.File: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -340,6 +345,7 @@ extension SaveSnapshotResponse.File: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__save_snapshot_response__file__init(c)
     if !name.isEmpty {
@@ -376,6 +382,7 @@ extension SaveSnapshotResponse.Header: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.index = unsafe c.pointee.index
@@ -395,6 +402,7 @@ extension SaveSnapshotResponse.Header: @unsafe Carried {
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__save_snapshot_response__header__init(c)
     unsafe c.pointee.index = index
@@ -468,6 +476,7 @@ extension SaveSnapshotResponse.Chunk: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.offset = unsafe c.pointee.offset
@@ -475,6 +484,7 @@ extension SaveSnapshotResponse.Chunk: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__save_snapshot_response__chunk__init(c)
     unsafe c.pointee.offset = offset
@@ -511,11 +521,13 @@ extension DiagnoseRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__diagnose_request__init(c)
     if !node.isEmpty {
@@ -548,6 +560,7 @@ extension DiagnoseResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
@@ -558,6 +571,7 @@ extension DiagnoseResponse: @unsafe Carried {
     if unsafe c.pointee.measured != nil { self.measured = try unsafe Reading.timeout(c.pointee.measured, "measured") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__diagnose_response__init(c)
     if !node.isEmpty {
@@ -608,6 +622,7 @@ extension SetLogLevelRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.level.len > 0 { self.level = try unsafe Reading.text(c.pointee.level, "level") }
@@ -615,6 +630,7 @@ extension SetLogLevelRequest: @unsafe Carried {
     if unsafe c.pointee.expires_after != nil { self.expiresAfter = try unsafe Reading.timeout(c.pointee.expires_after, "expires_after") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__set_log_level_request__init(c)
     if !level.isEmpty {
@@ -655,11 +671,13 @@ extension CompactRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__compact_request__init(c)
     if !node.isEmpty {
@@ -692,12 +710,14 @@ extension CompactResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.bytesBefore = unsafe c.pointee.bytes_before
     self.bytesAfter = unsafe c.pointee.bytes_after
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__compact_response__init(c)
     unsafe c.pointee.bytes_before = bytesBefore

@@ -496,6 +496,7 @@ extension Bundle: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
@@ -505,6 +506,7 @@ extension Bundle: @unsafe Carried {
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__bundle__init(c)
     if !hash.isEmpty {
@@ -547,6 +549,7 @@ extension UploadBundleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
@@ -556,6 +559,7 @@ extension UploadBundleRequest: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__upload_bundle_request__init(c)
     if !hash.isEmpty {
@@ -598,6 +602,7 @@ extension UploadBundleResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.bundle != nil {
@@ -605,6 +610,7 @@ extension UploadBundleResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__upload_bundle_response__init(c)
     if let bundle {
@@ -637,11 +643,13 @@ extension GetBundleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_bundle_request__init(c)
     if !hash.isEmpty {
@@ -674,12 +682,14 @@ extension DownloadBundleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.hash.len > 0 { self.hash = try unsafe Reading.text(c.pointee.hash, "hash") }
     self.offset = unsafe c.pointee.offset
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__download_bundle_request__init(c)
     if !hash.isEmpty {
@@ -714,6 +724,7 @@ extension DownloadBundleResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.size = unsafe c.pointee.size
@@ -722,6 +733,7 @@ extension DownloadBundleResponse: @unsafe Carried {
     self.crc32c = unsafe c.pointee.crc32c
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__download_bundle_response__init(c)
     unsafe c.pointee.size = size
@@ -760,6 +772,7 @@ extension Module: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -802,6 +815,7 @@ extension Module: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__init(c)
     if !name.isEmpty {
@@ -918,6 +932,7 @@ extension Module.Handler: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -931,6 +946,7 @@ extension Module.Handler: @unsafe Carried {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__handler__init(c)
     if !name.isEmpty {
@@ -988,6 +1004,7 @@ extension Module.Listener: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
@@ -998,6 +1015,7 @@ extension Module.Listener: @unsafe Carried {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__listener__init(c)
     if !event.isEmpty {
@@ -1046,6 +1064,7 @@ extension Module.Emitter: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
@@ -1053,6 +1072,7 @@ extension Module.Emitter: @unsafe Carried {
     if unsafe c.pointee.schema.len > 0 { self.schema = unsafe Reading.bytes(c.pointee.schema) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__emitter__init(c)
     if !event.isEmpty {
@@ -1093,6 +1113,7 @@ extension Module.Route: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.route.len > 0 { self.route = try unsafe Reading.text(c.pointee.route, "route") }
@@ -1100,6 +1121,7 @@ extension Module.Route: @unsafe Carried {
     self.role = Access.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.role.rawValue))
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__route__init(c)
     if !route.isEmpty {
@@ -1138,6 +1160,7 @@ extension Module.Version: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.version.len > 0 { self.version = try unsafe Reading.text(c.pointee.version, "version") }
@@ -1146,6 +1169,7 @@ extension Module.Version: @unsafe Carried {
     if unsafe c.pointee.author.len > 0 { self.author = try unsafe Reading.text(c.pointee.author, "author") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__module__version__init(c)
     if !version.isEmpty {
@@ -1190,6 +1214,7 @@ extension ApplyModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.manifest.len > 0 { self.manifest = unsafe Reading.bytes(c.pointee.manifest) }
@@ -1199,6 +1224,7 @@ extension ApplyModuleRequest: @unsafe Carried {
     self.enable = unsafe c.pointee.enable != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__apply_module_request__init(c)
     if !manifest.isEmpty {
@@ -1241,6 +1267,7 @@ extension ApplyModuleResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module != nil {
@@ -1254,6 +1281,7 @@ extension ApplyModuleResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__apply_module_response__init(c)
     if let module {
@@ -1296,6 +1324,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.kind.len > 0 { self.kind = try unsafe Reading.text(c.pointee.kind, "kind") }
@@ -1314,6 +1343,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
     self.running = unsafe c.pointee.running
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__apply_module_response__change__init(c)
     if !kind.isEmpty {
@@ -1372,11 +1402,13 @@ extension GetModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_module_request__init(c)
     if !module.isEmpty {
@@ -1409,6 +1441,7 @@ extension ListModulesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1417,6 +1450,7 @@ extension ListModulesRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_modules_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1459,6 +1493,7 @@ extension ListModulesResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_modules > 0 {
@@ -1470,6 +1505,7 @@ extension ListModulesResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_modules_response__init(c)
     if !modules.isEmpty {
@@ -1512,12 +1548,14 @@ extension EnableModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
     self.expectedVersion = unsafe c.pointee.expected_version
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__enable_module_request__init(c)
     if !module.isEmpty {
@@ -1552,6 +1590,7 @@ extension DisableModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
@@ -1559,6 +1598,7 @@ extension DisableModuleRequest: @unsafe Carried {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__disable_module_request__init(c)
     if !module.isEmpty {
@@ -1597,6 +1637,7 @@ extension RollbackModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
@@ -1605,6 +1646,7 @@ extension RollbackModuleRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__rollback_module_request__init(c)
     if !module.isEmpty {
@@ -1645,6 +1687,7 @@ extension DeleteModuleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
@@ -1652,6 +1695,7 @@ extension DeleteModuleRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_module_request__init(c)
     if !module.isEmpty {
@@ -1688,11 +1732,13 @@ extension ValidateManifestRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.manifest.len > 0 { self.manifest = unsafe Reading.bytes(c.pointee.manifest) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__validate_manifest_request__init(c)
     if !manifest.isEmpty {
@@ -1725,6 +1771,7 @@ extension ValidateManifestResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_problems > 0 {
@@ -1735,6 +1782,7 @@ extension ValidateManifestResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__validate_manifest_response__init(c)
     if !problems.isEmpty {
@@ -1772,6 +1820,7 @@ extension ValidateManifestResponse.Problem: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.path.len > 0 { self.path = try unsafe Reading.text(c.pointee.path, "path") }
@@ -1782,6 +1831,7 @@ extension ValidateManifestResponse.Problem: @unsafe Carried {
     self.warning = unsafe c.pointee.warning != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__validate_manifest_response__problem__init(c)
     if !path.isEmpty {

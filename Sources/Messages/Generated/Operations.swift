@@ -267,6 +267,7 @@ extension Operation: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -304,6 +305,7 @@ extension Operation: @unsafe Carried {
     self.priority = unsafe c.pointee.priority
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__operation__init(c)
     if !id.isEmpty {
@@ -412,11 +414,13 @@ extension GetOperationRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.operation.len > 0 { self.operation = try unsafe Reading.text(c.pointee.operation, "operation") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_operation_request__init(c)
     if !operation.isEmpty {
@@ -449,6 +453,7 @@ extension ListOperationsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -457,6 +462,7 @@ extension ListOperationsRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_operations_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -499,6 +505,7 @@ extension ListOperationsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_operations > 0 {
@@ -513,6 +520,7 @@ extension ListOperationsResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_operations_response__init(c)
     if !operations.isEmpty {
@@ -559,11 +567,13 @@ extension CancelOperationRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.operation.len > 0 { self.operation = try unsafe Reading.text(c.pointee.operation, "operation") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__cancel_operation_request__init(c)
     if !operation.isEmpty {
@@ -596,11 +606,13 @@ extension WaitOperationRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.operation.len > 0 { self.operation = try unsafe Reading.text(c.pointee.operation, "operation") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__wait_operation_request__init(c)
     if !operation.isEmpty {

@@ -131,6 +131,7 @@ extension Reflection.ServerReflectionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
@@ -149,6 +150,7 @@ extension Reflection.ServerReflectionRequest: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__server_reflection_request__init(c)
     if !host.isEmpty {
@@ -211,12 +213,14 @@ extension Reflection.ExtensionRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.containing_type.len > 0 { self.containingType = try unsafe Reading.text(c.pointee.containing_type, "containing_type") }
     self.extensionNumber = unsafe c.pointee.extension_number
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__extension_request__init(c)
     if !containingType.isEmpty {
@@ -250,6 +254,7 @@ extension Reflection.ServerReflectionResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.valid_host.len > 0 { self.validHost = try unsafe Reading.text(c.pointee.valid_host, "valid_host") }
@@ -269,6 +274,7 @@ extension Reflection.ServerReflectionResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__server_reflection_response__init(c)
     if !validHost.isEmpty {
@@ -330,6 +336,7 @@ extension Reflection.FileDescriptorResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_file_descriptor_proto > 0 {
@@ -337,6 +344,7 @@ extension Reflection.FileDescriptorResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__file_descriptor_response__init(c)
     if !fileDescriptorProto.isEmpty {
@@ -369,6 +377,7 @@ extension Reflection.ExtensionNumberResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.base_type_name.len > 0 { self.baseTypeName = try unsafe Reading.text(c.pointee.base_type_name, "base_type_name") }
@@ -377,6 +386,7 @@ extension Reflection.ExtensionNumberResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__extension_number_response__init(c)
     if !baseTypeName.isEmpty {
@@ -413,6 +423,7 @@ extension Reflection.ListServiceResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_service > 0 {
@@ -420,6 +431,7 @@ extension Reflection.ListServiceResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__list_service_response__init(c)
     if !service.isEmpty {
@@ -452,11 +464,13 @@ extension Reflection.ServiceResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__service_response__init(c)
     if !name.isEmpty {
@@ -488,12 +502,14 @@ extension Reflection.ErrorResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.errorCode = unsafe c.pointee.error_code
     if unsafe c.pointee.error_message.len > 0 { self.errorMessage = try unsafe Reading.text(c.pointee.error_message, "error_message") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe grpc__reflection__v1__error_response__init(c)
     unsafe c.pointee.error_code = errorCode

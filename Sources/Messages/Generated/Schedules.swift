@@ -868,6 +868,7 @@ extension Schedule: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -940,6 +941,7 @@ extension Schedule: @unsafe Carried {
     self.liveExecutions = unsafe c.pointee.live_executions
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__schedule__init(c)
     if !name.isEmpty {
@@ -1147,6 +1149,7 @@ extension Interval: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.every = unsafe c.pointee.every
@@ -1154,6 +1157,7 @@ extension Interval: @unsafe Carried {
     if unsafe c.pointee.anchor_time != nil { self.anchorTime = try unsafe Reading.instant(c.pointee.anchor_time, "anchor_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__interval__init(c)
     unsafe c.pointee.every = every
@@ -1190,6 +1194,7 @@ extension Pause: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
@@ -1198,6 +1203,7 @@ extension Pause: @unsafe Carried {
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__pause__init(c)
     if !note.isEmpty {
@@ -1242,6 +1248,7 @@ extension CreateScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule != nil {
@@ -1250,6 +1257,7 @@ extension CreateScheduleRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_schedule_request__init(c)
     if let schedule {
@@ -1284,11 +1292,13 @@ extension GetScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1321,6 +1331,7 @@ extension ListSchedulesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -1330,6 +1341,7 @@ extension ListSchedulesRequest: @unsafe Carried {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_schedules_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -1376,6 +1388,7 @@ extension ListSchedulesResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_schedules > 0 {
@@ -1390,6 +1403,7 @@ extension ListSchedulesResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_schedules_response__init(c)
     if !schedules.isEmpty {
@@ -1436,6 +1450,7 @@ extension UpdateScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule != nil {
@@ -1446,6 +1461,7 @@ extension UpdateScheduleRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_schedule_request__init(c)
     if let schedule {
@@ -1486,6 +1502,7 @@ extension DeleteScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1493,6 +1510,7 @@ extension DeleteScheduleRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1529,6 +1547,7 @@ extension PauseScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1536,6 +1555,7 @@ extension PauseScheduleRequest: @unsafe Carried {
     if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__pause_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1576,11 +1596,13 @@ extension ResumeScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__resume_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1613,6 +1635,7 @@ extension TriggerScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1621,6 +1644,7 @@ extension TriggerScheduleRequest: @unsafe Carried {
     if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trigger_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1663,6 +1687,7 @@ extension TriggerScheduleResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
@@ -1670,6 +1695,7 @@ extension TriggerScheduleResponse: @unsafe Carried {
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trigger_schedule_response__init(c)
     if !execution.isEmpty {
@@ -1708,6 +1734,7 @@ extension SkipDueTimesRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1718,6 +1745,7 @@ extension SkipDueTimesRequest: @unsafe Carried {
     self.undo = unsafe c.pointee.undo != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__skip_due_times_request__init(c)
     if !schedule.isEmpty {
@@ -1759,6 +1787,7 @@ extension ForecastRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.range != nil {
@@ -1769,6 +1798,7 @@ extension ForecastRequest: @unsafe Carried {
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__forecast_request__init(c)
     if let range {
@@ -1811,6 +1841,7 @@ extension ForecastResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_items > 0 {
@@ -1819,6 +1850,7 @@ extension ForecastResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__forecast_response__init(c)
     if !items.isEmpty {
@@ -1856,6 +1888,7 @@ extension ForecastResponse.Item: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1867,6 +1900,7 @@ extension ForecastResponse.Item: @unsafe Carried {
     if unsafe c.pointee.zone.len > 0 { self.zone = try unsafe Reading.text(c.pointee.zone, "zone") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__forecast_response__item__init(c)
     if !schedule.isEmpty {
@@ -1921,6 +1955,7 @@ extension BackfillScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1935,6 +1970,7 @@ extension BackfillScheduleRequest: @unsafe Carried {
     if unsafe c.pointee.skip.len > 0 { self.skip = try unsafe Reading.text(c.pointee.skip, "skip") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__backfill_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -1983,6 +2019,7 @@ extension PreviewScheduleRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
@@ -1993,6 +2030,7 @@ extension PreviewScheduleRequest: @unsafe Carried {
     self.count = unsafe c.pointee.count
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__preview_schedule_request__init(c)
     if !schedule.isEmpty {
@@ -2035,6 +2073,7 @@ extension PreviewScheduleResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_items > 0 {
@@ -2047,6 +2086,7 @@ extension PreviewScheduleResponse: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__preview_schedule_response__init(c)
     if !items.isEmpty {
@@ -2091,6 +2131,7 @@ extension PreviewScheduleResponse.Item: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
@@ -2099,6 +2140,7 @@ extension PreviewScheduleResponse.Item: @unsafe Carried {
     if unsafe c.pointee.utc_offset != nil { self.utcOffset = try unsafe Reading.timeout(c.pointee.utc_offset, "utc_offset") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__preview_schedule_response__item__init(c)
     if let dueTime {
@@ -2143,6 +2185,7 @@ extension Skip: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
@@ -2157,6 +2200,7 @@ extension Skip: @unsafe Carried {
     if unsafe c.pointee.record_time != nil { self.recordTime = try unsafe Reading.instant(c.pointee.record_time, "record_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__skip__init(c)
     if !id.isEmpty {
@@ -2213,6 +2257,7 @@ extension ListSkipsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -2222,6 +2267,7 @@ extension ListSkipsRequest: @unsafe Carried {
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_skips_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -2268,6 +2314,7 @@ extension ListSkipsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_skips > 0 {
@@ -2276,6 +2323,7 @@ extension ListSkipsResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_skips_response__init(c)
     if !skips.isEmpty {
@@ -2313,6 +2361,7 @@ extension Calendar: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -2334,6 +2383,7 @@ extension Calendar: @unsafe Carried {
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__calendar__init(c)
     if !name.isEmpty {
@@ -2411,6 +2461,7 @@ extension CreateCalendarRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.calendar != nil {
@@ -2419,6 +2470,7 @@ extension CreateCalendarRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__create_calendar_request__init(c)
     if let calendar {
@@ -2453,11 +2505,13 @@ extension GetCalendarRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.calendar.len > 0 { self.calendar = try unsafe Reading.text(c.pointee.calendar, "calendar") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_calendar_request__init(c)
     if !calendar.isEmpty {
@@ -2490,6 +2544,7 @@ extension ListCalendarsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
@@ -2498,6 +2553,7 @@ extension ListCalendarsRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_calendars_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -2540,6 +2596,7 @@ extension ListCalendarsResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_calendars > 0 {
@@ -2548,6 +2605,7 @@ extension ListCalendarsResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_calendars_response__init(c)
     if !calendars.isEmpty {
@@ -2585,6 +2643,7 @@ extension UpdateCalendarRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.calendar != nil {
@@ -2595,6 +2654,7 @@ extension UpdateCalendarRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_calendar_request__init(c)
     if let calendar {
@@ -2635,6 +2695,7 @@ extension DeleteCalendarRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.calendar.len > 0 { self.calendar = try unsafe Reading.text(c.pointee.calendar, "calendar") }
@@ -2642,6 +2703,7 @@ extension DeleteCalendarRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__delete_calendar_request__init(c)
     if !calendar.isEmpty {

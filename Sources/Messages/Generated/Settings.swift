@@ -164,6 +164,7 @@ extension Settings: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.version = unsafe c.pointee.version
@@ -215,6 +216,7 @@ extension Settings: @unsafe Carried {
     self.followSystemZones = unsafe c.pointee.follow_system_zones != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__settings__init(c)
     unsafe c.pointee.version = version
@@ -352,10 +354,12 @@ extension GetSettingsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_settings_request__init(c)
   }
@@ -384,6 +388,7 @@ extension UpdateSettingsRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.settings != nil {
@@ -394,6 +399,7 @@ extension UpdateSettingsRequest: @unsafe Carried {
     self.validateOnly = unsafe c.pointee.validate_only != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__update_settings_request__init(c)
     if let settings {
@@ -434,12 +440,14 @@ extension ListSettingsHistoryRequest: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_settings_history_request__init(c)
     unsafe c.pointee.page_size = pageSize
@@ -474,6 +482,7 @@ extension ListSettingsHistoryResponse: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.n_settings > 0 {
@@ -482,6 +491,7 @@ extension ListSettingsHistoryResponse: @unsafe Carried {
     if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_settings_history_response__init(c)
     if !settings.isEmpty {

@@ -587,6 +587,7 @@ extension Selection: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -595,6 +596,7 @@ extension Selection: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__selection__init(c)
     if !filter.isEmpty {
@@ -632,12 +634,14 @@ extension Count: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     self.count = unsafe c.pointee.count
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__count__init(c)
     if !name.isEmpty {
@@ -672,12 +676,14 @@ extension ListNote: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.stoppedEarly = unsafe c.pointee.stopped_early != 0
     self.scanned = unsafe c.pointee.scanned
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__list_note__init(c)
     unsafe c.pointee.stopped_early = stoppedEarly ? 1 : 0
@@ -710,12 +716,14 @@ extension TimeRange: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__time_range__init(c)
     if let startTime {
@@ -752,6 +760,7 @@ extension RetryPolicy: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.retries_presence_case.rawValue == 1 {
@@ -768,6 +777,7 @@ extension RetryPolicy: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__retry_policy__init(c)
     if let retries {
@@ -822,6 +832,7 @@ extension Timeouts: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.attempt != nil { self.attempt = try unsafe Reading.timeout(c.pointee.attempt, "attempt") }
@@ -832,6 +843,7 @@ extension Timeouts: @unsafe Carried {
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__timeouts__init(c)
     if let attempt {
@@ -884,6 +896,7 @@ extension Concurrency: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.limit = unsafe c.pointee.limit
@@ -891,6 +904,7 @@ extension Concurrency: @unsafe Carried {
     if unsafe c.pointee.key_pointer.len > 0 { self.keyPointer = try unsafe Reading.text(c.pointee.key_pointer, "key_pointer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__concurrency__init(c)
     unsafe c.pointee.limit = limit
@@ -927,6 +941,7 @@ extension RateLimit: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.permits = unsafe c.pointee.permits
@@ -935,6 +950,7 @@ extension RateLimit: @unsafe Carried {
     if unsafe c.pointee.key_pointer.len > 0 { self.keyPointer = try unsafe Reading.text(c.pointee.key_pointer, "key_pointer") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__rate_limit__init(c)
     unsafe c.pointee.permits = permits
@@ -975,6 +991,7 @@ extension Deduplication: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.conflict = Deduplication.Conflict(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.conflict.rawValue))
@@ -982,6 +999,7 @@ extension Deduplication: @unsafe Carried {
     if unsafe c.pointee.window != nil { self.window = try unsafe Reading.timeout(c.pointee.window, "window") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__deduplication__init(c)
     unsafe c.pointee.conflict = .init(rawValue: .init(truncatingIfNeeded: conflict.rawValue))
@@ -1020,12 +1038,14 @@ extension Placement: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.required.len > 0 { self.required = try unsafe Reading.text(c.pointee.required, "required") }
     if unsafe c.pointee.preferred.len > 0 { self.preferred = try unsafe Reading.text(c.pointee.preferred, "preferred") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__placement__init(c)
     if !required.isEmpty {
@@ -1062,6 +1082,7 @@ extension Target: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.mode = Target.Mode(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.mode.rawValue))
@@ -1071,6 +1092,7 @@ extension Target: @unsafe Carried {
     self.stopAfter = unsafe c.pointee.stop_after
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__target__init(c)
     unsafe c.pointee.mode = .init(rawValue: .init(truncatingIfNeeded: mode.rawValue))
@@ -1111,12 +1133,14 @@ extension PoolClaim: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.pool.len > 0 { self.pool = try unsafe Reading.text(c.pointee.pool, "pool") }
     self.units = unsafe c.pointee.units
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__pool_claim__init(c)
     if !pool.isEmpty {
@@ -1151,6 +1175,7 @@ extension ResourceLimits: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.memoryBytes = unsafe c.pointee.memory_bytes
@@ -1164,6 +1189,7 @@ extension ResourceLimits: @unsafe Carried {
     self.strict = unsafe c.pointee.strict != 0
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__resource_limits__init(c)
     unsafe c.pointee.memory_bytes = memoryBytes
@@ -1212,6 +1238,7 @@ extension Approval: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.by = Access.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.by.rawValue))
@@ -1219,6 +1246,7 @@ extension Approval: @unsafe Carried {
     if unsafe c.pointee.expires_after != nil { self.expiresAfter = try unsafe Reading.timeout(c.pointee.expires_after, "expires_after") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__approval__init(c)
     unsafe c.pointee.by = .init(rawValue: .init(truncatingIfNeeded: by.rawValue))
@@ -1255,6 +1283,7 @@ extension Retention: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.completed != nil {
@@ -1268,6 +1297,7 @@ extension Retention: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__retention__init(c)
     if let completed {
@@ -1308,6 +1338,7 @@ extension Retention.Rule: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.age != nil { self.age = try unsafe Reading.timeout(c.pointee.age, "age") }
@@ -1315,6 +1346,7 @@ extension Retention.Rule: @unsafe Carried {
     self.bytes = unsafe c.pointee.bytes
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__retention__rule__init(c)
     if let age {
@@ -1351,6 +1383,7 @@ extension SecretReference: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -1363,6 +1396,7 @@ extension SecretReference: @unsafe Carried {
     }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__secret_reference__init(c)
     if !name.isEmpty {
@@ -1411,12 +1445,14 @@ extension LogPolicy: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.limitBytes = unsafe c.pointee.limit_bytes
     self.overflow = LogPolicy.Overflow(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.overflow.rawValue))
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__log_policy__init(c)
     unsafe c.pointee.limit_bytes = limitBytes
@@ -1449,6 +1485,7 @@ extension ExclusionWindow: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.cron.len > 0 { self.cron = try unsafe Reading.text(c.pointee.cron, "cron") }
@@ -1457,6 +1494,7 @@ extension ExclusionWindow: @unsafe Carried {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__exclusion_window__init(c)
     if !cron.isEmpty {
@@ -1501,12 +1539,14 @@ extension TraceContext: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.traceparent.len > 0 { self.traceparent = try unsafe Reading.text(c.pointee.traceparent, "traceparent") }
     if unsafe c.pointee.tracestate.len > 0 { self.tracestate = try unsafe Reading.text(c.pointee.tracestate, "tracestate") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__trace_context__init(c)
     if !traceparent.isEmpty {
@@ -1543,6 +1583,7 @@ extension EventDraft: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -1558,6 +1599,7 @@ extension EventDraft: @unsafe Carried {
     if unsafe c.pointee.correlation.len > 0 { self.correlation = try unsafe Reading.text(c.pointee.correlation, "correlation") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__event_draft__init(c)
     if !name.isEmpty {
@@ -1627,6 +1669,7 @@ extension ItemError: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.code = unsafe c.pointee.code
@@ -1636,6 +1679,7 @@ extension ItemError: @unsafe Carried {
     if unsafe c.pointee.retry_after != nil { self.retryAfter = try unsafe Reading.timeout(c.pointee.retry_after, "retry_after") }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__item_error__init(c)
     unsafe c.pointee.code = code

@@ -146,12 +146,14 @@ extension Google.AnyMessage: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.type_url.len > 0 { self.typeUrl = try unsafe Reading.text(c.pointee.type_url, "type_url") }
     if unsafe c.pointee.value.len > 0 { self.value = unsafe Reading.bytes(c.pointee.value) }
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__protobuf__any__init(c)
     if !typeUrl.isEmpty {

@@ -34,10 +34,12 @@ extension Empty: @unsafe Carried {
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
+  @inline(never)
   init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
   }
 
+  @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe google__protobuf__empty__init(c)
   }
