@@ -88,7 +88,8 @@ let package = Package(
     .package(url: "https://github.com/apple/swift-argument-parser", from: "1.8.0"),
     .package(url: "https://github.com/apple/swift-log", from: "1.16.0"),
     .package(url: "https://github.com/apple/swift-metrics", from: "2.13.0"),
-    .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0"),
+    // Its JSON trait would link all of Foundation, with 40 MB of language data.
+    .package(url: "https://github.com/apple/swift-configuration", from: "1.4.0", traits: []),
     .package(url: "https://github.com/apple/swift-http-types.git", from: "1.8.0"),
     .package(url: "https://github.com/swift-server/swift-service-lifecycle", from: "2.13.0"),
     .package(url: "https://github.com/hummingbird-project/hummingbird", from: "2.28.0", traits: []),
@@ -211,7 +212,7 @@ let package = Package(
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
 
-    program("failover", ["FaultLab", arguments]),
+    program("failover", ["FaultLab", "Units", arguments]),
 
     // Tests: one target for each module, and others for whole programs. They share `TestKit`.
     .target(

@@ -7,7 +7,7 @@ import Units
 /// Measures what a unary call costs the server's thread, in user and system time, over one loopback
 /// connection with 256 calls in progress; or what idle connections cost the server in memory:
 ///
-///     swift build -c release --product grpc-cost
+///     tools/build grpc-cost
 ///     .build/release/grpc-cost [calls] [concurrent] [--tls]
 ///     .build/release/grpc-cost --idle [connections] [--tls]
 ///
