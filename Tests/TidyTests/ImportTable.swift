@@ -50,7 +50,7 @@ struct ImportTable {
   private static func namedLists(_ text: String) -> [String: Set<String>] {
     var lists: [String: Set<String>] = [:]
     for chunk in text.components(after: "\nlet ") {
-      guard let end = chunk.firstIndex(where: { !$0.isLetter }) else { continue }
+      guard let end = chunk.firstIndex(where: { !$0.isLetter && !$0.isNumber }) else { continue }
       let body = chunk[..<(chunk.range(of: "\n\n")?.lowerBound ?? chunk.endIndex)]
       // One declaration a line, or a list that ends at its bracket.
       let own =
@@ -82,7 +82,7 @@ struct ImportTable {
   }
 
   private static func mentions(_ word: String, in declaration: String) -> Bool {
-    declaration.split { !$0.isLetter && $0 != "\"" }.contains { $0 == word }
+    declaration.split { !$0.isLetter && !$0.isNumber && $0 != "\"" }.contains { $0 == word }
   }
 }
 
