@@ -152,9 +152,7 @@ class ComposeTests(deployments.Compose):
         self.start_cluster()
         self.assertEqual(self.foundings(), 1)
 
-    # A node looks up one name after the other, so it does not reach the other peer either.
     @slow
-    @unittest.expectedFailure
     def test_a_name_server_that_is_silent_about_one_node(self):
         """An engine passes the name of a stopped container on to servers that may not answer."""
         self.start_cluster()
