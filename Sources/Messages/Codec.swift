@@ -89,7 +89,7 @@ public enum Codec {
       if let message = unsafe protobuf_c_message_unpack(
         descriptor, carillon_arena_allocator(), buffer.count, buffer.baseAddress)
       {
-        return unsafe UnsafeRawPointer(message)
+        return UnsafeRawPointer(message)
       }
       defer { carillon_arena_end() }
       try unsafe MessageScanner.check(buffer, descriptor)
