@@ -53,11 +53,12 @@ public struct StartCheck: Sendable {
   public var holder: NodeEnd? { DataDirectory.lockConflict(in: path).map { NodeEnd($0) } }
 
   /// Why nobody can listen at the address; nil if a node can. The socket is bound and does not listen,
-  /// so it keeps no node from starting.
-  public static func obstacle(at address: Address) -> String? {
+  /// so it keeps no node from starting. An obstacle is not certain if a stop may free the port, or a
+  /// unit may grant it.
+  public static func obstacle(at address: Address) -> (why: String, isCertain: Bool)? {
     guard
       let resolved = try? SocketAddress.makeAddressResolvingHost(address.host, port: address.port)
-    else { return "the host is unknown" }
+    else { return ("the host is unknown", true) }
     let number = unsafe resolved.withSockAddr { pointer, size -> Int32 in
       let family = Int32(unsafe pointer.pointee.sa_family)
       let descriptor = socket(family, Int32(SOCK_STREAM.rawValue), 0)
@@ -69,10 +70,10 @@ public struct StartCheck: Sendable {
     }
     return switch number {
     case 0: nil
-    case EADDRINUSE: "the port is in use"
-    case EACCES: "the port needs privileges"
-    case EADDRNOTAVAIL: "the address is not of this machine"
-    default: IOError(errnoCode: number, reason: "bind").description
+    case EADDRINUSE: ("the port is in use", false)
+    case EACCES: ("the port needs privileges", false)
+    case EADDRNOTAVAIL: ("the address is not of this machine", true)
+    default: (IOError(errnoCode: number, reason: "bind").description, false)
     }
   }
 }

@@ -62,19 +62,21 @@ struct CheckCommand: AsyncParsableCommand {
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }
     try check.checkData()
-    if let holder = check.holder {
-      if beforeStart { throw holder }
-      return "\(name) can start once the process that uses its data directory has stopped"
-    }
+    let holder = check.holder
+    if let holder, beforeStart { throw holder }
     var isFree = true
     for (address, flag) in try settings.listeners() {
-      guard let why = StartCheck.obstacle(at: address) else { continue }
+      guard let (why, isCertain) = StartCheck.obstacle(at: address) else { continue }
       let sentence =
-        "cannot listen on \(address): \(why); stop whoever holds the address, or choose another with "
-        + flag
-      if beforeStart { throw NodeEnd(.unavailable, sentence) }
-      Daemon.warn(sentence)
+        "cannot listen on \(address): \(why); "
+        + (isCertain ? "" : "stop whoever holds the address, or ") + "choose another with \(flag)"
+      // No stop frees such an address, so a restart would only take a working node down.
+      if beforeStart || isCertain { throw NodeEnd(.unavailable, sentence) }
+      if holder == nil { Daemon.warn(sentence) }
       isFree = false
+    }
+    if holder != nil {
+      return "\(name) can start once the process that uses its data directory has stopped"
     }
     return "\(name) can start" + (isFree ? "" : " once it can listen")
   }

@@ -80,6 +80,9 @@ extension ProcessTests {
       let node = try await startNode(at: ports[0])
       let same = ["--listen", "\(ports[0])", "--data", data]
       #expect(try await run(["check"] + same).status == 0)
+      // Only bound, never connected to: the address is reserved for documentation.
+      let mistyped = try await run(["check", "--metrics", "192.0.2.1:7690"] + same)
+      #expect(mistyped.status == 69 && mistyped.text.contains("not of this machine"), "\(mistyped)")
       try await expectRefusal(same, 75, "process \(node.pid) is using")
       let other = ["--listen", "\(ports[0])", "--data", data + "2", "--found"]
       let warned = try await run(["check"] + other)
