@@ -101,10 +101,20 @@ class Upgrade(unittest.TestCase):
         self.assertEqual(self.machine.show("UnitFileState"), "disabled")
 
     @unittest.skipUnless(ALL, "--all")
+    def test_a_purge_leaves_a_directory_that_a_process_holds(self):
+        self.machine.sh(
+            """systemctl stop carillon; cd /var/lib
+            flock carillon/LOCK dpkg --purge carillon; test -d carillon/log"""
+        )
+
+    @unittest.skipUnless(ALL, "--all")
     def test_a_purge_empties_a_disk_of_its_own_and_nothing_mounted_in_it(self):
         self.machine.sh(
             """systemctl stop carillon; cd /var/lib
             mount -t tmpfs -o uid=$(id -u carillon) disk carillon; mkdir carillon/{log,share}
             mount -t tmpfs share carillon/share; touch carillon/share/theirs
-            dpkg --purge carillon; test ! -e carillon/log; test -e carillon/share/theirs"""
+            mkdir -p /srv/bound 'carillon-home/a [b]'; chown carillon carillon-home; touch /srv/bound/theirs
+            mount --bind /srv/bound 'carillon-home/a [b]'
+            dpkg --purge carillon; test ! -e carillon/log; test -e /srv/bound/theirs
+            test -e carillon/share/theirs"""
         )
