@@ -65,7 +65,12 @@ struct CheckCommand: AsyncParsableCommand {
     let holder = check.holder
     if let holder, beforeStart { throw holder }
     var isFree = true
+    var taken: [Address: String] = [:]
     for (address, flag) in try settings.listeners() {
+      if address.port != 0, let other = taken.updateValue(flag, forKey: address) {
+        throw NodeEnd(
+          .unavailable, "\(other) and \(flag) are both \(address): give each its own port")
+      }
       guard let (why, isCertain) = StartCheck.obstacle(at: address) else { continue }
       let sentence =
         "cannot listen on \(address): \(why); "

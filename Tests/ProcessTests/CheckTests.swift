@@ -83,6 +83,8 @@ extension ProcessTests {
       // Only bound, never connected to: the address is reserved for documentation.
       let mistyped = try await run(["check", "--metrics", "192.0.2.1:7690"] + same)
       #expect(mistyped.status == 69 && mistyped.text.contains("not of this machine"), "\(mistyped)")
+      let twice = try await run(["check", "--metrics", "\(ports[0])"] + same)
+      #expect(twice.status == 69 && twice.text.contains("its own port"), "\(twice)")
       try await expectRefusal(same, 75, "process \(node.pid) is using")
       let other = ["--listen", "\(ports[0])", "--data", data + "2", "--found"]
       let warned = try await run(["check"] + other)
