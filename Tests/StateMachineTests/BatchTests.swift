@@ -69,6 +69,26 @@ import Units
     }
   }
 
+  /// The answer is stored under an idempotency key, so its bytes are part of the replicated state.
+  @Test func answerHasTheBytesOfTheGeneratedEncoder() {
+    var (answer, response) = (BatchAnswer(expecting: 0), EnqueueBatchResponse())
+    var generator = SeededGenerator(seed: 1)
+    let states: [Execution.State] = [.pending, .delayed, .running, .blocked]
+    for disposition in [EnqueueResponse.Disposition.created, .kept] {
+      for state in states {
+        let id = RecordID(generator.next())
+        answer.add(id, disposition, state)
+        response.responses.append(
+          EnqueueResponse(execution: id.text, disposition: disposition, state: state))
+      }
+    }
+    #expect(answer.bytes == response.encoded())
+    for version in EnqueueItemsCommand.since...StateMachine.newestVersion {
+      #expect(EnqueueBatchResponse.rules.known(answer.bytes, at: version) == answer.bytes)
+      #expect(EnqueueBatchResponse.rules.kept(answer.bytes, at: version) == answer.bytes)
+    }
+  }
+
   @Test func entriesWithinOnePauseRunOneStep() throws {
     var node = SingleNode()
     _ = node.job("one")

@@ -12,7 +12,9 @@ extension CommandKind {
       Schedule.rules
     case .triggerSchedule: TriggerScheduleResponse.rules
     case .enqueue: EnqueueResponse.rules
-    case .enqueueBatch, .enqueueItems: EnqueueBatchResponse.rules
+    case .enqueueBatch: EnqueueBatchResponse.rules
+    // `BatchAnswer` writes nothing that the rules would remove.
+    case .enqueueItems: nil
     case .requeue: RequeueExecutionsResponse.rules
     case .discardExecutions, .startCancel, .startDiscard, .startRequeue, .startPurge,
       .startReprioritize, .startBackfill, .cancelOperation:

@@ -11,7 +11,7 @@ extension StateMachine {
   mutating func enqueueItems(
     _ command: EnqueueItemsCommand, _ invocation: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let jobs = try validate(command, &output)
+    let (jobs, tally) = try validate(command, &output)
     var targets: [PendingBatch.Target] = []
     for (shape, job) in zip(command.shapes, jobs) {
       let own = self.jobs[version: self.jobs[job: job].current].queue
@@ -19,53 +19,61 @@ extension StateMachine {
       targets.append(PendingBatch.Target(job: job, queue: queue))
     }
     let first = entry.reserve(command.count)
-    var (duplicates, response): (Set<Int>, EnqueueBatchResponse) = ([], EnqueueBatchResponse())
-    if output.wantsAnswers { response.responses.reserveCapacity(command.count) }
+    var duplicates: Set<Int> = []
+    var response = BatchAnswer(expecting: output.wantsAnswers ? command.count : 0)
     /// Executions of this batch by their keys.
-    var own: [Hash128: EnqueueResponse] = [:]
+    var own: [Hash128: (id: RecordID, state: Execution.State)] = [:]
     var cursor = command.cursor
-    while let item = cursor.next() {
-      let key = item.dedupKey
-      guard output.wantsAnswers || !key.isEmpty else { continue }
+    while output.wantsAnswers || tally.hasKeys, let item = cursor.next() {
       let place = cursor.place - 1
-      var answer = EnqueueResponse(
-        execution: RecordID(first.rawValue + UInt64(place)).text, disposition: .created,
-        state: Rendering.state(item.due(from: time) > time ? .delayed : .pending))
-      if !key.isEmpty {
-        let hash = dedupHash(jobs[item.shape], key)
-        if let holder = dedup[hash].map({ self.keptResponse($0) }) ?? own[hash] {
-          answer = holder
-          answer.disposition = .kept
+      var answer = (
+        id: RecordID(first.rawValue + UInt64(place)),
+        state: Rendering.state(item.due(from: time) > time ? .delayed : .pending)
+      )
+      var disposition = EnqueueResponse.Disposition.created
+      if !item.dedupKey.isEmpty {
+        let hash = dedupHash(jobs[item.shape], item.dedupKey)
+        if let holder = dedup[hash].map({ ($0, self.keptResponse($0).state) }) ?? own[hash] {
+          (answer, disposition) = (holder, .kept)
           duplicates.insert(place)
         } else {
           own[hash] = answer
         }
       }
-      if output.wantsAnswers { response.responses.append(answer) }
+      if output.wantsAnswers { response.add(answer.id, disposition, answer.state) }
     }
     let batch = PendingBatch(
       first: first, time: time, principal: invocation.principal, trace: invocation.trace,
       targets: targets, duplicates: duplicates, command: command)
-    accept(batch, invocation.item.body, &output)
-    return answer(output) { response.encoded() }
+    accept(batch, invocation.item.body, counts: tally.hasKeys ? nil : tally.counts, &output)
+    return .success(response.bytes)
+  }
+
+  /// What the check of a batch has found out, so that its items need not be read again.
+  private struct BatchTally {
+    /// For each shape, the number of its items.
+    var counts: [Int]
+    var hasKeys = false
   }
 
   /// Makes every check that can refuse a batch. Returns the jobs of its shapes.
   private mutating func validate(
     _ command: EnqueueItemsCommand, _ output: inout ApplyOutput
-  ) throws(Refusal) -> [Int32] {
+  ) throws(Refusal) -> (jobs: [Int32], tally: BatchTally) {
     let count = command.count
     guard entry.room >= count + StateMachine.margin else { throw .entryFull }
     var jobs = [Int32?](repeating: nil, count: command.shapes.count)
+    var tally = BatchTally(counts: [Int](repeating: 0, count: command.shapes.count))
     var cursor = command.cursor
     while let item = cursor.next() {
       let place = cursor.place - 1
       if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
-      let shape = command.shapes[item.shape]
+      tally.counts[item.shape] += 1
       let job: Int32
       if let known = jobs[item.shape] {
         job = known
       } else {
+        let shape = command.shapes[item.shape]
         job = try self.job(shape.job, "requests[\(place)].job")
         let queue = shape.queue.isEmpty ? nil : queues.slot(named: shape.queue)
         // The whole batch counts against the queue's depth, also the part that goes to other
@@ -78,14 +86,15 @@ extension StateMachine {
           "requests[\(place)].payload", bytes: UInt64(item.payload.count),
           most: settings.payloadLimit)
       }
-      guard !item.dedupKey.isEmpty, let holder = dedup[dedupHash(job, item.dedupKey)]
-      else { continue }
+      guard !item.dedupKey.isEmpty else { continue }
+      tally.hasKeys = true
+      guard let holder = dedup[dedupHash(job, item.dedupKey)] else { continue }
       delayAnswer(naming: holder, &output)
       guard !item.refusesDuplicate else { throw .duplicateExecution(holder) }
     }
     guard !cursor.isDamaged else { throw .unreadable("") }
     try checkLimits(queues: command.shapes.map(\.queue))
-    return jobs.compactMap(\.self)
+    return (jobs.compactMap(\.self), tally)
   }
 
   // MARK: Decoded by apply, up to machine version 3

@@ -38,8 +38,11 @@ extension StateMachine {
   func uncreatedExecutions(in queue: Int32) -> Int { uncreatedByQueue[queue] ?? 0 }
 
   /// Accepts a batch that passed all checks. A small one is created at once.
+  ///
+  /// - Parameter counts: the number of items of each shape; nil if an item has a dedup key.
   mutating func accept(
-    _ batch: consuming PendingBatch, _ body: ArraySlice<UInt8>, _ output: inout ApplyOutput
+    _ batch: consuming PendingBatch, _ body: ArraySlice<UInt8>, counts: [Int]?,
+    _ output: inout ApplyOutput
   ) {
     guard batch.command.count - batch.duplicates.count > StateMachine.createdAtOnce else {
       batch.forEachNext(batch.command.count, bytes: .max) { new, _ in
@@ -50,12 +53,23 @@ extension StateMachine {
     let record = batch.encoded(body) { (jobs[job: $0.job].id, queues[$0.queue].name) }
     output.insert(Keys.key(.batch, batch.first), record)
     delayAnswer(until: batch.first, &output)
-    append(batch)
+    append(batch, counts: counts)
   }
 
   /// Adds a batch, new or read from the store. Its executions already count as live, so that a
   /// deleted job is kept until the last of them has ended.
-  mutating func append(_ batch: consuming PendingBatch) {
+  mutating func append(_ batch: consuming PendingBatch, counts: [Int]? = nil) {
+    let counts = counts ?? reserveKeys(of: batch)
+    for (target, count) in zip(batch.targets, counts) where count > 0 {
+      uncreatedByQueue[target.queue, default: 0] += count
+      jobs[job: target.job].live += count
+    }
+    batches.append(batch)
+  }
+
+  /// Reserves the dedup keys of the executions that are still to be created. Returns how many
+  /// executions these are for each shape.
+  private mutating func reserveKeys(of batch: PendingBatch) -> [Int] {
     var counts = [Int](repeating: 0, count: batch.targets.count)
     var cursor = batch.cursor
     while let item = cursor.next() {
@@ -66,11 +80,7 @@ extension StateMachine {
         dedup[dedupHash(batch.targets[item.shape].job, item.dedupKey)] = batch.id(at: place)
       }
     }
-    for (target, count) in zip(batch.targets, counts) where count > 0 {
-      uncreatedByQueue[target.queue, default: 0] += count
-      jobs[job: target.job].live += count
-    }
-    batches.append(batch)
+    return counts
   }
 
   /// Continues the oldest batch if its pause is over.
