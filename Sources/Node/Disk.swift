@@ -175,9 +175,9 @@ final class Disk {
 
   /// Every batch also stores the configurations of the log up to `applied`, because the log loses
   /// them when it is compacted up to the flushed state.
-  func write(_ number: UInt64, _ changes: [Change], applied: LogIndex) {
+  func write(_ number: UInt64, _ changes: StoreChanges, applied: LogIndex) {
     let write = StateWrite(configurations: configurations.encoded(upTo: applied), changes: changes)
-    hasDeletedRows = hasDeletedRows || write.deletes
+    hasDeletedRows = hasDeletedRows || changes.deletes
     submit(.write(number, write))
   }
 

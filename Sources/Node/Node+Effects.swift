@@ -32,7 +32,8 @@ extension Node {
       disk?.write(number, changes, applied: replicaBox?.applied ?? .zero)
     case .flush(let number): disk?.flush(number)
     case .read(let id, let reads): disk?.read(id, reads)
-    case .evaluate(let id, let query, let found): evaluate(id, query, found)
+    case .evaluate(let id, let query, let found, let isSearch):
+      evaluate(id, query, found, isSearch: isSearch)
     case .answer(let id, let answer): self.answer(id, answer)
     case .joined(let call, let node):
       let pending = pipeline.unanswered.remove(call)

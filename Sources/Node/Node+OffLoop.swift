@@ -34,14 +34,15 @@ extension Node {
   }
 
   /// Continues a query whose reads found many records. The replica bounds how many there are.
-  func evaluate(_ id: StoreReadID, _ query: QueryRun, _ found: QueryRun.Found) {
+  func evaluate(_ id: StoreReadID, _ query: QueryRun, _ found: QueryRun.Found, isSearch: Bool) {
     let records = found.reduce(0) { $0 + $1.count }
     runInBackground {
       query.resume(found)
     } then: { [weak self] next in
       guard let self, end == nil else { return }
       guard case .read = next,
-        let pause = scanPacer.pause(after: records, applied: appliedPosition.index, now: turn.now)
+        let pause = scanPacer.pause(
+          after: records, isSearch: isSearch, applied: appliedPosition.index, now: turn.now)
       else { return step(.evaluated(id, next)) }
       turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(pause.microseconds)) {
         [weak self] in

@@ -46,7 +46,7 @@ public final class Node {
   var turnStatistics: TurnStatistics
   /// The size of the requests that other threads are checking.
   var bytesOffLoop = 0
-  var scanPacer = ScanPacer()
+  var scanPacer = ScanPacer(cores: System.coreCount)
 
   // MARK: The disk
 

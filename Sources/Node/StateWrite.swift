@@ -1,34 +1,22 @@
 import Replica
-import StateMachine
 import Storage
 import Units
 
-/// Changes to be written to the state. The writing thread copies them, since they may be many
-/// megabytes and would block the event loop.
+/// Changes to be written to the state. The writing thread sorts and copies them, since they may be
+/// many megabytes and would block the event loop.
 struct StateWrite: Sendable {
   let configurations: Bytes
-  let changes: [Change]
-  let bytes: Int
-  let deletes: Bool
+  let changes: StoreChanges
 
-  init(configurations: Bytes, changes: [Change]) {
-    self.configurations = configurations
-    self.changes = changes
-    var (bytes, deletes) = (configurations.count, false)
-    for change in changes {
-      bytes += change.key.count + (change.value?.count ?? 0)
-      if change.value == nil { deletes = true }
-    }
-    self.bytes = bytes
-    self.deletes = deletes
-  }
+  /// An upper bound.
+  var bytes: Int { configurations.count + changes.bytes }
 
   func batch() -> StateBatch {
     var batch = StateBatch()
     batch.reserve(rows: changes.count + 1, bytes: bytes + StoredConfigurations.key.count)
     batch.put(StoredConfigurations.key, configurations)
-    for change in changes {
-      if let value = change.value { batch.put(change.key, value) } else { batch.delete(change.key) }
+    changes.forEachChange { key, value in
+      if let value { batch.put(key, value) } else { batch.delete(key) }
     }
     return batch
   }

@@ -8,9 +8,9 @@ import Units
 /// An entry has no more commands than one turn of the loop can apply between two heartbeats.
 @Suite struct BatchTests {
   static func batches(_ commands: [Command]) -> [Int] {
-    var proposals = Proposals()
-    for command in commands { proposals.append(command, .own, [], most: 512) }
-    return proposals.queue.map(\.callers.count)
+    var queue = BatchQueue()
+    for command in commands { queue.append(command, .own, [], most: 512) }
+    return queue.batches.map(\.callers.count)
   }
 
   @Test func commandThatMakesManyRecordsHasAnEntryOfItsOwn() {

@@ -8,47 +8,10 @@ import Units
 
 /// Where no majority agrees on the state nothing is written, and nobody waits for that.
 @Suite struct DisputeTests {
-  /// A copy of a cluster's leader, which a test steps by itself. Its time stands still.
-  struct Leader {
-    var replica: Replica
-    private let others: [NodeID]
-    private let now: Monotonic
-    private let clock: Instant
-
-    init(_ simulation: Simulation) throws {
-      let place = try #require(simulation.leader)
-      let node = simulation.nodes[place]
-      replica = try #require(node.replica)
-      others = simulation.nodes.map(\.id).filter { $0 != node.id }
-      now = node.clock.monotonic(simulation.now)
-      clock = node.clock.wall(simulation.now)
-    }
-
-    mutating func step(_ inputs: ReplicaInput...) -> [ReplicaEffect] {
-      var effects = ReplicaEffects()
-      for input in inputs { replica.step(input, now: now, clock: clock, into: &effects) }
-      return effects.list
-    }
-
-    /// Each of the other nodes reports another state.
-    mutating func dispute() {
-      replica.reportDigest()
-      let index = replica.machine.index
-      for (place, node) in others.enumerated() {
-        let word = UInt64(place + 1)
-        _ = step(.peerDigest(from: node, index: index, digest: Hash128(high: word, low: word)))
-      }
-    }
-
-    var session: RecordID { replica.machine.allSessions.first?.id ?? .none }
-    var leases: Int { replica.machine.leases(of: session).count }
-    var queued: Int { replica.proposals.queue.reduce(0) { $0 + $1.callers.count } }
-  }
-
-  private static func leader() throws -> Leader {
+  private static func leader() throws -> SteppedLeader {
     let simulation = Simulation.withoutFaults()
     simulation.advance(by: .seconds(2))
-    return try Leader(simulation)
+    return try SteppedLeader(simulation)
   }
 
   private static func refusal(of call: CallID, in effects: [ReplicaEffect]) -> Failure? {
@@ -91,10 +54,10 @@ import Units
     cluster.simulation.addWorkers(1)
     let place = try cluster.leader
     for _ in 0..<8 { cluster.enqueueWithoutWaiting(place) }
-    var leader = try Leader(cluster.simulation)
+    var leader = try SteppedLeader(cluster.simulation)
     for _ in 0..<2_000 where leader.leases == 0 || leader.queued > 0 {
       cluster.wait(.milliseconds(5))
-      leader = try Leader(cluster.simulation)
+      leader = try SteppedLeader(cluster.simulation)
     }
     try #require(leader.leases > 0)
     if isDisputed { leader.dispute() } else { _ = leader.step(.disk(.critical), .endOfTurn) }
@@ -104,5 +67,23 @@ import Units
       _ = leader.step(renewal, .endOfTurn)
     }
     #expect(leader.queued == 0)
+  }
+}
+
+extension SteppedLeader {
+  /// Each of the other nodes reports another state.
+  fileprivate mutating func dispute() {
+    replica.reportDigest()
+    let index = replica.machine.index
+    for (place, node) in others.enumerated() {
+      let word = UInt64(place + 1)
+      _ = step(.peerDigest(from: node, index: index, digest: Hash128(high: word, low: word)))
+    }
+  }
+
+  fileprivate var session: RecordID { replica.machine.allSessions.first?.id ?? .none }
+  fileprivate var leases: Int { replica.machine.leases(of: session).count }
+  fileprivate var queued: Int {
+    replica.proposals[.ordinary].batches.reduce(0) { $0 + $1.callers.count }
   }
 }

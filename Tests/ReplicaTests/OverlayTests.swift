@@ -11,7 +11,7 @@ import Units
     var overlay = Overlay()
     var store: [Bytes: Bytes] = [:]
     var truth: [Bytes: Bytes] = [:]
-    var pending: [Change]?
+    var pending: OverlayLayer?
     var written = 0
     var inserted: UInt64 = 0
 
@@ -46,11 +46,13 @@ import Units
     mutating func turn() {
       for _ in 0..<draw(20) { change() }
       if pending == nil, draw(3) == 0 {
-        let changes = overlay.freeze()
+        pending = overlay.freeze()
+      } else if let layer = pending, draw(2) == 0 {
+        // The writing thread sorts its copy after scans have sorted parts of the overlay's.
+        let changes = layer.changes
         #expect(zip(changes, changes.dropFirst()).allSatisfy { KeyOrder.isBefore($0.key, $1.key) })
+        #expect(layer.deletes || changes.allSatisfy { $0.value != nil })
         written += changes.count
-        pending = changes
-      } else if let changes = pending, draw(2) == 0 {
         for change in changes { store[change.key] = change.value }
         // Reads must also be right after the write and before the overlay learns of it.
         check()
@@ -122,7 +124,7 @@ import Units
       for place in keys.indices {
         overlay.put(Change(key: keys[place * step % keys.count], value: [1], isFresh: true))
       }
-      #expect(overlay.freeze().map(\.key) == keys)
+      #expect(overlay.freeze().changes.map(\.key) == keys)
     }
   }
 
@@ -132,15 +134,45 @@ import Units
     overlay.put(Change(key: key, value: [1], isFresh: true))
     overlay.put(Change(key: key, value: [2], isFresh: false))
     overlay.put(Change(key: key, value: nil, isFresh: false))
-    #expect(overlay.freeze().isEmpty)
+    #expect(overlay.freeze().changes.isEmpty)
     // If the insertion is already being written, the deletion has to be written too.
     overlay.markWritten()
     overlay.put(Change(key: key, value: [1], isFresh: true))
-    #expect(overlay.freeze().count == 1)
+    #expect(overlay.freeze().changes.count == 1)
     overlay.put(Change(key: key, value: nil, isFresh: false))
     #expect(overlay.get(key) == .deleted)
     overlay.markWritten()
-    #expect(overlay.freeze() == [Change(key: key, value: nil, isFresh: false)])
+    #expect(overlay.freeze().changes == [Change(key: key, value: nil, isFresh: false)])
+  }
+
+  @Test func oldLayerIsFreedInPieces() {
+    var overlay = Overlay()
+    func put(_ numbers: Range<UInt64>) {
+      for number in numbers {
+        overlay.put(Change(key: Keys.key(.live, number), value: [1], isFresh: true))
+      }
+    }
+    for numbers in [UInt64(0)..<1_000, 1_000..<1_001] {
+      put(numbers)
+      #expect(!overlay.freeze().deletes)
+      overlay.markWritten()
+    }
+    #expect(overlay.retiredCount == 1_000)
+    #expect(overlay.get(Keys.key(.live, 0)) == .unknown)
+    put(2_000..<2_100)
+    #expect(overlay.retiredCount == 900)
+    overlay.freeSome()
+    #expect((700..<900).contains(overlay.retiredCount))
+    for _ in 0..<10 { overlay.freeSome() }
+    #expect(overlay.retiredCount == 0)
+  }
+}
+
+extension OverlayLayer {
+  fileprivate var changes: [Change] {
+    var changes: [Change] = []
+    forEachChange { changes.append(Change(key: $0, value: $1, isFresh: false)) }
+    return changes
   }
 }
 

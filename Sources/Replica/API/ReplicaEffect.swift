@@ -42,8 +42,8 @@ public enum ReplicaEffect: Sendable {
   // MARK: State
 
   /// Write the changes to the store in one batch, without the store's own log, then answer
-  /// `written`. They are sorted by key, with one change for each key. Batch numbers count from 1.
-  case write(UInt64, [Change])
+  /// `written`. Batch numbers count from 1.
+  case write(UInt64, StoreChanges)
   /// Make all batches up to and including this number durable, then answer `flushed`. Comes after
   /// that batch's `write`, and is carried out after it.
   case flush(UInt64)
@@ -51,8 +51,9 @@ public enum ReplicaEffect: Sendable {
   /// progress.
   case read(StoreReadID, [StoreRead])
   /// Continue the query with what its reads found, then answer `evaluated`. There are many records,
-  /// so that belongs on another thread than the event loop's.
-  case evaluate(StoreReadID, QueryRun, QueryRun.Found)
+  /// so that belongs on another thread than the event loop's. `isSearch`: a client's query has read
+  /// more than an ordinary page needs.
+  case evaluate(StoreReadID, QueryRun, QueryRun.Found, isSearch: Bool)
 
   // MARK: Calls
 

@@ -19,10 +19,12 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var raft = Limits()
   /// Calls that may wait for an answer; more are refused with RESOURCE_EXHAUSTED.
   public var waitingCalls = 65_536
-  /// Bytes of commands that may wait to be proposed; more are refused likewise.
+  /// Bytes of commands that may wait to be proposed, in each `Lane`; more are refused likewise.
   public var waitingBytes = ByteCount.mebibytes(32)
   /// Entries of commands in flight. While there are so many, further commands join the next batch.
   public var entriesInFlight = 4
+  /// For this long after any other call, only one of them holds large batches of executions.
+  public var bulkYield = Timeout.seconds(1)
   /// The highest total `Command.weight` of one entry.
   public var batchCommands = 512
   /// Commands applied in one turn before it yields.

@@ -30,18 +30,10 @@ struct LeaderTasks: OptionSet, Sendable {
   static let operation = LeaderTasks(rawValue: 64)
 }
 
-/// Commands that will become one entry.
-struct Batch: Sendable {
-  var commands = CommandBatch()
-  var callers: [Caller] = []
-  var tasks: LeaderTasks = []
-  /// Sum of `Command.weight`.
-  var weight = 0
-}
-
 /// An entry that this node proposed and has not applied yet.
 struct ProposedEntry: Sendable {
   var position: LogPosition
+  var lane: Lane
   var callers: [Caller]
   var tasks: LeaderTasks
 
@@ -73,9 +65,15 @@ struct HeldAnswer: Sendable {
 
 /// Commands on their way into the log.
 struct Proposals: Sendable {
-  /// Batches that are not proposed yet; the last one still accepts commands.
-  var queue: Deque<Batch> = []
-  var queuedBytes = 0
+  /// Batches that are not proposed yet, by lane.
+  private var queues = Lane.allCases.map { _ in BatchQueue() }
+  /// The lane of the last entry that was proposed.
+  private var lastLane = Lane.bulk
+  /// Until then only one entry of the bulk lane is in flight, since every other command waits for
+  /// these. That costs an import about a tenth of its rate.
+  var bulkYieldsUntil = Monotonic.zero
+  /// The lane of the batch that Raft is being offered.
+  var offered = Lane.ordinary
   var proposed: Deque<ProposedEntry> = []
   /// Answers to applied commands whose executions do not all exist yet.
   var held: [HeldAnswer] = []
@@ -90,21 +88,27 @@ struct Proposals: Sendable {
     return ProposalID(lastID)
   }
 
-  /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn and send
-  /// no heartbeat meanwhile, so a batch has a weight of at most `most`, or is a single command.
-  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int) {
-    let size = command.size
-    let weight = command.weight
-    if queue.isEmpty || !queue[queue.count - 1].commands.hasRoom(for: size)
-      || queue[queue.count - 1].weight + weight > most && !queue[queue.count - 1].callers.isEmpty
-    {
-      queue.append(Batch())
-    }
-    queuedBytes += size
-    let last = queue.count - 1
-    queue[last].commands.append(command)
-    queue[last].callers.append(caller)
-    queue[last].tasks.formUnion(tasks)
-    queue[last].weight += weight
+  /// The lane whose first batch is proposed next; nil if none may be. If both have one they take
+  /// turns, so that neither starves.
+  func nextLane(_ limits: ReplicaLimits, now: Monotonic) -> Lane? {
+    guard proposed.count < limits.entriesInFlight else { return nil }
+    let mayTakeBulk =
+      !self[.bulk].batches.isEmpty
+      && (now >= bulkYieldsUntil || !proposed.contains { $0.lane == .bulk })
+    guard !self[.ordinary].batches.isEmpty else { return mayTakeBulk ? .bulk : nil }
+    return mayTakeBulk && lastLane == .ordinary ? .bulk : .ordinary
+  }
+
+  /// Raft has accepted the first batch of `lane` at this position.
+  mutating func accept(_ lane: Lane, at position: LogPosition) {
+    guard let batch = self[lane].popFirst() else { return }
+    lastLane = lane
+    proposed.append(
+      ProposedEntry(position: position, lane: lane, callers: batch.callers, tasks: batch.tasks))
+  }
+
+  subscript(lane: Lane) -> BatchQueue {
+    _read { yield queues[lane.rawValue] }
+    _modify { yield &queues[lane.rawValue] }
   }
 }

@@ -22,8 +22,9 @@ enum RoundPurpose: Sendable {
 
 /// What a read of the store is for.
 enum ReadPurpose: Sendable {
-  /// A query, with the last entry that was applied when it began.
-  case query(CallID, QueryRun, at: LogPosition)
+  /// A query, with the last entry that was applied when it began, and the number of records that its
+  /// earlier rounds found.
+  case query(CallID, QueryRun, at: LogPosition, records: Int)
   /// A deferred answer, with the entry whose command it answers.
   case deferred(CallID, DeferredOutcome, at: LogPosition)
   /// A lease to send, with its number in the push queue of the term. Each term numbers its queue
@@ -56,6 +57,7 @@ struct StoreRun: Sendable {
   let isLarge: Bool
 
   static let smallReadLimit = 16
+  private static let pageRecords = 1_024
 
   init(purpose: ReadPurpose, slots: [Slot]) {
     self.purpose = purpose
@@ -63,19 +65,28 @@ struct StoreRun: Sendable {
     isLarge = slots.count > StoreRun.smallReadLimit || slots.contains(where: \.isScan)
   }
 
-  /// The query to continue on another thread; nil if what was found is quickly looked at.
-  var evaluation: QueryRun? {
-    guard isLarge else { return nil }
-    let count = slots.reduce(0) { count, slot in
+  /// The number of records that were found.
+  var count: Int {
+    slots.reduce(0) { count, slot in
       switch slot {
       case .done(let records): count + records.count
       case .get: count
       case .scan(let merge): count + merge.found.count
       }
     }
-    guard count > StoreRun.smallReadLimit else { return nil }
+  }
+
+  /// Whether this continues a client's query that has read more than an ordinary page needs.
+  var isSearch: Bool {
+    guard case .query(_, _, _, let records) = purpose else { return false }
+    return records >= StoreRun.pageRecords
+  }
+
+  /// The query to continue on another thread; nil if what was found is quickly looked at.
+  var evaluation: QueryRun? {
+    guard isLarge, count > StoreRun.smallReadLimit else { return nil }
     return switch purpose {
-    case .query(_, let query, _), .retention(_, let query), .operation(_, let query): query
+    case .query(_, let query, _, _), .retention(_, let query), .operation(_, let query): query
     case .deferred, .lease, .leases: nil
     }
   }

@@ -10,26 +10,29 @@ extension Replica {
     guard isLeader else {
       return effects.append(.answer(call, .notLeader(raft.leader)))
     }
-    if let refusal = refusal(of: command) {
+    let lane = Lane(of: command)
+    if let refusal = refusal(of: command, queued: proposals[lane].bytes) {
       return effects.append(.answer(call, failure(refusal)))
     }
     proposals.calls += 1
-    proposals.append(
+    if lane == .ordinary { proposals.bulkYieldsUntil = now + limits.bulkYield }
+    proposals[lane].append(
       command, Caller(call: call, hasKey: command.header.idempotency != nil), [],
       most: limits.batchCommands)
   }
 
   /// Why the command is not accepted; nil if it is.
-  private func refusal(of command: Command) -> Failure? {
+  ///
+  /// - Parameter queued: the bytes that wait in its lane.
+  private func refusal(of command: Command, queued: Int) -> Failure? {
     if digests.isDisputed { return Replica.disputed }
     if let full = spaceFailure(for: command) { return full }
     if waitingCalls >= limits.waitingCalls
-      || proposals.queuedBytes + command.size > Int(limits.waitingBytes.rawValue)
-        && proposals.queuedBytes > 0
+      || queued + command.size > Int(limits.waitingBytes.rawValue) && queued > 0
     {
       return Failure(
         .resourceExhausted, .quotaExceeded,
-        "\(waitingCalls) calls and \(proposals.queuedBytes) bytes wait for the log: try again",
+        "\(waitingCalls) calls and \(queued) bytes wait for the log: try again",
         retryAfter: .milliseconds(50))
     }
     if command.size + 1_024 > CommandBatch.hardLimit {
@@ -49,7 +52,7 @@ extension Replica {
 
   /// Proposes a command of the leader's own.
   mutating func propose(_ command: Command, _ tasks: LeaderTasks = []) {
-    proposals.append(command, .own, tasks, most: limits.batchCommands)
+    proposals[.ordinary].append(command, .own, tasks, most: limits.batchCommands)
     leadership.tasksInProgress.formUnion(tasks)
   }
 
@@ -67,12 +70,10 @@ extension Replica {
       return
     }
     let term = leadership.term
-    while proposals.proposed.count < limits.entriesInFlight, !proposals.queue.isEmpty,
-      leadership.term == term
-    {
+    while leadership.term == term, let lane = proposals.nextLane(limits, now: now) {
       let stamp = stampTime()
-      proposals.queue[0].commands.stamp(time: stamp, seed: generator.next())
-      let payload = proposals.queue[0].commands.bytes
+      let payload = proposals[lane].stampFirst(time: stamp, seed: generator.next())
+      proposals.offered = lane
       let before = proposals.proposed.count
       log.offered = (raft.last.index.next(), payload)
       raftStep(.propose([Proposal(id: proposals.newID(), size: UInt32(payload.count))]))
@@ -93,10 +94,7 @@ extension Replica {
 
   mutating func accepted(_ id: ProposalID, _ position: LogPosition) {
     if membershipAccepted(id, position) { return }
-    guard let batch = proposals.queue.popFirst() else { return }
-    proposals.queuedBytes = proposals.queue.isEmpty ? 0 : proposals.queuedBytes - batch.size
-    proposals.proposed.append(
-      ProposedEntry(position: position, callers: batch.callers, tasks: batch.tasks))
+    proposals.accept(proposals.offered, at: position)
   }
 
   mutating func rejected(_ id: ProposalID, _ why: Rejection) { membershipRejected(id, why) }
@@ -193,17 +191,13 @@ extension Replica {
 
   /// Drops the commands that are not proposed yet, and gives their callers this answer.
   private mutating func dropQueue(_ answer: CallAnswer) {
-    while let batch = proposals.queue.popFirst() {
-      for caller in batch.callers where !caller.isOwn {
-        proposals.calls -= 1
-        effects.append(.answer(caller.call, answer))
+    for lane in Lane.allCases {
+      while let batch = proposals[lane].popFirst() {
+        for caller in batch.callers where !caller.isOwn {
+          proposals.calls -= 1
+          effects.append(.answer(caller.call, answer))
+        }
       }
     }
-    proposals.queuedBytes = 0
   }
-}
-
-extension Batch {
-  /// About the size that `Proposals.append` counted.
-  var size: Int { commands.bytes.count }
 }

@@ -122,9 +122,11 @@ extension Replica {
   /// Continues a query that was begun at `place`. More entries may be applied while the store is
   /// read, and the answer may include some of them; `place` is the position that it certainly
   /// includes.
-  private mutating func continueQuery(_ step: QueryStep, of call: CallID, at place: LogPosition) {
+  private mutating func continueQuery(
+    _ step: QueryStep, of call: CallID, at place: LogPosition, records: Int = 0
+  ) {
     switch step {
-    case .read(let list, let run): read(list, .query(call, run, at: place))
+    case .read(let list, let run): read(list, .query(call, run, at: place, records: records))
     case .answer(let bytes): succeed(call, bytes, at: place)
     case .failure(let failure):
       reads.calls -= 1
@@ -190,7 +192,7 @@ extension Replica {
     if open.isEmpty && evaluation == nil { return finish(run) }
     guard let id = reads.store.start(run, places: limits.storeReads) else { return }
     if let evaluation {
-      effects.append(.evaluate(id, evaluation, run.results))
+      effects.append(.evaluate(id, evaluation, run.results, isSearch: run.isSearch))
     } else {
       effects.append(.read(id, open))
     }
@@ -210,7 +212,8 @@ extension Replica {
   mutating func evaluated(_ id: StoreReadID, _ step: QueryStep) {
     guard let run = reads.store.end(id) else { return }
     switch run.purpose {
-    case .query(let call, _, let place): continueQuery(step, of: call, at: place)
+    case .query(let call, _, let place, let records):
+      continueQuery(step, of: call, at: place, records: records + run.count)
     case .retention(let term, _): continueRetention(step, of: term)
     case .operation(let term, _): continueStep(step, of: term)
     case .deferred, .lease, .leases:
@@ -225,8 +228,8 @@ extension Replica {
 
   private mutating func finish(_ run: StoreRun) {
     switch run.purpose {
-    case .query(let call, let query, let place):
-      continueQuery(query.resume(run.results), of: call, at: place)
+    case .query(let call, let query, let place, let records):
+      continueQuery(query.resume(run.results), of: call, at: place, records: records + run.count)
     case .retention(let term, let query):
       continueRetention(query.resume(run.results), of: term)
     case .operation(let term, let query): continueStep(query.resume(run.results), of: term)
@@ -240,7 +243,7 @@ extension Replica {
   /// The store was replaced by a snapshot during the read.
   private mutating func abandon(_ purpose: ReadPurpose) {
     switch purpose {
-    case .query(let call, _, _), .deferred(let call, _, _):
+    case .query(let call, _, _, _), .deferred(let call, _, _):
       fail(
         call,
         Failure(

@@ -11,6 +11,9 @@ struct Overlay: Sendable {
   private var active = OverlayLayer()
   private var frozen: OverlayLayer?
   private var written: OverlayLayer?
+  /// What is left of the layer that was written before that one. Freeing it at once would block the
+  /// event loop for several milliseconds.
+  private var retired = OverlayLayer.Retired()
 
   init() {}
 
@@ -23,24 +26,34 @@ struct Overlay: Sendable {
   var total: Int { active.count + (frozen?.count ?? 0) }
 
   @inline(__always)
-  mutating func put(_ change: Change) { active.put(change) }
+  mutating func put(_ change: Change) {
+    active.put(change)
+    // The allocator hands this memory to the next change while it is still in the cache.
+    retired.free(1)
+  }
 
-  /// Freezes the active layer and returns its changes, sorted by key. It stays readable until
-  /// `markWritten`.
+  /// Entries that only wait to be freed.
+  var retiredCount: Int { retired.count }
+
+  /// Called in every turn, so that memory is also freed when few changes come.
+  mutating func freeSome() { retired.free(128) }
+
+  /// Freezes the active layer and returns it. It stays readable until `markWritten`. O(1), apart from
+  /// allocating the next layer.
   ///
   /// - Precondition: no layer is frozen.
-  mutating func freeze() -> [Change] {
+  mutating func freeze() -> OverlayLayer {
     precondition(frozen == nil, "a layer is frozen: it has to be written first")
     // The next one will hold about as much.
     var layer = OverlayLayer(expecting: active.count)
     swap(&layer, &active)
-    let changes = layer.sortedChanges()
     frozen = layer
-    return changes
+    return layer
   }
 
   /// Called when the store has the frozen layer.
   mutating func markWritten() {
+    if let old = written.take() { retired = old.retire() }
     written = frozen
     frozen = nil
   }
@@ -50,6 +63,7 @@ struct Overlay: Sendable {
     active = OverlayLayer()
     frozen = nil
     written = nil
+    retired = OverlayLayer.Retired()
   }
 
   /// What the overlay knows of a key.

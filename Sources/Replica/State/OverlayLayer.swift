@@ -5,7 +5,7 @@ import Units
 /// (its first byte) the order of its entries. Most keys of a kind arrive in ascending order and are
 /// appended to it. The others are kept unsorted until the order is needed.
 struct OverlayLayer: Sendable {
-  private struct Entry: Sendable {
+  fileprivate struct Entry: Sendable {
     var key: Bytes
     var value: Bytes?
     /// The store never had a value for the key.
@@ -49,6 +49,8 @@ struct OverlayLayer: Sendable {
   private var groups = [KeyGroup](repeating: KeyGroup(), count: 256)
   /// The size of keys and values, as an upper bound.
   private(set) var bytes = 0
+  /// Whether it deleted a record that the store has, even if a later change wrote it again.
+  private(set) var deletes = false
 
   var count: Int { entries.count }
 
@@ -65,8 +67,10 @@ struct OverlayLayer: Sendable {
     if let known {
       // A fresh entry stays fresh: the store never had the value that is replaced here.
       entries[Int(known)].value = change.value
+      if change.value == nil, !entries[Int(known)].isFresh { deletes = true }
       return
     }
+    if change.value == nil { deletes = true }
     entries.append(
       Entry(key: change.key, value: change.value, isFresh: change.isFresh && change.value != nil))
     let group = Int(change.key.first ?? 0)
@@ -86,24 +90,41 @@ struct OverlayLayer: Sendable {
     return entries[Int(place)].value.map { .value($0) } ?? .deleted
   }
 
-  /// O(n log n) in what came out of order, O(n) in the rest.
-  mutating func sortedChanges() -> [Change] {
-    var changes: [Change] = []
-    changes.reserveCapacity(entries.count)
-    for group in groups.indices {
-      sort(group)
-      for place in groups[group].sorted where !entries[Int(place)].isVoid {
-        let entry = entries[Int(place)]
-        changes.append(Change(key: entry.key, value: entry.value, isFresh: entry.isFresh))
+  /// Calls `body` for each change, in the order of the keys. O(n log n) in what came out of order,
+  /// O(n) in the rest.
+  func forEachChange(_ body: (_ key: Bytes, _ value: Bytes?) -> Void) {
+    for group in groups {
+      for place in order(of: group) where !entries[Int(place)].isVoid {
+        body(entries[Int(place)].key, entries[Int(place)].value)
       }
     }
-    return changes
   }
+
+  /// The keys and values of a layer that nobody reads any more.
+  struct Retired: Sendable {
+    fileprivate var entries: [Entry] = []
+
+    var count: Int { entries.count }
+
+    @inline(__always)
+    mutating func free(_ most: Int) {
+      guard !entries.isEmpty else { return }
+      if entries.count <= most { entries = [] } else { entries.removeLast(most) }
+    }
+  }
+
+  consuming func retire() -> Retired { Retired(entries: entries) }
 
   private mutating func sort(_ group: Int) {
     guard !groups[group].tail.isEmpty else { return }
-    let sorted = groups[group].sorted
-    var tail = groups[group].tail.map { KeyPrefix(entries[Int($0)].key, place: $0) }
+    groups[group] = KeyGroup(sorted: order(of: groups[group]))
+  }
+
+  /// The places of a group's entries, in the order of their keys.
+  private func order(of group: KeyGroup) -> [Int32] {
+    let sorted = group.sorted
+    guard !group.tail.isEmpty else { return sorted }
+    var tail = group.tail.map { KeyPrefix(entries[Int($0)].key, place: $0) }
     tail.sort { left, right in
       if left.first != right.first { return left.first < right.first }
       if left.second != right.second { return left.second < right.second }
@@ -122,7 +143,7 @@ struct OverlayLayer: Sendable {
       merged.append(place)
     }
     merged.append(contentsOf: sorted[next...])
-    groups[group] = KeyGroup(sorted: merged)
+    return merged
   }
 
   /// A position in a range, which moves towards the other end.

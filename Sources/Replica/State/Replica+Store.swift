@@ -43,6 +43,7 @@ struct StoreProgress: Sendable {
 /// boundary at or below `Raft.persistedIndex`.
 extension Replica {
   mutating func writeAndFlushIfDue() {
+    overlay.freeSome()
     guard !snapshots.isInstalling else { return }
     if isWriteDue { _ = write() }
     if isFlushDue { flush() }
@@ -66,10 +67,9 @@ extension Replica {
     store.requestedIndex = machine.index
     store.dirtySince = nil
     store.unflushedBytes += overlay.bytes
-    var changes = overlay.freeze()
-    if mutations.contains(.losesDeletes) { changes.removeAll { $0.value == nil } }
-    // The meta record's key is below all others.
-    changes.insert(Change(key: Keys.meta, value: machine.metaRecord(), isFresh: false), at: 0)
+    let changes = StoreChanges(
+      meta: machine.metaRecord(), layer: overlay.freeze(),
+      losesDeletes: mutations.contains(.losesDeletes))
     effects.append(.write(store.number, changes))
     return true
   }

@@ -42,7 +42,7 @@ extension Simulation {
       if applied > durable {
         fail("\(nodes[place].id) writes the state at \(applied), its log ends at \(durable)")
       }
-      enqueue(.write(number, changes, applied: applied), at: place)
+      enqueue(.write(number, changes.sorted(), applied: applied), at: place)
     case .flush(let number): enqueue(.flush(number), at: place)
     case .checkpoint(let id, _): enqueue(.checkpoint(id), at: place)
     case .read(let id, let reads):
@@ -52,7 +52,7 @@ extension Simulation {
           place, generation: nodes[place].generation,
           .read(id, reads, generation: nodes[place].storeGeneration)),
         at: now + .microseconds(Int64(random.disk.draw(10...1_500))))
-    case .evaluate(let id, let query, let found):
+    case .evaluate(let id, let query, let found, _):
       deliverLater(place, .evaluated(id, query.resume(found)), 1...500)
     case .install(let id, let meta, let keepsLog):
       enqueue(.install(id, meta, keepsLog: keepsLog), at: place)

@@ -1,0 +1,31 @@
+public import StateMachine
+public import Units
+
+/// The changes of one write to the store, one for each key. They are put in order when they are read,
+/// which takes milliseconds and belongs on the thread that writes.
+public struct StoreChanges: Sendable {
+  let meta: Bytes
+  let layer: OverlayLayer
+  /// An injected bug for tests.
+  var losesDeletes = false
+
+  /// An upper bound of the number of changes.
+  public var count: Int { layer.count + 1 }
+  /// An upper bound of the size of their keys and values.
+  public var bytes: Int { layer.bytes + Keys.meta.count + meta.count }
+  /// False if no record of the store is deleted.
+  public var deletes: Bool { layer.deletes }
+
+  /// Calls `body` for each change, in the order of the keys. No value means that the key is deleted.
+  public func forEachChange(_ body: (_ key: Bytes, _ value: Bytes?) -> Void) {
+    // The meta record's key is below all others.
+    body(Keys.meta, meta)
+    layer.forEachChange { key, value in if value != nil || !losesDeletes { body(key, value) } }
+  }
+
+  public func sorted() -> [Change] {
+    var changes: [Change] = []
+    forEachChange { changes.append(Change(key: $0, value: $1, isFresh: false)) }
+    return changes
+  }
+}

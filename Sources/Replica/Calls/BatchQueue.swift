@@ -1,0 +1,66 @@
+import DequeModule
+import StateMachine
+import Units
+
+/// Commands keep their order within a lane. Large batches of executions have one of their own, so that
+/// an import holds up neither other calls nor what is due.
+enum Lane: Int, CaseIterable, Sendable {
+  case ordinary
+  case bulk
+
+  /// Only `EnqueueBatch` may be overtaken. Its calls are independent of each other, unlike the messages
+  /// of a worker's stream or the leader's own commands.
+  init(of command: Command) {
+    let isLarge =
+      command.header.kind == .enqueueItems && (command.weight >= 32 || command.size >= 64 << 10)
+    self = isLarge ? .bulk : .ordinary
+  }
+}
+
+/// Commands that will become one entry.
+struct Batch: Sendable {
+  var commands = CommandBatch()
+  var callers: [Caller] = []
+  var tasks: LeaderTasks = []
+  /// Sum of `Command.weight`.
+  var weight = 0
+  /// Sum of `Command.size`.
+  var size = 0
+}
+
+/// The batches of a lane that are not proposed yet. The last one still accepts commands.
+struct BatchQueue: Sendable {
+  private(set) var batches: Deque<Batch> = []
+  private(set) var bytes = 0
+
+  /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
+  /// has a weight of at most `most`, or is a single command.
+  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int) {
+    let size = command.size
+    let weight = command.weight
+    if batches.isEmpty || !batches[batches.count - 1].commands.hasRoom(for: size)
+      || batches[batches.count - 1].weight + weight > most
+    {
+      batches.append(Batch())
+    }
+    bytes += size
+    let last = batches.count - 1
+    batches[last].commands.append(command)
+    batches[last].callers.append(caller)
+    batches[last].tasks.formUnion(tasks)
+    batches[last].weight += weight
+    batches[last].size += size
+  }
+
+  /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.
+  mutating func stampFirst(time: Instant, seed: UInt64) -> Bytes {
+    batches[0].commands.stamp(time: time, seed: seed)
+    return batches[0].commands.bytes
+  }
+
+  mutating func popFirst() -> Batch? {
+    guard let batch = batches.popFirst() else { return nil }
+    bytes -= batch.size
+    return batch
+  }
+}
