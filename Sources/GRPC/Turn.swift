@@ -19,6 +19,8 @@ public final class Turn {
 
   /// The start of the current turn; outdated between turns.
   private var current = Monotonic.zero
+  /// When the current turn began. Unlike `current`, it stays if the turn's end is delayed.
+  private var began = Monotonic.zero
   private var pollGuard = PollGuard()
   private let polls: PollCounter?
   /// The task that ends the current turn has been submitted.
@@ -61,7 +63,7 @@ public final class Turn {
   /// steps of long work.
   public func requirePoll() { pollGuard.requiresPoll = true }
 
-  /// Calls `body` after each turn, with how long it took.
+  /// Calls `body` after each turn, with how long it took, from its first input to its last write.
   public func onEnd(_ body: @escaping (Timeout) -> Void) { listeners.append(body) }
 
   private static func readClock() -> Monotonic {
@@ -93,6 +95,7 @@ public final class Turn {
     if isUnderWay { return }
     isUnderWay = true
     current = Turn.readClock()
+    began = current
     eventLoop.assumeIsolated().execute { [self] in end() }
   }
 
@@ -114,6 +117,8 @@ public final class Turn {
       for body in bodies { body() }
     }
     isUnderWay = false
+    // A flush may begin the next turn.
+    let began = began
     swap(&waiting, &flushing)
     for connection in flushing {
       connection.now = current
@@ -121,7 +126,7 @@ public final class Turn {
     }
     flushing.removeAll(keepingCapacity: true)
     if !listeners.isEmpty {
-      let elapsed = Turn.readClock() - current
+      let elapsed = Turn.readClock() - began
       for body in listeners { body(elapsed) }
     }
     // Work added by endings and flushes runs in the next turn.

@@ -2,6 +2,7 @@ import GRPC
 import Logging
 import Messages
 import Raft
+import Replica
 public import Units
 
 /// What this node knows of its cluster's leader.
@@ -15,6 +16,16 @@ struct KnownLeader {
   var since: Monotonic
   /// A transfer of leadership that is under way.
   var transfer: Node.Transfer?
+  /// Whether a connection with `id` has broken.
+  var isDisconnected = false
+
+  /// Why the node `own`, which knew this leader, knows none in `newTerm`.
+  func whyLost(at own: NodeID, isVoter: Bool, newTerm: Term, timeout: Timeout) -> String {
+    if id != own, isDisconnected { return "the connection with the leader broke" }
+    if newTerm > term { return "an election has begun" }
+    if id != own { return "the leader was silent for more than \(timeout)" }
+    return isVoter ? "no majority answered for \(timeout)" : "this node is no voter any more"
+  }
 }
 
 extension Node {
@@ -30,6 +41,7 @@ extension Node {
   }
 
   func roleChanged(_ term: Term, leader: NodeID?, isLeading: Bool) {
+    let known = leadership
     let before = leaderID
     let wasLeading = self.isLeading
     leadership.term = term
@@ -40,9 +52,8 @@ extension Node {
       leadership.since = turn.now
       metrics?.leaderChanged(to: leader)
       awaitCatchUp()
-      logger.info(
-        "leader",
-        metadata: ["leader": "\(leader.map { name(of: $0) } ?? "none")", "term": "\(term)"])
+      leadership.isDisconnected = false
+      logLeader(after: known)
       pipeline.leaderChanged(to: leader)
     }
     if isLeading && !wasLeading {
@@ -54,6 +65,25 @@ extension Node {
       turn.atEnd { [weak self] in self?.pipeline.routeWaiting() }
       notifyListeners()
     }
+  }
+
+  private func logLeader(after known: KnownLeader) {
+    var metadata: Logger.Metadata = [
+      "leader": "\(leaderID.map { name(of: $0) } ?? "none")", "term": "\(term)",
+    ]
+    if leaderID == nil {
+      let why = known.whyLost(
+        at: id, isVoter: configuration.configuration.isVoter(id), newTerm: term,
+        timeout: options.replica.raft.electionTimeout)
+      metadata["why"] = "\(why)"
+    }
+    logger.info("leader", metadata: metadata)
+  }
+
+  /// The newest connection to or from `peer` broke without a clean end.
+  func connectionLost(_ peer: NodeID) {
+    if peer == leaderID { leadership.isDisconnected = true }
+    step(.connectionLost(peer))
   }
 }
 

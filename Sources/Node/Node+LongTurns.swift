@@ -14,26 +14,44 @@ extension Node {
     let request = pipeline.popLargestMethod()
     let applied = replicaBox?.read { $0.popLargestCommand() } ?? nil
     guard end == nil else { return }
-    let cause = applied.map { "apply \($0)" } ?? request
-    guard turnStatistics.record(elapsed, cause: cause), elapsed >= Node.stall else { return }
-    if turn.now - turnStatistics.loggedAt >= .seconds(1) {
+    let cause = applied.map { "apply \($0)" } ?? (request.isEmpty ? "other" : request)
+    let isSlow = turnStatistics.record(elapsed, cause: cause)
+    guard isSlow, elapsed >= Node.stall else { return }
+    let now = Clock.monotonic
+    stalled(turnStatistics.uncounted(elapsed, until: now), cause: cause)
+  }
+
+  /// A timer that is late shows a block that no turn explains: a task between turns, or a process
+  /// that did not run.
+  func timerFired(plannedFor planned: Monotonic) {
+    let now = turn.now
+    guard now >= max(planned, turnStatistics.countedUntil) + Node.stall else { return }
+    let span = turnStatistics.uncounted(now - planned, until: now)
+    _ = turnStatistics.record(span, cause: TurnStatistics.betweenTurns)
+    stalled(span, cause: TurnStatistics.betweenTurns)
+  }
+
+  private func stalled(_ span: Timeout, cause: String) {
+    // A block that can cost the leadership is always logged.
+    let isLong = span + options.replica.raft.heartbeat >= options.replica.raft.electionTimeout
+    if isLong || span >= Node.stall && turn.now - turnStatistics.loggedAt >= .seconds(1) {
       turnStatistics.loggedAt = turn.now
       logger.info(
         "event loop blocked",
         metadata: [
-          "cause": "\(cause)", "ms": "\(elapsed.milliseconds)",
+          "cause": "\(cause)", "ms": "\(span.milliseconds)",
           "slow turns": "\(turnStatistics.causes[cause]?.count ?? 0)",
         ])
     }
     // Messages of that time are still unread, so it must not count as silence.
-    step(.stalled(elapsed))
+    step(.stalled(span))
   }
 
   /// In a longer turn the other nodes miss a heartbeat.
   private static let stall = Timeout.milliseconds(50)
 
-  /// Called during a long step, in which the replica must not be used. Followers repeat their
-  /// responses, too: they apply the same entry at about the same time.
+  /// Called during a long step, in which the replica must not be used, and between the calls of a
+  /// turn. Followers repeat their responses, too: they apply the same entry at about the same time.
   func repeatHeartbeats() {
     let now = Clock.monotonic
     guard let leaderID,

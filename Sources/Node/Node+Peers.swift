@@ -82,7 +82,7 @@ extension Node {
           address: self.address.description, versions: options.versions
         ).metadata
       })
-    link.onLost = { [weak self] link in self?.step(.connectionLost(link.peer)) }
+    link.onLost = { [weak self] link in self?.connectionLost(link.peer) }
     link.onDropped = { [weak self] link in self?.step(.peerUnreachable(link.peer)) }
     link.onAltered = { [weak self] link in
       self?.logger.warning(
@@ -250,7 +250,7 @@ extension Node {
       call.fail(Status(.cancelled))
       // A clean end resets only the stream; a broken connection may mean that the peer died. After
       // a checksum error the peer is alive, so its leadership is not suspected.
-      if isNewest && why == .connection { step(.connectionLost(peer)) }
+      if isNewest && why == .connection { connectionLost(peer) }
     }
   }
 

@@ -1,6 +1,7 @@
 import GRPC
 import Logging
 import NIOCore
+import Raft
 import Replica
 import Units
 
@@ -60,11 +61,18 @@ extension Node {
   }
 
   func setAlarm(_ time: Monotonic) {
-    alarm.set(time, now: turn.now, loop: turn.eventLoop) { [weak self] in self?.alarmFired() }
+    let interval = options.replica.raft.heartbeat
+    alarm.set(time, now: turn.now, interval: interval, loop: turn.eventLoop) { [weak self] in
+      self?.alarmFired()
+    }
   }
 
   private func alarmFired() {
     let due = alarm.due
-    if alarm.fired(now: turn.now) { step(.timer) } else { setAlarm(due) }
+    // First, so that the timer does not take this node's own pause for the silence of others.
+    timerFired(plannedFor: alarm.firesAt)
+    let isDue = alarm.fired(now: turn.now)
+    setAlarm(isDue ? .distantFuture : due)
+    if isDue { step(.timer) }
   }
 }

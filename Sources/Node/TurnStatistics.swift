@@ -15,6 +15,12 @@ struct TurnStatistics: Sendable {
   /// When heartbeats were last repeated during a turn.
   var heartbeatsRepeatedAt = Monotonic.zero
 
+  /// The end of the last block that the replica was told about.
+  private(set) var countedUntil = Monotonic.zero
+
+  /// The cause of a block that only a late timer showed.
+  static let betweenTurns = "between turns"
+
   /// The most frequent first, then by name.
   var frequent: [(cause: String, count: UInt64)] {
     causes.map { (cause: $0.key, count: $0.value.count) }
@@ -23,13 +29,19 @@ struct TurnStatistics: Sendable {
 
   init(threshold: Timeout) { self.threshold = threshold }
 
+  /// The part of a block that ends at `end` and was not counted yet. A long turn also makes timers
+  /// late.
+  mutating func uncounted(_ span: Timeout, until end: Monotonic) -> Timeout {
+    defer { countedUntil = max(countedUntil, end) }
+    return end > countedUntil ? min(span, end - countedUntil) : .zero
+  }
+
   /// Returns whether the turn was slow.
   mutating func record(_ elapsed: Timeout, cause: String) -> Bool {
     turns += 1
     longest = max(longest, elapsed)
     guard elapsed > threshold else { return false }
     slowTurns += 1
-    let cause = cause.isEmpty ? "other" : cause
     let known = causes[cause] ?? (0, .zero)
     causes[cause] = (known.count + 1, max(known.longest, elapsed))
     return true

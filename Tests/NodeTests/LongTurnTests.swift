@@ -1,4 +1,6 @@
 import GRPC
+import Glibc
+import NIOCore
 import Raft
 import Replica
 import Testing
@@ -33,6 +35,37 @@ struct LongTurnTests {
     #expect((cause?.values.map(\.longest).max() ?? .zero) >= .seconds(5))
     await cluster.stopAll()
     try await cluster.shutDown()
+  }
+
+  /// As when a virtual machine with all nodes is paused, or their common disk blocks their page faults.
+  @Test func leaderStaysIfAllLoopsAreBlockedBetweenTurns() async throws {
+    let cluster = try await NodeCluster.start(3) {
+      $0.replica.raft.electionTimeout = .milliseconds(1_500)
+    }
+    let place = try await cluster.leader()
+    #expect(try await cluster.write(place).code == .ok)
+    let before = try #require(try await cluster.status(place))
+    let end = Clock.monotonic + .seconds(4)
+    for node in cluster.nodes {
+      node?.eventLoop.execute { while Clock.monotonic < end { usleep(10_000) } }
+    }
+    #expect(try await cluster.write(place).code == .ok)
+    let after = try #require(try await cluster.status(place))
+    #expect(after.term == before.term && after.isReady)
+    #expect(cluster.log.lines(of: place).contains { $0.contains("event loop blocked") })
+    await cluster.stopAll()
+    try await cluster.shutDown()
+  }
+
+  @Test func blockThatIsSeenTwiceCountsOnce() {
+    var statistics = TurnStatistics(threshold: .milliseconds(10))
+    func uncounted(_ span: Int64, until end: Int64) -> Timeout {
+      statistics.uncounted(.milliseconds(span), until: .zero + .milliseconds(end))
+    }
+    #expect(uncounted(400, until: 1_000) == .milliseconds(400))
+    #expect(uncounted(380, until: 1_002) == .milliseconds(2))
+    #expect(uncounted(100, until: 900) == .zero)
+    #expect(uncounted(100, until: 2_000) == .milliseconds(100))
   }
 
   @Test func otherThreadsTakeABoundedNumberOfBytes() async throws {

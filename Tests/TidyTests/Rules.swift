@@ -25,6 +25,7 @@ struct Rules {
     "Tests/ServicesTests/ServiceCluster.swift", "Tests/ServicesTests/MemberTests.swift",
     "Tests/TestKit/Eventually.swift", "Tests/NodeTests/NodeCluster.swift",
     "Tests/NodeTests/ParticipationTests.swift", "Tests/Flips/Golden.swift",
+    "Tests/NodeTests/LongTurnTests.swift",
   ]
 
   static func check(_ file: Tree.File, _ table: ImportTable) -> [String] {

@@ -12,6 +12,8 @@ extension CallPipeline {
   func receive(
     _ incoming: ServerCall, _ request: Bytes, _ method: ServedMethod, isCurrent: Bool = false
   ) {
+    // One turn may bring thousands of calls.
+    node.repeatHeartbeats()
     let isForwarded = incoming.isForwarded
     var principal = directory.anonymous
     var refusal = transportRefusal(incoming, method)
