@@ -1,5 +1,6 @@
 import GRPC
 import Messages
+import NIOCore
 import Units
 
 /// A worker that completes each lease as soon as it arrives. Confined to one event loop.
@@ -7,6 +8,8 @@ final class LifeWorker {
   var onCompleted: ((RecordID, String?) -> Void)?
   var onEnd: ((Status) -> Void)?
   var onLease: ((Lease) -> Void)?
+  /// Set to open another session whenever one ends, as a change of leader makes it.
+  var reopensOn: (any EventLoop)?
 
   private let name: String
   private let queue: String
@@ -39,6 +42,7 @@ final class LifeWorker {
           welcomed("\(reply.status)")
           onEnd?(reply.status)
           call = nil
+          reopenSoon()
         }))
     var hello = Hello()
     hello.name = name
@@ -48,8 +52,17 @@ final class LifeWorker {
     send(.hello(hello))
   }
 
+  private func reopenSoon() {
+    reopensOn?.assumeIsolated().scheduleTask(in: .milliseconds(100)) { [self] in
+      guard reopensOn != nil else { return }
+      (lastGrant, sequence, unanswered) = (0, 0, [:])
+      open { _ in }
+    }
+  }
+
   func close() {
     onEnd = nil
+    reopensOn = nil
     send(.goodbye(WorkRequest.Goodbye(reason: "the run is over")))
     call?.halfClose()
   }

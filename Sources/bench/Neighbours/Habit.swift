@@ -34,6 +34,6 @@ enum Habits {
   static let all: [any Habit] = [
     WaitingWork(), LabelledBatches(), TooManyLabels(), ManySchedules(), CancelledBatches(),
     EmptySubscriptions(), SmallPages(), EagerWorker(), LargePayloads(), ManyConnections(),
-    FrequentLists(), Purges(),
+    FrequentLists(), Purges(), Imports(),
   ]
 }

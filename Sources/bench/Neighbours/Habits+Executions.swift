@@ -81,6 +81,26 @@ struct CancelledBatches: Habit {
   }
 }
 
+/// Sends many batches without waiting for the answers, as a script does that loads a backlog.
+struct Imports: Habit {
+  let name = "imports"
+  let about = "every ten seconds 32 batches of 500 executions at the same time"
+
+  /// A queue of its own: in an hour with other habits, a common one would be full.
+  func prepare(_ client: HabitClient) async throws { try await client.makeJob(name, queue: name) }
+
+  func act(_ client: HabitClient) async throws {
+    let batch = client.batch(name, client.extent.of(500))
+    try await client.again(every: .seconds(10)) {
+      try await client.each(0..<32) { _ in
+        try await client.write(Methods.ExecutionService.enqueueBatch, batch)
+      }
+    }
+  }
+
+  func cleanUp(_ client: HabitClient) async throws { try await client.deleteJob(name) }
+}
+
 /// Requests pages of one row with a filter that nothing matches, so that the cluster scans many
 /// rows.
 struct SmallPages: Habit {

@@ -66,6 +66,7 @@ struct EagerWorker: Habit {
       let connection = client.connection(to: client.leader, Turn(eventLoop: loop))
       let worker = LifeWorker(name: name, queue: name, connection: connection, capacity: 1_000)
       worker.onEnd = { failed.fail(BenchFailure("the eager worker's stream ended: \($0)")) }
+      worker.reopensOn = loop
       worker.open { error in
         guard let error else { return welcome.succeed() }
         welcome.fail(BenchFailure("the eager worker cannot work: \(error)"))

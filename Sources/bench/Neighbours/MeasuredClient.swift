@@ -51,15 +51,13 @@ final class MeasuredClient {
 
   func run() {
     worker.onCompleted = { [self] execution, error in completed(execution, error) }
-    worker.onEnd = { [self] status in
-      lifeMeter.fail("the worker's stream ended: \(status)")
-      end()
-    }
+    worker.onEnd = { [self] status in lifeMeter.fail("the worker's stream ended: \(status)") }
     worker.open { [self] error in
       if let error {
         lifeMeter.fail("the worker cannot work: \(error)")
         return end()
       }
+      worker.reopensOn = channel.turn.eventLoop
       start = channel.turn.now
       tick()
       keepAlive()
