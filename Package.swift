@@ -282,6 +282,7 @@ let package = Package(
       [
         "TestKit", "Node", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
         "Certificates", "Telemetry", "Messages", "Units", logging, metrics,
+        .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio),
     tests(
       "ServicesTests",

@@ -7,36 +7,46 @@ struct Alarm {
   /// When the replica wants its next `timer` input.
   private(set) var due = Monotonic.distantFuture
   private var scheduled: Scheduled<Void>?
-  /// When the running timer should fire.
-  private(set) var firesAt = Monotonic.distantFuture
+  private var firesAt = Monotonic.distantFuture
+  /// The number of the running timer. NIO runs a task that is due in its present round even if it is
+  /// cancelled meanwhile.
+  private var number: UInt64 = 0
 
   /// Must run on the loop. Calls `fire` at `time` or a little later, and at the latest after
-  /// `interval`.
+  /// `interval`, with a number for `fired`.
   mutating func set(
     _ time: Monotonic, now: Monotonic, interval: Timeout, loop: any EventLoop,
-    fire: @escaping () -> Void
+    fire: @escaping (UInt64) -> Void
   ) {
     due = time
     let time = min(time, now + interval)
     guard time < firesAt else { return }
-    scheduled?.cancel()
+    forget()
     firesAt = time
     let wait = time > now ? Int64(clamping: time.nanoseconds - now.nanoseconds) : 0
-    scheduled = loop.assumeIsolated().scheduleTask(in: .nanoseconds(wait), fire)
+    scheduled = loop.assumeIsolated().scheduleTask(in: .nanoseconds(wait)) { [number] in
+      fire(number)
+    }
   }
 
-  /// Called when the timer fired. Returns whether the alarm is due; if not, the caller sets it
-  /// again.
-  mutating func fired(now: Monotonic) -> Bool {
+  /// Returns when the timer should have fired, and the caller sets the alarm again. Nil if that timer
+  /// was replaced or cancelled.
+  mutating func fired(_ number: UInt64) -> Monotonic? {
+    guard number == self.number else { return nil }
     scheduled = nil
-    firesAt = .distantFuture
-    return now >= due
+    defer { forget() }
+    return firesAt
   }
 
   mutating func cancel() {
+    forget()
+    due = .distantFuture
+  }
+
+  private mutating func forget() {
     scheduled?.cancel()
     scheduled = nil
     firesAt = .distantFuture
-    due = .distantFuture
+    number += 1
   }
 }

@@ -63,16 +63,16 @@ extension Node {
   func setAlarm(_ time: Monotonic) {
     let interval = options.replica.raft.heartbeat
     alarm.set(time, now: turn.now, interval: interval, loop: turn.eventLoop) { [weak self] in
-      self?.alarmFired()
+      self?.alarmFired($0)
     }
   }
 
-  private func alarmFired() {
-    let due = alarm.due
+  private func alarmFired(_ number: UInt64) {
+    guard let planned = alarm.fired(number), end == nil else { return }
     // First, so that the timer does not take this node's own pause for the silence of others.
-    timerFired(plannedFor: alarm.firesAt)
-    let isDue = alarm.fired(now: turn.now)
-    setAlarm(isDue ? .distantFuture : due)
+    timerFired(plannedFor: planned)
+    let isDue = turn.now >= alarm.due
+    setAlarm(isDue ? .distantFuture : alarm.due)
     if isDue { step(.timer) }
   }
 }
