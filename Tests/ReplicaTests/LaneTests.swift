@@ -47,7 +47,7 @@ import Units
     _ = leader.step(.endOfTurn)
     let proposed = leader.replica.proposals.proposed.flatMap { $0.callers.map(\.call) }
     #expect(imports.count == 40)
-    #expect(proposed.filter(imports.contains) == Array(imports.prefix(1)))
+    #expect(proposed.filter { imports.contains($0) } == Array(imports.prefix(1)))
     #expect(proposed.contains(small))
   }
 
@@ -68,7 +68,7 @@ import Units
     let answered: [CallID?] = leader.replica.effects.list.compactMap {
       if case .answer(let call, .notLeader) = $0 { call } else { nil }
     }
-    #expect(calls.allSatisfy(answered.contains))
+    #expect(calls.allSatisfy { answered.contains($0) })
     #expect(Lane.allCases.allSatisfy { leader.replica.proposals[$0].bytes == 0 })
   }
 
@@ -98,5 +98,47 @@ import Units
       if proposals.proposed.removeFirst().lane == .bulk { bulk += 1 }
     }
     #expect(bulk == 50)
+  }
+
+  /// Clients repeat their calls under the same keys until each has succeeded.
+  @Test(arguments: 0..<UInt64(12))
+  func bothLanesTakeEffectOnceAcrossAChangeOfLeader(_ seed: UInt64) throws {
+    let simulation = Simulation.withoutFaults(seed)
+    simulation.ask(ClientCommands.createJob("one"), .setup)
+    simulation.advance(by: .seconds(3))
+    let (batch, single) = (try LaneTests.batch(40).body, EnqueueRequest(job: "one").encoded())
+    var open = (0..<12).flatMap {
+      [
+        ClientCommands.keyed(.enqueueItems, "b\($0)", batch),
+        ClientCommands.keyed(.enqueue, "s\($0)", single),
+      ]
+    }
+    var last: UInt64 = 1 << 41
+    for round in 0..<10 where !open.isEmpty {
+      let leader = try #require(simulation.leader)
+      let calls = open.map { command in
+        last += 1
+        simulation.step(leader, .command(CallID(last), command))
+        return CallID(last)
+      }
+      if round == 0 {
+        simulation.advance(by: .microseconds(Int64(seed) * 700))
+        if seed % 2 == 0 {
+          simulation.kill(leader)
+        } else {
+          simulation.step(leader, .transferLeadership(to: nil))
+        }
+      }
+      simulation.advance(by: .seconds(3))
+      open = zip(open, calls).compactMap { command, call in
+        if case .success? = simulation.clients.directAnswers[call] { nil } else { command }
+      }
+      if round == 0, seed == 0 { #expect(!open.isEmpty) }
+    }
+    #expect(open.isEmpty)
+    let leader = try #require(simulation.leader)
+    let replica = try #require(simulation.nodes[leader].replica)
+    #expect(replica.machine.counts.created == 12 * 41)
+    #expect(replica.proposals.calls == 0)
   }
 }
