@@ -35,7 +35,7 @@ import Units
       while heap.items.count > 10 { heap.removeFirst() }
     }
     #expect(heap.items.map(\.slot).sorted() == (count - 9...count).map { Int32($0) })
-    #expect(heap.items.capacity < count / 3)
+    #expect(heap.items.chunkCounts == [10])
   }
 
   /// Timers that have fired stay in the heap for a while, and must not hide the others.

@@ -1,4 +1,3 @@
-import DequeModule
 import Units
 
 /// Executions of one job version that wait and may start, sorted by priority, then first due time,
@@ -22,7 +21,7 @@ struct ReadyQueue: Sendable {
   }
 
   /// By priority - 1.
-  private var levels: [Deque<Item>]
+  private var levels: [ChunkedDeque<Item>]
   /// Items that are still ready.
   private(set) var count = 0
   /// The earliest due time of those items; the distant future if there are none.
@@ -33,9 +32,9 @@ struct ReadyQueue: Sendable {
 
   static let priorities = 9
 
-  init() { levels = Array(repeating: [], count: ReadyQueue.priorities) }
+  init() { levels = Array(repeating: ChunkedDeque(), count: ReadyQueue.priorities) }
 
-  /// O(1) at either end, else O(distance to the nearer end). An item that returns while its stale
+  /// O(1) at either end, else see `ChunkedDeque.insert`. An item that returns while its stale
   /// copy is still stored reuses that copy.
   mutating func insert(_ item: Item, priority: UInt8) {
     precondition((1...9).contains(priority), "a priority is 1 to 9, this one is \(priority)")
@@ -68,8 +67,8 @@ struct ReadyQueue: Sendable {
       oldest = min(oldest, levels[other][0].due)
     }
     if stored == 0, most > 1_024 {
-      // A deque does not shrink when items are removed.
-      levels = Array(repeating: [], count: ReadyQueue.priorities)
+      // A deque keeps its last chunk.
+      levels = Array(repeating: ChunkedDeque(), count: ReadyQueue.priorities)
       most = 0
     }
     if stored > 64 && stored > 2 * count { compact(table) }
@@ -77,7 +76,7 @@ struct ReadyQueue: Sendable {
 
   private mutating func compact(_ table: ExecutionTable) {
     for level in levels.indices {
-      var kept: Deque<Item> = []
+      var kept = ChunkedDeque<Item>()
       for item in levels[level] where table.isReady(item) { kept.append(item) }
       levels[level] = kept
     }

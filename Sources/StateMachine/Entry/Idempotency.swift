@@ -1,4 +1,3 @@
-import DequeModule
 import Messages
 import Units
 
@@ -21,7 +20,7 @@ struct IdempotencyWindow: Sendable {
 
   private var known = PartitionedDictionary<Hash128, StoredKey>()
   /// Oldest first.
-  private var ages: Deque<Aged> = []
+  private var ages = ChunkedDeque<Aged>()
 
   init() {}
 

@@ -17,7 +17,7 @@ struct TimerHeap: Sendable {
     }
   }
 
-  private(set) var items: ContiguousArray<Item> = []
+  private(set) var items = ChunkedDeque<Item>()
 
   init() {}
 
@@ -36,19 +36,9 @@ struct TimerHeap: Sendable {
   /// O(log n).
   mutating func removeFirst() {
     let last = items.removeLast()
-    guard !items.isEmpty else { return releaseMemory() }
+    guard !items.isEmpty else { return }
     items[0] = last
     siftDown(from: 0)
-    if items.count & 0xFFF == 0 { releaseMemory() }
-  }
-
-  /// Gives memory back when little is left after a burst of work.
-  private mutating func releaseMemory() {
-    guard items.capacity > 8_192, 8 * items.count < items.capacity else { return }
-    var kept: ContiguousArray<Item> = []
-    kept.reserveCapacity(2 * items.count)
-    kept.append(contentsOf: items)
-    items = kept
   }
 
   private mutating func siftUp(from place: Int) {
@@ -101,10 +91,9 @@ struct TimerHeap: Sendable {
 
   /// Rebuilds the heap from the items that `keep` accepts. O(n log n) at worst, O(n) as a rule.
   mutating func rebuild(_ keep: (Item) -> Bool) {
-    let kept = items.filter(keep)
-    items.removeAll(keepingCapacity: 4 * kept.count > items.capacity)
-    items.reserveCapacity(kept.count)
-    for item in kept {
+    let old = items
+    items = ChunkedDeque()
+    for item in old where keep(item) {
       items.append(item)
       siftUp(from: items.count - 1)
     }

@@ -125,7 +125,7 @@ extension StateMachine {
       })
   }
 
-  /// An execution that goes into the middle of a long ready queue moves half of it.
+  /// An execution that goes into the middle of a long ready queue moves thousands of others.
   private func movable(_ candidates: [Candidate], to priority: UInt8) -> Int {
     let most = candidates.prefix(StateMachine.mostPerStep).compactMap { executions.slot(of: $0.id) }
       .map { jobs.displaced(by: executions[$0], priority: priority) }.max()
