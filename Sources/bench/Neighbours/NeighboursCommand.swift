@@ -114,7 +114,7 @@ struct NeighboursRun: Sendable {
     if habits.count > 1 { BenchCommand.printError("all is prepared; \(habits.count) habits begin") }
     let acting = Task {
       try await withThrowingTaskGroup(of: Void.self) { group in
-        for habit in habits { group.addTask { try await habit.act(second) } }
+        for habit in habits { group.addTask { try await NeighboursRun.act(habit, second) } }
         try await group.waitForAll()
       }
     }
@@ -129,6 +129,18 @@ struct NeighboursRun: Sendable {
     return NeighbourRow(
       habit: habits.count == 1 ? habits[0].name : "all \(habits.count) habits", alone: alone,
       beside: beside, leaderChanges: after.term - before.term, habitError: habitError)
+  }
+
+  /// Says at once if a habit fails, since the others may go on for an hour.
+  private static func act(_ habit: any Habit, _ client: HabitClient) async throws {
+    let began = ContinuousClock.now
+    do { try await habit.act(client) } catch {
+      if error is CancellationError { throw error }
+      let seconds = (.now - began).components.seconds
+      let failure = BenchFailure("\(habit.name), after \(seconds) s: \(error)")
+      BenchCommand.printError("\(failure)")
+      throw failure
+    }
   }
 
   private func client(_ calls: Client) async throws -> HabitClient {
