@@ -104,6 +104,8 @@ import Units
   @Test(arguments: 0..<UInt64(12))
   func bothLanesTakeEffectOnceAcrossAChangeOfLeader(_ seed: UInt64) throws {
     let simulation = Simulation.withoutFaults(seed)
+    // The nodes report their builds, and the cluster changes to the newest machine version.
+    simulation.hasMixedBuilds = true
     simulation.ask(ClientCommands.createJob("one"), .setup)
     simulation.advance(by: .seconds(3))
     let (batch, single) = (try LaneTests.batch(40).body, EnqueueRequest(job: "one").encoded())
