@@ -152,17 +152,15 @@ import Units
         overlay.put(Change(key: Keys.key(.live, number), value: [1], isFresh: true))
       }
     }
-    for numbers in [UInt64(0)..<1_000, 1_000..<1_001] {
+    for numbers in [UInt64(0)..<5_000, 5_000..<5_001] {
       put(numbers)
       #expect(!overlay.freeze().deletes)
       overlay.markWritten()
     }
-    #expect(overlay.retiredCount == 1_000)
+    #expect(overlay.retiredCount == 5_000)
     #expect(overlay.get(Keys.key(.live, 0)) == .unknown)
-    put(2_000..<2_100)
-    #expect(overlay.retiredCount == 900)
     overlay.freeSome()
-    #expect((700..<900).contains(overlay.retiredCount))
+    #expect((2_500..<5_000).contains(overlay.retiredCount))
     for _ in 0..<10 { overlay.freeSome() }
     #expect(overlay.retiredCount == 0)
   }

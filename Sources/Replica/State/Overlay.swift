@@ -26,17 +26,14 @@ struct Overlay: Sendable {
   var total: Int { active.count + (frozen?.count ?? 0) }
 
   @inline(__always)
-  mutating func put(_ change: Change) {
-    active.put(change)
-    // The allocator hands this memory to the next change while it is still in the cache.
-    retired.free(1)
-  }
+  mutating func put(_ change: Change) { active.put(change) }
 
   /// Entries that only wait to be freed.
   var retiredCount: Int { retired.count }
 
-  /// Called in every turn, so that memory is also freed when few changes come.
-  mutating func freeSome() { retired.free(128) }
+  /// Called in every turn; takes up to half a millisecond. Smaller pieces are used again before the
+  /// allocator has joined them, which scatters new records and slows apply.
+  mutating func freeSome() { retired.free(2_048) }
 
   /// Freezes the active layer and returns it. It stays readable until `markWritten`. O(1), apart from
   /// allocating the next layer.

@@ -106,7 +106,6 @@ struct OverlayLayer: Sendable {
 
     var count: Int { entries.count }
 
-    @inline(__always)
     mutating func free(_ most: Int) {
       guard !entries.isEmpty else { return }
       if entries.count <= most { entries = [] } else { entries.removeLast(most) }
