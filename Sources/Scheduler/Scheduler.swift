@@ -164,7 +164,7 @@ public struct Scheduler: Sendable {
     guard (try? ZoneBundle(verified: bundle)) != nil else { return nil }
     calendar.setZones(zones)
     var moves: [NextDue] = []
-    for schedule in machine.allSchedules {
+    for schedule in machine.eachSchedule {
       guard let before = schedule.next else { continue }
       let due = calendar.nextDue(of: schedule)
       if due.next != before { moves.append(due) }

@@ -1,6 +1,6 @@
 import Units
 
-/// A key that is assigned to one of 256 partitions, evenly and in the same way in every process.
+/// A key that is assigned to one of 256 partitions, evenly. No result depends on the partition.
 protocol PartitionKey: Hashable, Sendable {
   var partition: Int { get }
 }

@@ -3,9 +3,9 @@ import Units
 
 /// Schedules sorted by id, with an index of the soonest due times.
 struct ScheduleTable: Sendable {
-  private(set) var schedules: [ScheduleState] = []
+  private(set) var schedules = ScheduleStorage()
   /// The name and the job of a schedule never change.
-  private var names: [Name: RecordID] = [:]
+  private var names = PartitionedDictionary<Name, RecordID>()
   /// Next due times. An item is stale if its schedule has another `next`.
   private(set) var due = TimerHeap()
   /// Schedules whose next due time the leader has to compute, first come first served. A schedule
@@ -14,9 +14,11 @@ struct ScheduleTable: Sendable {
   /// The number of schedules whose job is out of service.
   private(set) var suspendedCount = 0
 
-  private struct Name: Sendable, Hashable {
+  private struct Name: PartitionKey {
     var job: RecordID
     var name: String
+
+    var partition: Int { hashValue & 0xFF }
   }
 
   init() {}
@@ -25,15 +27,10 @@ struct ScheduleTable: Sendable {
     names[Name(job: job, name: name)].flatMap { place(of: $0) }
   }
 
-  func place(of id: RecordID) -> Int? {
-    let place = lowerBound(id)
-    return place < schedules.count && schedules[place].id == id ? place : nil
-  }
+  func place(of id: RecordID) -> Int? { schedules.place(of: id) }
 
   /// The place of the first schedule whose id is not below `id`.
-  func lowerBound(_ id: RecordID) -> Int {
-    schedules.lowerBound(where: { $0.id < id })
-  }
+  func lowerBound(_ id: RecordID) -> Int { schedules.lowerBound(id) }
 
   subscript(place: Int) -> ScheduleState {
     @inline(__always) _read { yield schedules[place] }
@@ -55,7 +52,6 @@ struct ScheduleTable: Sendable {
     refresh(schedules.count - 1)
   }
 
-  /// O(n).
   mutating func remove(at place: Int) {
     let schedule = schedules.remove(at: place)
     names[Name(job: schedule.job, name: schedule.name)] = nil
@@ -68,22 +64,11 @@ struct ScheduleTable: Sendable {
   /// - Parameter onProgress: lets a node send heartbeats, since there may be a million.
   mutating func removeAll(of job: RecordID, onProgress: (() -> Void)?) -> [ScheduleRemoval.Item] {
     var removed: [ScheduleRemoval.Item] = []
-    // Works on indexes, because a schedule has many fields and is expensive to copy.
-    var kept = 0
-    for place in schedules.indices {
-      if place % 1_024 == 0 { onProgress?() }
-      if schedules[place].job == job {
-        removed.append(ScheduleRemoval.Item(schedules[place]))
-        names[Name(job: job, name: schedules[place].name)] = nil
-        if schedules[place].isSuspended { suspendedCount -= 1 }
-        continue
-      }
-      if kept < place { schedules.swapAt(kept, place) }
-      kept += 1
-    }
-    while schedules.count > kept {
-      schedules.removeLast(min(1_024, schedules.count - kept))
-      onProgress?()
+    schedules.removeAll(of: job) { schedule in
+      if removed.count % 1_024 == 0 { onProgress?() }
+      removed.append(ScheduleRemoval.Item(schedule))
+      names[Name(job: job, name: schedule.name)] = nil
+      if schedule.isSuspended { suspendedCount -= 1 }
     }
     // One pass is much cheaper than to take their timers from the heap one by one.
     if removed.count > max(1_024, schedules.count / 8) { rebuildTimers() }
@@ -167,12 +152,10 @@ struct ScheduleTable: Sendable {
     return schedules[place].isActive && schedules[place].next == item.when
   }
 
-  private static func trim(_ due: inout TimerHeap, of schedules: [ScheduleState]) {
-    let count = schedules.count
+  private static func trim(_ due: inout TimerHeap, of schedules: ScheduleStorage) {
     due.rebuild { item in
-      let low = schedules.lowerBound(where: { $0.id < item.id })
-      return low < count && schedules[low].id == item.id && schedules[low].isActive
-        && schedules[low].next == item.when
+      guard let place = schedules.place(of: item.id) else { return false }
+      return schedules[place].isActive && schedules[place].next == item.when
     }
   }
 }

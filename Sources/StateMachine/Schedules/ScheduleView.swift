@@ -31,7 +31,10 @@ extension StateMachine {
   public var hasUncomputedSchedules: Bool { !schedules.toCompute.isEmpty }
 
   /// Every schedule, sorted by id: to find what changes with new zone data.
-  public var allSchedules: [ScheduleState] { schedules.schedules }
+  public var eachSchedule: some Sequence<ScheduleState> { schedules.schedules }
+
+  /// A copy of them all.
+  public var allSchedules: [ScheduleState] { Array(eachSchedule) }
 }
 
 extension Rendering {

@@ -1,0 +1,41 @@
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct ScheduleStorageTests {
+  @Test(arguments: 0..<UInt64(3)) func behavesAsASortedArrayAndUsesSlotsAgain(_ seed: UInt64) {
+    var generator = SeededGenerator(seed: seed)
+    var (storage, array) = (ScheduleStorage(), [ScheduleState]())
+    var most = 0
+    for step in 1...UInt64(8 * ScheduleStorage.chunkSize) {
+      if generator.below(300) == 0 {
+        let job = RecordID(generator.below(8))
+        var removed: [RecordID] = []
+        storage.removeAll(of: job) { removed.append($0.id) }
+        #expect(removed == array.filter { $0.job == job }.map(\.id))
+        array.removeAll { $0.job == job }
+      } else if generator.below(5) == 0, !array.isEmpty {
+        let place = Int(generator.below(UInt64(array.count)))
+        let (removed, expected) = (storage.remove(at: place), array.remove(at: place))
+        #expect(removed.name == expected.name && storage.place(of: expected.id) == nil)
+      } else {
+        var schedule = ScheduleState()
+        (schedule.id, schedule.job) = (RecordID(step), RecordID(generator.below(8)))
+        schedule.name = "s\(step)"
+        storage.append(schedule)
+        array.append(schedule)
+      }
+      most = max(most, array.count)
+      guard !array.isEmpty else { continue }
+      let place = Int(generator.below(UInt64(array.count)))
+      storage[place].fired += step
+      array[place].fired += step
+      #expect(storage.place(of: array[place].id) == place)
+    }
+    #expect(storage.map { $0.encoded() } == array.map { $0.encoded() })
+    #expect(most > ScheduleStorage.chunkSize && storage.slotCount == most)
+    for job in 0..<UInt64(8) { storage.removeAll(of: RecordID(job)) { _ in } }
+    #expect(storage.slotCount == 0)
+  }
+}
