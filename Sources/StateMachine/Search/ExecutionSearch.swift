@@ -33,12 +33,14 @@ struct ExecutionSearch: Sendable {
   private var result = Result()
   private var rounds = 0
 
-  /// Candidates in a round, once the first ones have not sufficed.
-  private static let batch = 256
+  /// Candidates in a round, once the first ones have not sufficed. Reading them keeps a processor for
+  /// about half a millisecond, and a write that needs it may have to wait that long.
+  private static let batch = 64
+  private static let mostInFirstBatch = 1_024
   /// No batch starts beyond these bounds, so that a filter without an index costs a call about as much
   /// as ten pages.
   static let mostExamined = 8_192
-  private static let mostRounds = 64
+  private static let mostRounds = 256
 
   init(_ plan: SearchPlan, _ sources: [SearchSource], _ goal: Goal) {
     filter = plan.filter
@@ -54,7 +56,7 @@ struct ExecutionSearch: Sendable {
 
   /// One more than is wanted shows whether there is another page.
   private var batchSize: Int {
-    result.examined == 0 ? min(room + 1, 4 * ExecutionSearch.batch) : ExecutionSearch.batch
+    result.examined == 0 ? min(room + 1, ExecutionSearch.mostInFirstBatch) : ExecutionSearch.batch
   }
 
   private var isExhausted: Bool {
