@@ -22,7 +22,7 @@ extension Node {
   /// tokens of the leases that the worker holds; `lastGrant` is the number of the last grant it
   /// received. A sink that was attached to the session before receives `.replaced`.
   public func attach(
-    session: RecordID, lastGrant: UInt64, held: [RecordID], sink: SessionSink
+    session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool = false, sink: SessionSink
   ) {
     let earlier = sessions.sinks.updateValue(sink, forKey: session)
     earlier?.ended(.replaced)
@@ -31,7 +31,7 @@ extension Node {
       let leader = leaderID == id ? nil : leaderID
       return turn.atEnd { sink.ended(.leaderChanged(leader)) }
     }
-    step(.attach(session: session, lastGrant: lastGrant, held: held))
+    step(.attach(session: session, lastGrant: lastGrant, held: held, isPoll: isPoll))
   }
 
   /// The stream or poll has ended. The session gets no grants until it is attached again.

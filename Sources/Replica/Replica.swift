@@ -46,6 +46,8 @@ public struct Replica: Sendable {
   var digests = Digests()
   var repair: Repair
   var space = DiskLevels()
+  var load: LoadGauge
+  var pacing: Pacing
   /// While this node leads.
   var leadership = Leadership.none
   var alarms = Alarms()
@@ -91,6 +93,8 @@ public struct Replica: Sendable {
     log = LogPayloads(next: raft.last.index.next())
     store = StoreProgress(index: machine.index, replayEnd: raft.last.index)
     proposals = Proposals()
+    load = LoadGauge(commandsPerSecond: limits.pacing.heavyLoad)
+    pacing = Pacing(limits.pacing)
     repair = Repair(checksums: Dictionary(uniqueKeysWithValues: zip(restored.damaged, damaged)))
     reportedMembers = machine.allMembers
   }
@@ -143,8 +147,8 @@ public struct Replica: Sendable {
     case .flushed(let number): flushed(number)
     case .storeRead(let id, let results): storeRead(id, results)
     case .evaluated(let id, let step): evaluated(id, step)
-    case .attach(let session, let lastGrant, let held):
-      attach(session, lastGrant: lastGrant, held: held)
+    case .attach(let session, let lastGrant, let held, let isPoll):
+      attach(session, lastGrant: lastGrant, held: held, isPoll: isPoll)
     case .detach(let session): detach(session)
     case .credit(let session, let count, let lastGrant):
       credit(session, count, lastGrant: lastGrant)
@@ -224,6 +228,10 @@ extension Replica {
     if !snapshots.isInstalling { next = min(next, min(storeDeadline, reads.deadline)) }
     if !snapshots.wanted.isEmpty { next = min(next, snapshotDeadline) }
     if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
+    if isLeader {
+      if pacing.holdsDefinitions(at: now) { next = min(next, pacing.nextDefinitionsAt) }
+      if leadership.nextGrantsAt > now { next = min(next, leadership.nextGrantsAt) }
+    }
     if digests.divergence != nil && !digests.hasStopped { next = min(next, digests.stopsAt) }
     guard next < alarms.requested else { return }
     alarms.requested = next

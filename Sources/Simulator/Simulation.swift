@@ -103,7 +103,7 @@ public final class Simulation {
     }
     switch event {
     case .input(let place, _, let input):
-      if case .attach(let session, _, _) = input { streamOpens(session, at: place) }
+      if case .attach(let session, _, _, _) = input { streamOpens(session, at: place) }
       if case .message(let message, _) = input { reportBuild(of: message.from, to: place) }
       step(place, input)
     case .log(let place, _): synced(place)

@@ -99,6 +99,7 @@ public struct StateMachine: Sendable {
       reader.time > time, "entry \(index) is stamped \(reader.time), not after \(time)")
     time = reader.time
     entry = EntryContext(index: index, seed: reader.seed, firstEvent: events.next)
+    entry.takesSmallStep = reader.takesSmallStep
     if version <= Version2.last {
       applyReleased(&reader, &output)
     } else {

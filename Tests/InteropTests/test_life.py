@@ -259,6 +259,22 @@ class EveryNode(unittest.TestCase):
 
         self.through_each(body)
 
+    def test_one_poll_gets_a_whole_burst(self):
+        def body(node):
+            job = self.make_job(node)
+            for _ in range(40):
+                node.executions.Enqueue(executions_pb2.EnqueueRequest(job=job.name), timeout=10)
+            hello = workers_pb2.Hello(name=name("worker"), queues=[job.queue], any_handler=True, capacity=40)
+            session = node.workers.OpenSession(
+                workers_pb2.OpenSessionRequest(hello=hello), timeout=10
+            ).welcome.session
+            request = workers_pb2.LeaseExecutionsRequest(
+                session=session, count=40, wait=duration_pb2.Duration(seconds=5)
+            )
+            self.assertEqual(len(node.workers.LeaseExecutions(request, timeout=10).leases), 40)
+
+        self.through_each(body)
+
     def test_failed_attempt_is_retried_and_cancel_ends(self):
         def body(node):
             job = self.make_job(

@@ -101,7 +101,7 @@ import Units
   }
 
   /// Writing labels delays other commands.
-  @Test func stepEndsAtTheSizeOfItsLabels() throws {
+  @Test(arguments: [false, true]) func stepEndsAtTheSizeOfItsLabels(isSmall: Bool) throws {
     var node = SingleNode()
     _ = node.job("one")
     let size = 1_000
@@ -109,10 +109,11 @@ import Units
       request.labels = (0..<4).map { Label("key\($0)", String(repeating: "v", count: size / 4)) }
     }
     _ = try node.batch(requests)
-    node.tick(after: StateMachine.pauseBetweenSteps)
+    node.apply([], after: StateMachine.pauseBetweenSteps, takesSmallStep: isSmall)
     let created = node.machine.executions.count
-    #expect((created - 1) * size < StateMachine.labelBytesPerStep)
-    #expect((created + 3) * size > StateMachine.labelBytesPerStep)
+    let most = isSmall ? StateMachine.labelBytesPerSmallStep : StateMachine.labelBytesPerStep
+    #expect((created - 1) * size < most)
+    #expect((created + 3) * size > most)
     while node.machine.hasUnfinishedSteps { node.tick(after: StateMachine.pauseBetweenSteps) }
     #expect(node.machine.executions.count == requests.count)
   }

@@ -51,12 +51,12 @@ struct SingleNode {
   /// Applies an entry with these commands, `span` after the previous one.
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: Timeout = .milliseconds(1)
+    _ commands: [Command], after span: Timeout = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
     clock = clock + span
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
-    batch.stamp(time: clock, seed: generator.next())
+    batch.stamp(time: clock, seed: generator.next(), takesSmallStep: takesSmallStep)
     return apply(entry: batch.bytes)
   }
 

@@ -17,6 +17,7 @@ public struct ReplicaIdentity: Hashable, Sendable {
 /// Limits of a replica. The result of applying an entry depends on none of them.
 public struct ReplicaLimits: Hashable, Sendable {
   public var raft = Limits()
+  public var pacing = PacingLimits()
   /// Calls that may wait for an answer; more are refused with RESOURCE_EXHAUSTED.
   public var waitingCalls = 65_536
   /// Bytes of commands that may wait to be proposed, in each `Lane`; more are refused likewise.

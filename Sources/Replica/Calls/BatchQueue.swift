@@ -26,12 +26,19 @@ struct Batch: Sendable {
   var weight = 0
   /// Sum of `Command.size`.
   var size = 0
+  /// How many of the commands change definitions.
+  var definitions = 0
 }
 
 /// The batches of a lane that are not proposed yet. The last one still accepts commands.
 struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
+
+  /// Whether all that waits is changes of definitions, in a batch that may take more.
+  var hasOnlyDefinitions: Bool {
+    batches.count == 1 && batches[0].definitions == batches[0].callers.count
+  }
 
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
   /// has a weight of at most `most`, or is a single command.
@@ -50,11 +57,12 @@ struct BatchQueue: Sendable {
     batches[last].tasks.formUnion(tasks)
     batches[last].weight += weight
     batches[last].size += size
+    if command.header.kind.changesDefinitions { batches[last].definitions += 1 }
   }
 
   /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.
-  mutating func stampFirst(time: Instant, seed: UInt64) -> Bytes {
-    batches[0].commands.stamp(time: time, seed: seed)
+  mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool) -> Bytes {
+    batches[0].commands.stamp(time: time, seed: seed, takesSmallStep: takesSmallStep)
     return batches[0].commands.bytes
   }
 

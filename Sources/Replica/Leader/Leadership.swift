@@ -27,6 +27,10 @@ struct Leadership: Sendable {
   var tasksInProgress: LeaderTasks = []
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
+  /// Whether it was cut short to spread a burst.
+  var areGrantsSpread = false
+  /// When the first session that pauses between such entries gets grants again.
+  var nextGrantsAt = Monotonic.distantFuture
   /// When to run the scheduler again.
   var wakeAt = Monotonic.zero
   /// The scheduler's last commands, so that the leader does not repeat commands that change
@@ -68,7 +72,7 @@ struct Leadership: Sendable {
   }
 
   enum EarlyMessage: Sendable {
-    case attach(RecordID, lastGrant: UInt64, held: [RecordID])
+    case attach(RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool)
     case credit(RecordID, Int, lastGrant: UInt64)
   }
 

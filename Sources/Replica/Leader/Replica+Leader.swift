@@ -32,7 +32,7 @@ extension Replica {
       effects.append(.sessionEnded(session: session.id, .notLeader(leader)))
     }
     for message in old.earlyMessages {
-      guard case .attach(let session, _, _) = message else { continue }
+      guard case .attach(let session, _, _, _) = message else { continue }
       effects.append(.sessionEnded(session: session, .notLeader(leader)))
     }
     for renewal in reads.renewals { effects.append(.renewed(renewal.0, false)) }
@@ -53,8 +53,8 @@ extension Replica {
       .role(term: leadership.term, leader: identity.node, isLeader: true, isReady: true))
     for message in earlyMessages {
       switch message {
-      case .attach(let session, let lastGrant, let held):
-        attach(session, lastGrant: lastGrant, held: held)
+      case .attach(let session, let lastGrant, let held, let isPoll):
+        attach(session, lastGrant: lastGrant, held: held, isPoll: isPoll)
       case .credit(let session, let count, let lastGrant):
         credit(session, count, lastGrant: lastGrant)
       }

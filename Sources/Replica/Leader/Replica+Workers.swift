@@ -3,11 +3,11 @@ import Raft
 import StateMachine
 import Units
 
-/// Worker sessions on their leader: expiry, credits and grants in flight.
+/// Worker sessions on their leader: expiry, credits and the leases that are sent to them.
 extension Replica {
   // MARK: Messages from workers
 
-  mutating func attach(_ session: RecordID, lastGrant: UInt64, held: [RecordID]) {
+  mutating func attach(_ session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool) {
     guard isLeader else {
       return effects.append(.sessionEnded(session: session, .notLeader(raft.leader)))
     }
@@ -15,12 +15,14 @@ extension Replica {
       guard leadership.earlyMessages.count < Leadership.earlyMessageLimit else {
         return effects.append(.sessionEnded(session: session, .notLeader(nil)))
       }
-      leadership.earlyMessages.append(.attach(session, lastGrant: lastGrant, held: held))
+      leadership.earlyMessages.append(
+        .attach(session, lastGrant: lastGrant, held: held, isPoll: isPoll))
       return
     }
     guard let place = leadership.sessions.place(of: session), let state = machine.session(session)
     else { return effects.append(.sessionEnded(session: session, .closed)) }
     leadership.sessions.attach(place)
+    leadership.sessions[place].isPoll = isPoll
     leadership.sessions[place].lastMessageAt = now
     returnUndelivered(session, lastGrant: lastGrant, held: held)
     // Send again what was granted after the last grant that arrived.
@@ -47,7 +49,7 @@ extension Replica {
     leadership.sessions.detach(session)
     leadership.earlyMessages.removeAll { message in
       switch message {
-      case .attach(let id, _, _), .credit(let id, _, _): id == session
+      case .attach(let id, _, _, _), .credit(let id, _, _): id == session
       }
     }
   }
@@ -141,43 +143,7 @@ extension Replica {
     return leadership.sessions[place].isAttached
   }
 
-  // MARK: Grants
-
-  /// Grants ready executions to sessions with credit. Only one entry of grants is in flight at a
-  /// time, so that nothing is granted twice.
-  mutating func grant() {
-    guard isLeader,
-      !leadership.tasksInProgress.contains(.grants) || mutations.contains(.grantsOverlap),
-      leadership.sessions.attached > 0
-    else { return }
-    var free: [FreeSession] = []
-    for session in leadership.sessions.sessions where session.isAttached && session.credits > 0 {
-      free.append(FreeSession(session: session.id, credits: session.credits))
-    }
-    guard !free.isEmpty,
-      let command = machine.grants(to: free, limit: limits.batchCommands)
-    else { return }
-    for pair in command.pairs {
-      guard let place = leadership.sessions.place(of: pair.session) else { continue }
-      leadership.sessions[place].credits -= 1
-      leadership.sessions[place].inFlight += 1
-    }
-    leadership.granting = command.pairs
-    propose(Command(CommandHeader(.grant), body: command.encoded()), .grants)
-  }
-
-  /// The entry of grants is applied. A session whose grant had no effect gets its credit back.
-  mutating func endGrants() {
-    guard isLeader else { return }
-    for pair in leadership.granting {
-      guard let place = leadership.sessions.place(of: pair.session) else { continue }
-      leadership.sessions[place].inFlight -= 1
-      if machine.holder(of: pair.execution) != pair.session, leadership.sessions[place].isAttached {
-        leadership.sessions[place].credits += 1
-      }
-    }
-    leadership.granting = []
-  }
+  // MARK: Leases on their way
 
   private mutating func push(_ grant: Grant) {
     guard isLeader, let place = leadership.sessions.place(of: grant.session),

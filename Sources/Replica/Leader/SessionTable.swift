@@ -7,12 +7,15 @@ struct TrackedSession: Sendable {
   var lastMessageAt: Monotonic
   /// Whether a stream or poll is attached that can receive leases.
   var isAttached = false
+  var isPoll = false
   /// Grows with every attachment, so that a push begun for an earlier one is dropped.
   var epoch: UInt64 = 0
   /// Leases that it may still be granted.
   var credits = 0
   /// Grants to it that are proposed and not applied.
   var inFlight = 0
+  /// Until then it gets no grants, because it has had a part of a burst.
+  var pausesUntil = Monotonic.zero
   /// Since when it has had free capacity and has requested no work.
   var idleSince: Monotonic?
 }

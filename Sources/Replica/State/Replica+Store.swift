@@ -52,6 +52,7 @@ extension Replica {
   private var isWriteDue: Bool {
     // Write before a flush, or the flush would be due again at once.
     if isFlushDue && store.requestedIndex < machine.index { return true }
+    if overlay.count >= limits.pacing.overlayChanges, !load.isHeavy(at: now) { return true }
     return overlay.count >= limits.overlayChanges
       || overlay.bytes >= Int(limits.overlayBytes.rawValue)
       || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge

@@ -67,7 +67,7 @@ final class LeasePoll {
     isDrained = node.isDraining(session: session)
     node.attach(
       session: session, lastGrant: request.lastGrant,
-      held: request.held.map { RecordID($0.token) }, sink: sink)
+      held: request.held.map { RecordID($0.token) }, isPoll: true, sink: sink)
     guard !isOver else { return }
     node.credit(session: session, count, lastGrant: request.lastGrant)
     let span = max(.zero, min(wait, left))

@@ -79,6 +79,7 @@ extension FaultMix {
     if character.below(12) == 0, (options.nodes ?? 3) >= 3 { makeSteady(options) }
     limits.replayEntries = Int(character.draw(4...200))
     staysBusy = character.below(4) == 0
+    drawPacing(&character)
     if let nodes = options.nodes { self.nodes = nodes }
     if let duration = options.duration { self.duration = duration }
     load = load * options.load / 1_000
@@ -119,6 +120,13 @@ extension FaultMix {
     limits.raft.inflightMessages = [2, 8, 256][Int(generator.below(3))]
     limits.raft.appendEntries = [1, 3, 64, 4_096][Int(generator.below(4))]
     limits.raft.catchUpEntries = Int(generator.draw(4...64))
+  }
+
+  /// Low enough that the few clients of a run meet each of them.
+  private mutating func drawPacing(_ generator: inout SeededGenerator) {
+    limits.pacing.heavyLoad = [40, 400, 4_000][Int(generator.below(3))]
+    limits.pacing.overlayChanges = [4, 64, 1_000, 1_000][Int(generator.below(4))]
+    limits.pacing.grants = [1, 2, 12][Int(generator.below(3))]
   }
 
   /// Draws whether the run has this kind of fault, as about one seed in three does, and its rate.

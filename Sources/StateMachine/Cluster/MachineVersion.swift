@@ -17,12 +17,14 @@ extension StateMachine {
   /// The version that every build knows, and that a new cluster starts with.
   public static let firstVersion: UInt32 = 1
   /// The newest version that this build knows.
-  public static let newestVersion: UInt32 = 7
+  public static let newestVersion: UInt32 = 8
   /// The version that brought indexes of ended executions, operations, figures, payload schemas and
   /// skipped due times.
   public static let listsVersion: UInt32 = 6
   /// The version that brought freezes, sign-ins and the history of skipped due times.
   public static let freezesVersion: UInt32 = 7
+  /// The version from which on the leader may ask for a small step of a large batch.
+  static let smallStepsVersion: UInt32 = 8
 
   /// From version 4 on, large batches are created, and schedules removed, in steps.
   var splitsLongWork: Bool { version >= 4 }

@@ -3,12 +3,13 @@ public import Units
 /// The payload of an entry: all commands that the leader received in one turn of its event loop.
 ///
 /// ```
-/// version u8 = 1 | flags u8 = 0 | time i64 | seed u64 | count u32 | command × count
+/// version u8 = 1 | flags u8 | time i64 | seed u64 | count u32 | command × count
 /// command: kind u16 | flags u8 | principal: u8 length, bytes
 ///        | [session u64] | [scope 2 × u64, body 2 × u64] | [trace: u8 length, bytes]
 ///        | [origin: u8 length, bytes] | body: u32 length, bytes
 /// ```
-/// Little-endian. Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin.
+/// Little-endian. Flags of the entry: 1 small step.
+/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin.
 public struct CommandBatch: Sendable {
   /// A batch grows no further than this many bytes, unless its first command is larger.
   public static let softLimit = 1 << 20
@@ -67,7 +68,11 @@ public struct CommandBatch: Sendable {
   }
 
   /// Writes the leader's time and seed; the batch is then ready to be proposed.
-  public mutating func stamp(time: Instant, seed: UInt64) {
+  ///
+  /// - Parameter takesSmallStep: only if `StateMachine.mayTakeSmallStep`, since older builds cannot
+  ///   read such an entry.
+  public mutating func stamp(time: Instant, seed: UInt64, takesSmallStep: Bool = false) {
+    bytes[1] = takesSmallStep ? 1 : 0
     replace(at: 2, with: UInt64(bitPattern: time.microseconds))
     replace(at: 10, with: seed)
     let number = UInt32(count)
@@ -90,6 +95,8 @@ public struct CommandBatchReader: Sendable {
   public let time: Instant
   public let seed: UInt64
   public let count: Int
+  /// Whether the leader has asked that this entry create fewer executions of a large batch.
+  public let takesSmallStep: Bool
   private var reader: ByteReader
   private var left: Int
 
@@ -109,12 +116,14 @@ public struct CommandBatchReader: Sendable {
   /// Nil if the bytes are not a batch of a version that this build knows.
   public init?(_ bytes: Bytes) {
     var reader = ByteReader(bytes)
-    guard reader.littleEndian(UInt8.self) == 1, reader.littleEndian(UInt8.self) == 0,
+    guard reader.littleEndian(UInt8.self) == 1, let flags = reader.littleEndian(UInt8.self),
+      flags <= 1,
       let time = reader.littleEndian(Int64.self), let seed = reader.littleEndian(UInt64.self),
       let count = reader.littleEndian(UInt32.self)
     else { return nil }
     self.time = Instant(microseconds: time)
     self.seed = seed
+    self.takesSmallStep = flags == 1
     self.count = Int(count)
     self.left = Int(count)
     self.reader = reader

@@ -4,6 +4,7 @@ import Units
 struct EntryContext: Sendable {
   var index = LogIndex.zero
   var seed: UInt64 = 0
+  var takesSmallStep = false
   /// The position of the next record id; 0 is never used.
   var position: UInt32 = 1
   /// The next event offset at the beginning of the entry.

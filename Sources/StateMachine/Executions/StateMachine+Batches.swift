@@ -13,6 +13,14 @@ extension StateMachine {
   /// batch has equal labels once, and each of its executions has a copy: writing them takes longer
   /// than the rest of the creation.
   static let labelBytesPerStep = 64 << 10
+  /// The same for an entry that the leader has marked, because small calls would wait for its step.
+  static let createdPerSmallStep = 100
+  static let labelBytesPerSmallStep = 24 << 10
+
+  /// Whether the leader may mark its next entry, and that can have an effect.
+  public var mayTakeSmallStep: Bool {
+    version >= StateMachine.smallStepsVersion && !batches.isEmpty
+  }
 
   /// Whether a batch, named by the id of its first execution, still has executions to create.
   public func isCreating(_ batch: RecordID) -> Bool { batches.contains { $0.first == batch } }
@@ -87,7 +95,11 @@ extension StateMachine {
   mutating func advanceBatches(_ output: inout ApplyOutput) {
     guard let batch = batches.first, time >= batch.advanced + StateMachine.pauseBetweenSteps
     else { return }
-    createNext(StateMachine.createdPerStep, bytes: StateMachine.labelBytesPerStep, &output)
+    let (most, bytes) =
+      entry.takesSmallStep
+      ? (StateMachine.createdPerSmallStep, StateMachine.labelBytesPerSmallStep)
+      : (StateMachine.createdPerStep, StateMachine.labelBytesPerStep)
+    createNext(most, bytes: bytes, &output)
   }
 
   private mutating func createNext(_ most: Int, bytes: Int, _ output: inout ApplyOutput) {

@@ -1,0 +1,70 @@
+import StateMachine
+import Units
+
+/// Grants ready executions to sessions with credit. Only one entry of grants is in flight at a time,
+/// so that nothing is granted twice.
+///
+/// Hundreds of grants at once, and the results that follow them, keep all nodes busy for many
+/// milliseconds. While `spreadsBursts`, streams therefore get a few in each entry, and pause after it.
+extension Replica {
+  mutating func grant() {
+    guard isLeader,
+      !leadership.tasksInProgress.contains(.grants) || mutations.contains(.grantsOverlap),
+      leadership.sessions.attached > 0
+    else { return }
+    let spreads = spreadsBursts
+    var sessions = leadership.sessions.sessions.filter { $0.isAttached && $0.credits > 0 }
+    // Matching begins with the first session. In a fixed order a burst would go to the first few.
+    if spreads { sessions.sort { ($0.pausesUntil, $0.id) < ($1.pausesUntil, $1.id) } }
+    let free = sessions.map { FreeSession(session: $0.id, credits: $0.credits) }
+    var pairs = machine.grants(to: free, limit: limits.batchCommands)?.pairs ?? []
+    (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)
+    if spreads { holdBack(&pairs) }
+    guard !pairs.isEmpty else { return }
+    for pair in pairs {
+      guard let place = leadership.sessions.place(of: pair.session) else { continue }
+      leadership.sessions[place].credits -= 1
+      leadership.sessions[place].inFlight += 1
+    }
+    leadership.granting = pairs
+    if leadership.areGrantsSpread, pacing.isBacklog(grantedAt: now) { load.markHeavy(at: now) }
+    propose(Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded()), .grants)
+  }
+
+  /// Removes the pairs that have to wait. They were matched all the same, so that work of a lower
+  /// priority does not take their places in a queue. A poll is answered once, and gets all of its own.
+  private mutating func holdBack(_ pairs: inout [GrantCommand.Pair]) {
+    var room = limits.pacing.grants
+    pairs = pairs.filter { pair in
+      guard let place = leadership.sessions.place(of: pair.session),
+        !leadership.sessions[place].isPoll
+      else { return true }
+      let pauseEnd = leadership.sessions[place].pausesUntil
+      guard pauseEnd <= now else {
+        leadership.nextGrantsAt = min(leadership.nextGrantsAt, pauseEnd)
+        return false
+      }
+      room -= 1
+      return room >= 0
+    }
+    leadership.areGrantsSpread = room < 0
+  }
+
+  /// The entry of grants is applied. A session whose grant had no effect gets its credit back.
+  mutating func endGrants() {
+    guard isLeader else { return }
+    for pair in leadership.granting {
+      guard let place = leadership.sessions.place(of: pair.session) else { continue }
+      leadership.sessions[place].inFlight -= 1
+      if machine.holder(of: pair.execution) != pair.session, leadership.sessions[place].isAttached {
+        leadership.sessions[place].credits += 1
+      }
+      if leadership.areGrantsSpread, !leadership.sessions[place].isPoll {
+        leadership.sessions[place].pausesUntil =
+          max(now, leadership.sessions[place].pausesUntil) + limits.pacing.grantPause
+      }
+    }
+    if leadership.areGrantsSpread { pacing.spreadGrantsApplied(at: now) }
+    leadership.granting = []
+  }
+}
