@@ -264,7 +264,9 @@ class EveryNode(unittest.TestCase):
             job = self.make_job(node)
             for _ in range(40):
                 node.executions.Enqueue(executions_pb2.EnqueueRequest(job=job.name), timeout=10)
-            hello = workers_pb2.Hello(name=name("worker"), queues=[job.queue], any_handler=True, capacity=40)
+            hello = workers_pb2.Hello(
+                name=name("worker"), queues=[job.queue], any_handler=True, capacity=40
+            )
             session = node.workers.OpenSession(
                 workers_pb2.OpenSessionRequest(hello=hello), timeout=10
             ).welcome.session
