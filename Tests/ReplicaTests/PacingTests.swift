@@ -36,8 +36,8 @@ import Units
     leader.credit(worker, 1_000)
     let took = try #require(leader.time { leader.running == 200 })
     #expect(leader.grants == Array(repeating: 12, count: 16) + [8])
-    // 17 syncs and 16 pauses, each ended by an alarm.
-    #expect(took == .microseconds(17 * 1_000 + 16 * 12 * 300))
+    // 17 syncs of 1 ms, and 16 pauses of 3.6 ms, each ended by an alarm.
+    #expect(took == .microseconds(74_600))
   }
 
   @Test func pollGetsAllThatItAskedFor() throws {
@@ -99,7 +99,8 @@ import Units
     leader.credit(worker, 10_000)
     let took = try #require(leader.time { leader.running == 2_001 })
     #expect(leader.grants.first == 12 && leader.grants.contains(512))
-    #expect(took <= PacingTests.limits.longestBurst + .milliseconds(6 * (syncMilliseconds + 4)))
+    let sixEntries = Timeout.milliseconds(6 * (syncMilliseconds + 4))
+    #expect(took <= PacingTests.limits.longestBurst + sixEntries)
   }
 
   // MARK: Definitions
