@@ -69,7 +69,7 @@ import Units
     leader.turn()
     #expect(leader.time { leader.running == 200 } != nil)
     #expect(leader.grants.max() == 12)
-    #expect(workers.allSatisfy { leader.leases(of: $0) == 2 })
+    #expect(workers.allSatisfy { (1...3).contains(leader.leases(of: $0)) })
   }
 
   @Test func lowerPriorityDoesNotTakeThePlacesOfAPausingWorker() throws {

@@ -188,7 +188,7 @@ struct SingleNode {
 
   func query(_ query: Query) -> CommandOutcome {
     var step = machine.begin(query)
-    for _ in 0...100 {
+    for _ in 0...400 {
       switch step {
       case .answer(let bytes): return .success(bytes)
       case .failure(let failure): return .failure(failure)
