@@ -1,7 +1,7 @@
 public import Units
 
-/// How finely work is divided so that small calls do not wait for it. They were chosen for three nodes
-/// that share two cores, and cost little on larger machines.
+/// How finely work is divided so that small calls do not wait for it. The values were measured with
+/// three nodes that share two cores.
 public struct PacingLimits: Hashable, Sendable {
   /// Commands and grants a second from which on the load counts as heavy.
   public var heavyLoad = 4_000

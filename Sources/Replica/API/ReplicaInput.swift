@@ -81,7 +81,7 @@ public enum ReplicaInput: Sendable {
 
   /// A stream or poll of the session can receive leases. `lastGrant` is the number of the last
   /// grant that its worker received, `held` the tokens of the leases that it holds. Later grants
-  /// are sent again; earlier ones that it does not hold are returned.
+  /// are sent again; earlier ones that it does not hold are returned. A poll is answered once.
   case attach(session: RecordID, lastGrant: UInt64, held: [RecordID], isPoll: Bool = false)
   /// The stream or poll ended. The session gets no grants until another one attaches.
   case detach(session: RecordID)

@@ -15,7 +15,9 @@ extension Replica {
     let spreads = spreadsBursts
     var sessions = leadership.sessions.sessions.filter { $0.isAttached && $0.credits > 0 }
     // Matching begins with the first session. In a fixed order a burst would go to the first few.
-    if spreads { sessions.sort { ($0.pausesUntil, $0.id) < ($1.pausesUntil, $1.id) } }
+    if spreads, pacing.isInBurst(at: now) {
+      sessions.sort { ($0.pausesUntil, $0.id) < ($1.pausesUntil, $1.id) }
+    }
     let free = sessions.map { FreeSession(session: $0.id, credits: $0.credits) }
     var pairs = machine.grants(to: free, limit: limits.batchCommands)?.pairs ?? []
     (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)

@@ -23,10 +23,12 @@ struct Pacing: Sendable {
 
   // MARK: Grants
 
+  func isInBurst(at now: Monotonic) -> Bool { now < burst.end }
+
   /// Notes an entry with a part of a burst. Returns whether the burst has lasted so long that it is
   /// rather a backlog, for which throughput counts.
   mutating func isBacklog(grantedAt now: Monotonic) -> Bool {
-    if now >= burst.end { burst.began = now }
+    if !isInBurst(at: now) { burst.began = now }
     return now - burst.began >= limits.longestBurst
   }
 
