@@ -42,16 +42,18 @@ struct NodeFiles {
     }
     try FileManager.default.createSymbolicLink(
       atPath: root + "/link", withDestinationPath: "da ta")
-    // Other users may have no access to the source tree.
-    try FileManager.default.copyItem(atPath: Products.sandboxHost, toPath: root + "/SandboxHost")
     let closing = closed.map {
       "unshare --mount sh -c 'mount -t tmpfs -o mode=700 none \($0) && exec \"$@\"' sh "
     }
     let script =
       "#!/bin/sh\nexec \(closing ?? "")\(NodeFiles.command) '\(root)/SandboxHost' \"$@\"\n"
-    try script.write(toFile: program, atomically: true, encoding: .utf8)
+    try script.write(toFile: program + ".text", atomically: true, encoding: .utf8)
+    // A child copies the programs: one that this process writes is busy while another test's fork has
+    // its descriptor. The host is copied because other users may have no access to the source tree.
+    let copy =
+      "cp '\(program).text' '\(program)' && cp '\(Products.sandboxHost)' '\(root)/SandboxHost'"
     let owner = getuid() == 0 ? "chown -hR \(NodeFiles.user):\(NodeFiles.user) '\(root)'" : "true"
-    #expect(try ScratchTests.shell("chmod 755 '\(program)' && \(owner)") == 0)
+    #expect(try ScratchTests.shell("\(copy) && chmod 755 '\(program)' && \(owner)") == 0)
   }
 
   func path(_ name: String) -> String { "\(temporary.path)/\(name)" }
