@@ -72,6 +72,21 @@ import Units
     #expect(workers.allSatisfy { (1...3).contains(leader.leases(of: $0)) })
   }
 
+  @Test(arguments: [5, 7, 13]) func jobsTakeTurnsAcrossTheEntriesOfABurst(jobs: Int) throws {
+    let leader = SoloLeader()
+    let names = (0..<jobs).map { "job\($0)" }
+    for name in names {
+      try leader.create(Job(name: name, handler: "run"))
+      try leader.call(SoloLeader.batch(30, of: name))
+    }
+    leader.credit(try leader.worker(), 10 * jobs)
+    leader.wait(.milliseconds(100))
+    #expect(leader.grants.max() == 12)
+    let table = leader.replica.machine.jobs
+    let running = names.compactMap { table.slot(named: $0) }.map { table[job: $0].running }
+    #expect(running == Array(repeating: 10, count: jobs))
+  }
+
   @Test func lowerPriorityDoesNotTakeThePlacesOfAPausingWorker() throws {
     let leader = SoloLeader()
     var urgent = Job(name: "urgent", handler: "hurry")

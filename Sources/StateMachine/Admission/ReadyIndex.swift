@@ -17,13 +17,24 @@ struct ReadyIndex: Sendable {
   struct JobStatus: Sendable, Hashable {
     /// Why no other execution of the job may start; nil if one may.
     var waitReason: Admission.WaitReason?
-    /// When the job last started an execution.
-    var started: Instant
+    var started: LastStart
+  }
+
+  /// When a job last started an execution. Without the position, the jobs of one entry of grants would
+  /// tie, and the same ones would come first after every entry.
+  struct LastStart: Sendable, Hashable {
+    var time = Instant.epoch
+    var position: UInt32 = 0
+
+    @inline(__always)
+    static func < (left: LastStart, right: LastStart) -> Bool {
+      left.time != right.time ? left.time < right.time : left.position < right.position
+    }
   }
 
   /// The sort key of a group. The job whose last start is oldest comes first.
   struct SortKey: Sendable, Hashable {
-    var started: Instant
+    var started: LastStart
     var job: RecordID
     var group: Int32
 
@@ -40,7 +51,7 @@ struct ReadyIndex: Sendable {
     fileprivate(set) var queue: Int32 = -1
     fileprivate(set) var kind: Int32 = -1
     fileprivate var jobReason: Admission.WaitReason?
-    fileprivate var sortKey = SortKey(started: .epoch, job: .none, group: -1)
+    fileprivate var sortKey = SortKey(started: LastStart(), job: .none, group: -1)
     /// One bit for each priority under which the group is in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
   }

@@ -30,6 +30,9 @@ struct JobState: Sendable {
   var counts = JobCounts()
   /// Whether the current entry changed `counts`.
   var isTouched = false
+  /// Where in its entry the last start was. It is not stored, since it only orders what a leader
+  /// proposes.
+  var startPosition: UInt32 = 0
 
   /// Whether the job is deleted or out of service, and what happens to its live executions.
   enum Deletion: UInt8, Sendable, Hashable {
@@ -72,9 +75,14 @@ struct JobState: Sendable {
   /// Suspended without live executions: only its module knows of it, and its name is free.
   var isHidden: Bool { isSuspended && live == 0 }
 
+  var lastStart: ReadyIndex.LastStart {
+    ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
+  }
+
   // `JobTable` updates its index after each access that changes a job, so these change it once.
 
-  mutating func recordStart(at time: Instant) {
+  mutating func recordStart(at time: Instant, position: UInt32) {
+    startPosition = position
     running += 1
     counts.lastStarted = time
   }

@@ -77,13 +77,13 @@ struct JobTable: Sendable {
     var current: Int32
     var deletion: JobState.Deletion
     var running: Int
-    var started: Instant
+    var started: ReadyIndex.LastStart
 
     init(_ job: borrowing JobState) {
       current = job.current
       deletion = job.deletion
       running = job.running
-      started = job.counts.lastStarted
+      started = job.lastStart
     }
   }
 
@@ -231,7 +231,7 @@ struct JobTable: Sendable {
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
     ReadyIndex.JobStatus(
       waitReason: Admission.waitReason(ofJob: job, in: self),
-      started: jobs[Int(job)].counts.lastStarted)
+      started: jobs[Int(job)].lastStart)
   }
 
   private mutating func updateReady(_ job: Int32, isRenamed: Bool) {

@@ -51,7 +51,7 @@ extension StateMachine {
     queues[before.queue].running += 1
     counts.waiting -= 1
     counts.running += 1
-    jobs[job: before.job].recordStart(at: time)
+    jobs[job: before.job].recordStart(at: time, position: entry.position)
     touch(before.job)
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
