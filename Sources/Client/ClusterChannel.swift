@@ -18,6 +18,7 @@ public final class ClusterChannel {
   private let given: Int
   private var generator: SeededGenerator
   private(set) var isClosed = false
+  var slowMethods = SlowMethods()
 
   /// Keeps reconnects frequent: calls wait only a little longer than this for a node that returns.
   static let longestBackoff = Timeout.seconds(1)

@@ -38,7 +38,7 @@ public final class UnaryCall {
   func start() {
     attempt(at: channel.preferred)
     if let hedge = options.retry.hedgeDelay(requestBytes: request.count), options.isRepeatable {
-      scheduleHedge(after: hedge)
+      scheduleHedge(after: max(hedge, channel.slowMethods.usualWait(path)))
     }
   }
 
@@ -53,10 +53,13 @@ public final class UnaryCall {
 
   private func attempt(at place: Int) {
     attempts += 1
-    let number = attempts
+    let (number, began) = (attempts, channel.turn.now)
     let call = channel.connection(place).unary(
       path, request, metadata: metadata, deadline: deadline
-    ) { reply in self.ended(reply, number: number, place: place) }
+    ) { [self] reply in
+      if reply.status.isOK { channel.slowMethods.answered(path, after: channel.turn.now - began) }
+      ended(reply, number: number, place: place)
+    }
     open.append((number, place, call))
   }
 

@@ -33,50 +33,96 @@ import Units
     #expect(delays == [150, 4_150])
   }
 
+  @Test(
+    arguments: [
+      ([], 0), ([49], 0), ([400], 800), ([400, 90], 180), ([400, 2], 0), ([60_000], 5_000),
+    ]
+      as [([Int64], Int64)])
+  func waitFollowsTheLastCallOfTheMethod(_ durations: [Int64], _ wait: Int64) {
+    var methods = SlowMethods()
+    for duration in durations { methods.answered("/t.T/Do", after: .milliseconds(duration)) }
+    methods.answered("/t.T/Other", after: .milliseconds(1))
+    #expect(methods.usualWait("/t.T/Do") == .milliseconds(wait))
+    #expect(methods.usualWait("/t.T/Other") == .zero)
+  }
+
+  @Test func busyNodesGetNoCopiesOfTheNextCall() async throws {
+    let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    let loop = group.next()
+    let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
+    try await HedgeTests.listen(2, box) { place, nodes in
+      var router = Router()
+      router.unary("/t.T/Do") { _, call in
+        nodes.contacted.append(place)
+        let delay = TimeAmount.milliseconds(nodes.contacted.count <= 2 ? 600 : 100)
+        loop.assumeIsolated().scheduleTask(in: delay) { call.respond([UInt8(place)]) }
+      }
+      return router
+    }
+    for _ in 0..<2 { _ = try await HedgeTests.call(box) }
+    #expect(try await loop.submit { box.value.contacted.count }.get() == 3)
+    try await HedgeTests.close(box)
+    try await group.shutdownGracefully()
+  }
+
   @Test func asksFurtherAddressesWhileNodesAreSilent() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
-    for place in 0..<4 {
+    try await HedgeTests.listen(4, box) { HedgeTests.router($0, isSilent: $0 < 3, $1) }
+    for round in 0..<2 { #expect(try await HedgeTests.call(box) == [3], "round \(round)") }
+    let contacted = try await loop.submit { box.value.contacted }.get()
+    #expect(contacted == [0, 1, 2, 3, 3])
+    try await HedgeTests.close(box)
+    try await group.shutdownGracefully()
+  }
+
+  private static func listen(
+    _ count: Int, _ box: NIOLoopBound<Nodes>, router: @escaping @Sendable (Int, Nodes) -> Router
+  ) async throws {
+    let loop = box.eventLoop
+    for place in 0..<count {
       let address = try await loop.flatSubmit {
         let nodes = box.value
         let server = Server(
-          turn: Turn(eventLoop: loop),
-          router: HedgeTests.router(place, isSilent: place < 3, nodes), options: ServerOptions())
+          turn: Turn(eventLoop: loop), router: router(place, nodes), options: ServerOptions())
         nodes.servers.append(server)
         return server.listen(Address(host: "127.0.0.1", port: 0))
       }.get()
       try await loop.submit { box.value.addresses.append(address) }.get()
     }
-    for round in 0..<2 {
-      let answer: [UInt8] = try await loop.flatSubmit { () -> EventLoopFuture<[UInt8]> in
-        let nodes = box.value
-        let channel =
-          nodes.channel
-          ?? ClusterChannel(
-            turn: Turn(eventLoop: loop), addresses: nodes.addresses, options: ClientOptions(),
-            seed: 1)
-        nodes.channel = channel
-        var options = CallOptions()
-        options.isRead = true
-        options.retry.hedge = .milliseconds(20)
-        let promise = loop.makePromise(of: [UInt8].self)
-        channel.unary("/t.T/Do", [], options) { result in
-          switch result {
-          case .success(let reply): promise.succeed(reply.message)
-          case .failure(let error): promise.fail(error)
-          }
+  }
+
+  /// A read that is hedged after 20 ms. All calls share a channel.
+  private static func call(_ box: NIOLoopBound<Nodes>) async throws -> [UInt8] {
+    let loop = box.eventLoop
+    return try await loop.flatSubmit { () -> EventLoopFuture<[UInt8]> in
+      let nodes = box.value
+      let channel =
+        nodes.channel
+        ?? ClusterChannel(
+          turn: Turn(eventLoop: loop), addresses: nodes.addresses, options: ClientOptions(), seed: 1
+        )
+      nodes.channel = channel
+      var options = CallOptions()
+      options.isRead = true
+      options.retry.hedge = .milliseconds(20)
+      let promise = loop.makePromise(of: [UInt8].self)
+      channel.unary("/t.T/Do", [], options) { result in
+        switch result {
+        case .success(let reply): promise.succeed(reply.message)
+        case .failure(let error): promise.fail(error)
         }
-        return promise.futureResult
-      }.get()
-      #expect(answer == [3], "round \(round)")
-    }
-    let contacted = try await loop.submit { box.value.contacted }.get()
-    #expect(contacted == [0, 1, 2, 3, 3])
+      }
+      return promise.futureResult
+    }.get()
+  }
+
+  private static func close(_ box: NIOLoopBound<Nodes>) async throws {
+    let loop = box.eventLoop
     try await loop.flatSubmit {
       box.value.channel?.close()
       return EventLoopFuture.andAllComplete(box.value.servers.map { $0.close() }, on: loop)
     }.get()
-    try await group.shutdownGracefully()
   }
 }

@@ -1,0 +1,25 @@
+internal import Units
+
+/// The methods whose last call took long at a node that then answered well. Such a node is busy, not
+/// lost, and copies of the next call would multiply the work that makes it slow.
+struct SlowMethods {
+  /// Shorter calls are not kept, so that a fast client looks nothing up.
+  static let slow = Timeout.milliseconds(50)
+  /// Bounds the wait after a call that was meant to take long, such as a poll.
+  static let longestWait = Timeout.seconds(5)
+
+  private var durations: [String: Timeout] = [:]
+
+  mutating func answered(_ path: String, after duration: Timeout) {
+    if duration >= SlowMethods.slow {
+      durations[path] = duration
+    } else if !durations.isEmpty {
+      durations[path] = nil
+    }
+  }
+
+  /// For how long no answer is no reason to ask another node.
+  func usualWait(_ path: String) -> Timeout {
+    durations[path].map { min($0 * 2, SlowMethods.longestWait) } ?? .zero
+  }
+}
