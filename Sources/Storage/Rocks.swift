@@ -2,8 +2,7 @@ internal import CRocksDB
 internal import Glibc
 internal import Units
 
-/// Opens RocksDB for `StateStore` and translates its errors. All unsafe code for the state is in
-/// this file and in `StateStore`.
+/// Opens RocksDB for `StateStore` and translates its errors.
 ///
 /// A call reports errors through an `errptr`: nil for success, or a text that the caller must free.
 /// After any error the store cannot be trusted, and the process ends.
@@ -58,11 +57,12 @@ enum Rocks {
   /// Opens a store with one column family, no write-ahead log, verified blocks and a small memory
   /// budget.
   static func open(
-    _ directory: String, _ limits: StateStore.Options, compressed: Bool = true
+    _ directory: String, _ limits: StateStore.Options, _ pacer: CompactionPacer,
+    compressed: Bool = true
   ) throws(StorageError) -> OpaquePointer {
     let options = unsafe rocksdb_options_create()
     defer { unsafe rocksdb_options_destroy(options) }
-    unsafe try disablePreallocation(options, directory)
+    unsafe try setOptionsByName(options, directory)
     unsafe rocksdb_options_set_create_if_missing(options, 1)
     unsafe rocksdb_options_set_paranoid_checks(options, 1)
     unsafe rocksdb_options_set_write_buffer_size(options, Int(limits.writeBuffer.rawValue))
@@ -72,7 +72,11 @@ enum Rocks {
     unsafe rocksdb_options_set_max_background_jobs(options, 2)
     // Every flush holds keys of all kinds, so each compaction of level 0 rewrites all of level 1.
     // Fewer compactions are cheaper, and filters keep the reads in between cheap.
-    unsafe rocksdb_options_set_level0_file_num_compaction_trigger(options, 8)
+    unsafe rocksdb_options_set_level0_file_num_compaction_trigger(
+      options, Int32(CompactionPace.beginsAtFiles))
+    unsafe rocksdb_options_set_level0_slowdown_writes_trigger(
+      options, Int32(CompactionPace.delaysWritesAtFiles))
+    unsafe pacer.install(in: options)
     unsafe rocksdb_options_set_disable_auto_compactions(
       options, limits.compactsAutomatically ? 0 : 1)
     // A compaction that is stopped leaves its output files behind. By default RocksDB looks for
@@ -123,7 +127,7 @@ enum Rocks {
       let reason = unsafe String(cString: message)
       if reason.contains("Compression type") {
         unsafe rocksdb_free(message)
-        return unsafe try open(directory, limits, compressed: false)
+        return unsafe try open(directory, limits, pacer, compressed: false)
       }
     }
     if let message = unsafe text {
@@ -138,17 +142,22 @@ enum Rocks {
     return unsafe database
   }
 
-  /// By default a compaction allocates the most it might write, the size of all its input, when it
-  /// begins. On a disk that was filling up, a compaction of deleted rows took all the space that
-  /// was left and was stopped for it, though it had written next to nothing. In the C API only this
-  /// call, which parses text, can set the option.
-  private static func disablePreallocation(
+  /// Options that the C API can only set from text.
+  private static let namedOptions = [
+    // By default a compaction allocates the size of all its input when it begins. On a disk that is
+    // filling up, that takes all the space that is left, though deleted rows need next to none.
+    "allow_fallocate=false",
+    // By default a failed write or sync of the file of options is only logged.
+    "fail_if_options_file_error=true",
+  ].joined(separator: ";")
+
+  private static func setOptionsByName(
     _ options: OpaquePointer?, _ directory: String
   ) throws(StorageError) {
     let base = unsafe rocksdb_options_create()
     defer { unsafe rocksdb_options_destroy(base) }
     var text: ErrorText?
-    unsafe rocksdb_get_options_from_string(base, "allow_fallocate=false", options, &text)
+    unsafe rocksdb_get_options_from_string(base, namedOptions, options, &text)
     unsafe try check(text, "cannot set the options of the state in", directory)
   }
 }

@@ -36,6 +36,7 @@ public import Units
   private let writeOptions: OpaquePointer
   private let readOptions: OpaquePointer
   private let flushOptions: OpaquePointer
+  let pacer = CompactionPacer()
 
   /// Opens the store in `directory`, or creates an empty one.
   ///
@@ -44,7 +45,7 @@ public import Units
   public init(directory: String, options: Options = Options()) throws(StorageError) {
     try System.makeDirectories(directory)
     try StateStore.checkHasNoRecordedDamage(directory)
-    let opened = unsafe try Rocks.open(directory, options)
+    let opened = unsafe try Rocks.open(directory, options, pacer)
     self.directory = directory
     unsafe database = opened
     unsafe writeOptions = rocksdb_writeoptions_create()
@@ -95,6 +96,7 @@ public import Units
     var text: Rocks.ErrorText?
     unsafe rocksdb_write(database, writeOptions, changes, &text)
     unsafe try Rocks.check(text, "cannot write the state in", directory)
+    unsafe pacer.review(database)
   }
 
   private var isCompacting: Bool {
@@ -290,10 +292,14 @@ public import Units
   /// so do not call it on the writing thread. `deleteFilesInRange` does not drop files that were
   /// never compacted.
   public func compact(from lower: Bytes, to upper: Bytes) {
+    let options = unsafe rocksdb_compactoptions_create()
+    defer { unsafe rocksdb_compactoptions_destroy(options) }
+    // kSkip. By default any compaction filter, even the pacer, has the last level rewritten too.
+    unsafe rocksdb_compactoptions_set_bottommost_level_compaction(options, 0)
     // This call reports no error; the next write or flush does.
     unsafe withChars(lower) { lower, lowerCount in
       unsafe withChars(upper) { upper, upperCount in
-        unsafe rocksdb_compact_range(database, lower, lowerCount, upper, upperCount)
+        unsafe rocksdb_compact_range_opt(database, options, lower, lowerCount, upper, upperCount)
       }
     }
   }
@@ -321,8 +327,10 @@ public import Units
   /// and 1, or a file of a deeper level with those it overlaps.
   public static let largestCompaction = ByteCount.mebibytes(768)
 
-  /// Allows or stops background compaction. A compaction that is already running continues.
+  /// Allows or stops background compaction. A compaction that is already running continues,
+  /// without pauses.
   public func setAutomaticCompaction(_ isAllowed: Bool) throws(StorageError) {
+    pacer.setHurried(!isAllowed)
     var text: Rocks.ErrorText?
     unsafe "disable_auto_compactions".withCString { key in
       unsafe (isAllowed ? "false" : "true").withCString { value in

@@ -1,0 +1,26 @@
+internal import Units
+
+/// How much of its time a background compaction pauses. Replicas compact at the same moment, for ten
+/// seconds and more, and every call would wait for a processor meanwhile. The pauses end long before
+/// RocksDB would slow writes down.
+enum CompactionPace {
+  /// The files in level 0 at which a compaction begins, and at which RocksDB delays writes.
+  static let beginsAtFiles = 8
+  static let delaysWritesAtFiles = 24
+
+  /// The work between two pauses.
+  static let slice = Timeout.microseconds(250)
+
+  /// The pause after each slice, which shrinks as files pile up.
+  ///
+  /// - Parameter debt: RocksDB's estimate of the bytes that compactions have to rewrite.
+  static func pause(levelZeroFiles: Int, debt: ByteCount) -> Timeout {
+    guard debt < .gibibytes(1) else { return .zero }
+    return switch levelZeroFiles - beginsAtFiles {
+    case ...1: slice * 7
+    case 2: slice * 3
+    case 3: slice
+    default: .zero
+    }
+  }
+}

@@ -1,0 +1,95 @@
+internal import CRocksDB
+internal import Glibc
+internal import Synchronization
+internal import Units
+
+/// Makes background compactions pause as `CompactionPace` says. It is a compaction filter that keeps
+/// every row: RocksDB's own rate limiter counts bytes written, which say little about processor time.
+final class CompactionPacer: Sendable {
+  private let pauseMicroseconds = Atomic<Int64>(0)
+  private let isHurried = Atomic(false)
+  private let nextReview = Atomic<Int>(0)
+  /// How often compactions have paused.
+  let pauses = Atomic<Int>(0)
+
+  /// That of the node's other background threads. At the lowest priority, busy handlers would
+  /// starve compaction.
+  private static let niceness: Int32 = 10
+
+  /// Sets the pause from RocksDB's backlog, ten times a second at most. Called after writes, since
+  /// nothing else adds to the backlog.
+  func review(_ database: OpaquePointer) {
+    let now = Condition.monotonicMilliseconds
+    guard now >= nextReview.load(ordering: .relaxed) else { return }
+    nextReview.store(now + 100, ordering: .relaxed)
+    var debt: UInt64 = 0
+    _ = unsafe rocksdb_property_int(database, "rocksdb.estimate-pending-compaction-bytes", &debt)
+    // This property is only available as text.
+    let text = unsafe rocksdb_property_value(database, "rocksdb.num-files-at-level0")
+    defer { unsafe rocksdb_free(text) }
+    let files = unsafe text.flatMap { unsafe Int(String(cString: $0)) }
+    let pause = files.map { CompactionPace.pause(levelZeroFiles: $0, debt: ByteCount(debt)) }
+    pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)
+  }
+
+  /// For a disk that is filling up: a compaction frees its input only when it ends.
+  func setHurried(_ isHurried: Bool) { self.isHurried.store(isHurried, ordering: .relaxed) }
+
+  /// Stores that are opened with these options keep the pacer alive.
+  func install(in options: OpaquePointer?) {
+    let factory = unsafe rocksdb_compactionfilterfactory_create(
+      Unmanaged.passRetained(self).toOpaque(), release,
+      { pacer, context in
+        // Somebody waits for a compaction that was asked for.
+        guard let pacer = unsafe pacer,
+          unsafe rocksdb_compactionfiltercontext_is_manual_compaction(context) == 0
+        else { return nil }
+        return unsafe Unmanaged<CompactionPacer>.fromOpaque(pacer).takeUnretainedValue()
+          .makeFilter()
+      }, name)
+    unsafe rocksdb_options_set_compaction_filter_factory(options, factory)
+  }
+
+  /// Runs on the thread of the compaction, which then owns the filter.
+  private func makeFilter() -> OpaquePointer? {
+    _ = setpriority(Int32(PRIO_PROCESS.rawValue), 0, CompactionPacer.niceness)
+    return unsafe rocksdb_compactionfilter_create(
+      Unmanaged.passRetained(Run(self)).toOpaque(), release,
+      { run, _, _, _, _, _, _, _, _ in
+        if let run = unsafe run {
+          unsafe Unmanaged<Run>.fromOpaque(run).takeUnretainedValue().row()
+        }
+        return 0
+      }, name)
+  }
+
+  /// One compaction. RocksDB shows it live rows only, so it does not pause among deleted ones.
+  private final class Run {
+    private let pacer: CompactionPacer
+    private var rows = 0
+    private var sliceBegan = SuspendingClock.now
+
+    init(_ pacer: CompactionPacer) { self.pacer = pacer }
+
+    func row() {
+      rows += 1
+      guard rows % 8 == 0 else { return }
+      let pause = pacer.pauseMicroseconds.load(ordering: .relaxed)
+      guard pause > 0, !pacer.isHurried.load(ordering: .relaxed),
+        .now - sliceBegan >= Duration.microseconds(CompactionPace.slice.microseconds)
+      else { return }
+      pacer.pauses.add(1, ordering: .relaxed)
+      usleep(UInt32(pause))
+      sliceBegan = .now
+    }
+  }
+}
+
+private func release(_ object: UnsafeMutableRawPointer?) {
+  if let object = unsafe object { unsafe Unmanaged<AnyObject>.fromOpaque(object).release() }
+}
+
+private func name(_: UnsafeMutableRawPointer?) -> UnsafePointer<CChar>? {
+  let name: StaticString = "CompactionPacer"
+  return unsafe UnsafeRawPointer(name.utf8Start).assumingMemoryBound(to: CChar.self)
+}

@@ -1,0 +1,58 @@
+import Glibc
+import Synchronization
+import Testing
+import Units
+
+@testable import Storage
+
+@Suite struct CompactionPaceTests {
+  @Test(
+    arguments: [
+      (0, 0, 1_750), (9, 1_023, 1_750), (10, 0, 750), (11, 0, 250), (12, 0, 0), (40, 0, 0),
+      (0, 1_024, 0),
+    ] as [(Int, UInt64, Int64)])
+  func pausesShrinkWithTheBacklog(_ files: Int, _ mebibytes: UInt64, _ pause: Int64) {
+    #expect(
+      CompactionPace.pause(levelZeroFiles: files, debt: .mebibytes(mebibytes))
+        == .microseconds(pause))
+  }
+
+  enum Compaction: CaseIterable { case background, behind, hurried, requested }
+
+  @Test(arguments: Compaction.allCases)
+  func onlyABackgroundCompactionThatKeepsUpPauses(_ kind: Compaction) throws {
+    let scratch = try Scratch()
+    let store = try StateStore(
+      directory: scratch.path + "/db", options: StateStore.Options(compactsAutomatically: false))
+    func key(_ number: Int) -> Bytes { Bytes("key \(100_000 + number)".utf8) }
+    let files = kind == .behind ? 12 : 8
+    for file in 0..<files {
+      var batch = StateBatch()
+      for number in 0..<2_000 { batch.put(key(number * files + file), [UInt8(file)]) }
+      try store.write(batch)
+      try store.flush()
+    }
+    // The pacer looks at the backlog after a write, but not after each.
+    let reviewed = Condition.monotonicMilliseconds + 110
+    while Condition.monotonicMilliseconds < reviewed { sched_yield() }
+    try store.write(StateBatch())
+    switch kind {
+    case .requested: store.compact(from: [], to: [.max])
+    case .background, .behind: try store.setAutomaticCompaction(true)
+    case .hurried:
+      try store.setAutomaticCompaction(true)
+      try store.setAutomaticCompaction(false)
+    }
+    let before = kind == .hurried ? store.pacer.pauses.load(ordering: .relaxed) : 0
+    func tables() throws -> Int { try System.list(store.directory).count { $0.hasSuffix(".sst") } }
+    let end = Condition.monotonicMilliseconds + 60_000
+    // A compaction that had not begun when it was forbidden never runs.
+    if kind == .hurried { store.compact(from: [], to: [.max]) }
+    while try tables() > 1, Condition.monotonicMilliseconds < end { sched_yield() }
+    #expect(try tables() == 1)
+    let pauses = store.pacer.pauses.load(ordering: .relaxed) - before
+    #expect(kind == .background ? pauses > 1 : pauses <= 1, "\(pauses) pauses")
+    let rows = try store.scan(StateScan(lower: [], upper: [.max], limit: 100_000, byteLimit: .max))
+    #expect(rows.rows.count == files * 2_000)
+  }
+}
