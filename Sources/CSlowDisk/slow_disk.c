@@ -4,11 +4,15 @@
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
 #include <unistd.h>
+
+// The syncs of this process under "error at".
+static _Atomic int64_t syncs;
 
 int64_t carillon_slow_disk_setting(void) {
   const char *path = getenv("CARILLON_SLOW_DISK");
@@ -21,6 +25,7 @@ int64_t carillon_slow_disk_setting(void) {
   if (count <= 0) return 0;
   text[count] = 0;
   if (strncmp(text, "error once", 10) == 0) return -2;
+  if (strncmp(text, "error at ", 9) == 0) return ++syncs == strtoll(text + 9, NULL, 10) ? -1 : 0;
   if (strncmp(text, "error", 5) == 0) return -1;
   if (strncmp(text, "delay ", 6) == 0) return strtoll(text + 6, NULL, 10);
   return 0;

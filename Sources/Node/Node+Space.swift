@@ -82,8 +82,17 @@ extension Node {
       generation: disk.generation, isAllowed: maintenance.gauge.level == .normal)
     guard wanted != maintenance.merging else { return }
     maintenance.merging = wanted
-    // The only possible error is an option that RocksDB does not know.
-    pool.submit { _ in try? state.setAutomaticCompaction(wanted.isAllowed) }
+    pool.runIfActive(eventLoop: turn.eventLoop) {
+      try state.setAutomaticCompaction(wanted.isAllowed)
+    }
+    .assumeIsolated().whenFailure { [weak self] error in
+      // The option holds even if RocksDB finds no room to save it. A snapshot may have replaced the
+      // directory meanwhile.
+      guard let self, let error = error as? StorageError, !error.isShortage,
+        !snapshots.isInstalling, self.disk?.generation == wanted.generation
+      else { return }
+      stopOnDiskError(error)
+    }
   }
 
   /// Deleted rows occupy space until they are merged away. While space is low, this starts a merge

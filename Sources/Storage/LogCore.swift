@@ -163,6 +163,10 @@ struct LogCore {
   /// The payload's checksum (CRC32C) from the entry's header. O(1).
   func checksum(at index: LogIndex) -> UInt32? { replay.location(of: index)?.checksum }
 
+  func reportSpareFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
+    spares.pool.reportFailure(to: onFailure)
+  }
+
   // MARK: Appending
 
   /// Writes the batches, in order, with one write and one sync (one more for each segment that

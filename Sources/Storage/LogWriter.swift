@@ -1,11 +1,12 @@
 public import Journal
+internal import Synchronization
 public import Units
 
 /// The log's thread: it groups commits, serves reads between the batches, and brings the header
 /// ring up to date when idle.
 ///
 /// Batches that arrive during a sync are written together, with one write and one sync, when it
-/// returns. Callbacks run on this thread, so they must only hand work over.
+/// returns. Callbacks run on the log's threads, so they must only hand work over.
 public final class LogWriter: Sendable {
   public typealias ReadCompletion = @Sendable (Result<[JournalEntry], StorageError>) -> Void
 
@@ -21,14 +22,20 @@ public final class LogWriter: Sendable {
   ///   - queueLimit: the most bytes (`LogBatch.byteCount`) that may wait; see `append`.
   ///   - onDurable: called once for each sync, with the highest mark up to which everything is
   ///     durable.
-  ///   - onFailure: called once; nothing is written after it, and the process must end.
+  ///   - onFailure: called once; no later batch is written, and the process must end.
   public init(
     _ log: consuming RaftLog, queueLimit: ByteCount = .mebibytes(64),
     onDurable: @escaping @Sendable (_ mark: UInt64) -> Void,
     onFailure: @escaping @Sendable (StorageError) -> Void
   ) {
+    let hasFailed = Atomic(false)
+    let once: @Sendable (StorageError) -> Void = { error in
+      if !hasFailed.exchange(true, ordering: .relaxed) { onFailure(error) }
+    }
+    // An idle log would notice only with its next append.
+    log.reportSpareFailure(to: once)
     let core = Core(
-      log, queueLimit: Int(queueLimit.rawValue), onDurable: onDurable, onFailure: onFailure)
+      log, queueLimit: Int(queueLimit.rawValue), onDurable: onDurable, onFailure: once)
     self.core = core
     core.start()
   }

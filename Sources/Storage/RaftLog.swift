@@ -106,6 +106,11 @@ public struct RaftLog: ~Copyable {
     try core.writeRing(isDue: isDue)
   }
 
+  /// Reports at once, from any thread, if a spare segment cannot be written. Appends fail from then on.
+  func reportSpareFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
+    core.reportSpareFailure(to: onFailure)
+  }
+
   /// Whether `syncRing` has something to do.
   public var needsRingSync: Bool { core.needsRingSync }
 

@@ -1,4 +1,3 @@
-internal import Glibc
 internal import Units
 
 /// Segment files that are ready for use: recycled ones, and new ones that a separate thread fills
@@ -17,6 +16,7 @@ final class SparePool: @unchecked Sendable {
   private var isClosed = false
   /// An error that the thread met and that a failing disk caused.
   private var failure: StorageError?
+  private var onFailure: (@Sendable (StorageError) -> Void)?
   private var filler: SystemThread?
 
   /// Adopts the spares in `directory` and removes half-filled ones.
@@ -53,6 +53,21 @@ final class SparePool: @unchecked Sendable {
     let failure = failure
     condition.unlock()
     if let failure { throw failure }
+  }
+
+  /// Has the error of `check` reported as soon as there is one, from any thread.
+  func reportFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
+    condition.lock()
+    self.onFailure = onFailure
+    condition.unlock()
+    report()
+  }
+
+  private func report() {
+    condition.lock()
+    let (failure, onFailure) = (failure, onFailure)
+    condition.unlock()
+    if let failure { onFailure?(failure) }
   }
 
   /// Returns a spare of the right size. If none is ready it is filled during this call, which
@@ -132,11 +147,6 @@ final class SparePool: @unchecked Sendable {
     return !isClosed
   }
 
-  /// Whether the error is a shortage that may pass: of space, descriptors or memory.
-  private static func isShortage(_ error: StorageError) -> Bool {
-    error.code == .full || [EMFILE, ENFILE, ENOMEM].contains(error.errno)
-  }
-
   /// The size of a piece. It is small because others wait for the disk while a piece is synced.
   /// With these pauses a segment of 64 MiB is ready after a second and a half.
   private static let piece = 256 << 10
@@ -157,11 +167,12 @@ final class SparePool: @unchecked Sendable {
       condition.lock()
       switch filled {
       case .success(let path): if let path { ready.append(path) }
-      case .failure(let error): if !SparePool.isShortage(error) { failure = error }
+      case .failure(let error): if !error.isShortage { failure = error }
       }
       isFilling = false
       condition.broadcast()
       condition.unlock()
+      report()
     }
     if filler == nil {
       condition.lock()

@@ -48,6 +48,15 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     self.advice = advice
   }
 
+  /// Whether the cause is a shortage that may pass: of space, descriptors or memory.
+  public var isShortage: Bool {
+    // RocksDB reports an error of the system only as text.
+    code == .full
+      || [EDQUOT, EMFILE, ENFILE, ENOMEM].contains {
+        errno == $0 || what.contains(System.describe($0))
+      }
+  }
+
   /// What failed, where and why, without the advice; for callers that decide themselves what to do.
   public var finding: String {
     var error = self

@@ -12,6 +12,7 @@ package enum Products {
   package static var clusterd: String { directory + "/clusterd" }
   package static var clusterctl: String { directory + "/clusterctl" }
   package static var failover: String { directory + "/failover" }
+  package static var slowDisk: String { directory + "/libSlowDisk.so" }
 
   /// The supervisor of handlers as a program of its own. Only tests use it.
   package static var sandboxHost: String { built + "/SandboxHost" }

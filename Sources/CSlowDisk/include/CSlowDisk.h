@@ -4,6 +4,7 @@
 //   delay MICROSECONDS  waits before each sync
 //   error               each sync fails with EIO and syncs nothing
 //   error once          the same, for the next sync only
+//   error at N          the same, for the Nth sync of the process only
 //   (empty)             no fault
 //
 // Each delayed or failed sync adds one byte to the file of that name with the suffix ".struck".
@@ -12,7 +13,7 @@
 
 #include <stdint.h>
 
-// The present setting: microseconds to wait, -1 for errors, -2 for one error, 0 for no fault.
+// The setting for the next sync: microseconds to wait, -1 for errors, -2 for one error, 0 for no fault.
 int64_t carillon_slow_disk_setting(void);
 
 #endif

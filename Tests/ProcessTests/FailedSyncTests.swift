@@ -1,0 +1,48 @@
+import Foundation
+import Glibc
+import TestKit
+import Testing
+
+/// After a failed sync the content of the disk is unknown, whichever file it was for.
+extension ProcessTests {
+  @Suite struct FailedSyncTests {
+    /// Fails the first sync of a start, then the second of the next start, and so on, until a node
+    /// runs for three seconds without reaching its sync.
+    @Test func everySyncOfAStartIsFinal() async throws {
+      let directory = try TemporaryDirectory()
+      let address = try #require(try await Ports.free(1).first)
+      let data = directory.path + "/data"
+      func start(failing sync: Int) throws -> (node: Program, hasFailed: () -> Bool) {
+        let setting = "\(directory.path)/setting\(sync)"
+        try "error at \(sync)".write(toFile: setting, atomically: true, encoding: .utf8)
+        let node = try Program(
+          Products.clusterd,
+          ["--listen", "\(address)", "--data", data, "--found", "--workers", "0"],
+          environment: [
+            "LD_PRELOAD": Products.slowDisk, "CARILLON_SLOW_DISK": setting,
+            "CARILLON_DISK_SEGMENT": "\(9 << 20)",
+          ], log: setting + ".log")
+        return (node, { FileManager.default.fileExists(atPath: setting + ".struck") })
+      }
+      let first = try start(failing: 0).node
+      try await eventually("a leader") { first.output.contains("leading") }
+      first.kill(SIGTERM)
+      try #require(try await first.exitStatus(within: .seconds(5)) == 0)
+      for sync in 1...100 {
+        let (node, hasFailed) = try start(failing: sync)
+        try await eventually("a start") { hasFailed() || node.output.contains("leading") }
+        let end = ContinuousClock.now + .seconds(3)
+        while !hasFailed(), ContinuousClock.now < end {
+          try await Task.sleep(for: .milliseconds(5))
+        }
+        guard hasFailed() else {
+          #expect(sync > 10 && node.status == nil, "sync \(sync): \(node.output)")
+          return
+        }
+        try #require(
+          try await node.exitStatus(within: .seconds(2)) == 74, "sync \(sync): \(node.output)")
+      }
+      Issue.record("an idle node does not stop syncing")
+    }
+  }
+}
