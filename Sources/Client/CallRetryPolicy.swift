@@ -22,7 +22,7 @@ public struct CallRetryPolicy: Hashable, Sendable {
   /// Hedging: after this much silence, and a microsecond for each byte of the request, a call that
   /// can be repeated safely is also sent to another address. Further attempts follow, each after twice
   /// the time, while there are addresses. If the last call of the method was slow, the first wait is
-  /// twice as long as that took, up to five seconds. Nil turns it off.
+  /// twice as long as that took, up to five seconds or a quarter of the timeout. Nil turns it off.
   public var hedge: Timeout? = .milliseconds(150)
   /// Whether to wait and try again after RESOURCE_EXHAUSTED. A proxy leaves that to its caller.
   public var waitsForQuota = true

@@ -18,8 +18,10 @@ struct SlowMethods {
     }
   }
 
-  /// For how long no answer is no reason to ask another node.
-  func usualWait(_ path: String) -> Timeout {
-    durations[path].map { min($0 * 2, SlowMethods.longestWait) } ?? .zero
+  /// For how long no answer is no reason to ask another node. It leaves time for two hedges within
+  /// the call's `timeout`, or a client could stay with a silent node.
+  func usualWait(_ path: String, of timeout: Timeout) -> Timeout {
+    guard let duration = durations[path] else { return .zero }
+    return min(duration * 2, SlowMethods.longestWait, .microseconds(timeout.microseconds / 4))
   }
 }

@@ -38,7 +38,7 @@ public final class UnaryCall {
   func start() {
     attempt(at: channel.preferred)
     if let hedge = options.retry.hedgeDelay(requestBytes: request.count), options.isRepeatable {
-      scheduleHedge(after: max(hedge, channel.slowMethods.usualWait(path)))
+      scheduleHedge(after: max(hedge, channel.slowMethods.usualWait(path, of: options.timeout)))
     }
   }
 
@@ -87,7 +87,7 @@ public final class UnaryCall {
     open.removeAll { $0.number == number }
     guard completion != nil else { return }
     // An address that has not answered yet is no longer tried first.
-    if reply.status.isOK { for silent in open { channel.avoid(silent.place) } }
+    if reply.isConclusive { for silent in open { channel.avoid(silent.place) } }
     if reply.isFromServer, options.followsLeader { channel.learn(from: reply.trailers) }
     if reply.status.isOK { return finish(.success(reply)) }
     let failure = Failure(
@@ -104,6 +104,7 @@ public final class UnaryCall {
       isFromServer: reply.isFromServer, trailers: reply.trailers)
     if reply.isFromServer, failure.reason == .noLeader { noLeader = error }
     refusals.record(TLSRefusal(error), at: place, channel.turn.now)
+    if reply.isConclusive { return finish(.failure(error)) }
     // Another open attempt may still succeed.
     guard open.isEmpty else { return }
     let decision =
@@ -146,5 +147,17 @@ public final class UnaryCall {
     open = []
     for attempt in left { attempt.call.cancel() }
     completion(result)
+  }
+}
+
+extension Reply {
+  /// Whether every node would answer the same, so that no other attempt is worth waiting for. Not so
+  /// for refused credentials, which a node that lags may not know yet.
+  fileprivate var isConclusive: Bool {
+    switch status.code {
+    case .ok: true
+    case .invalidArgument, .notFound, .alreadyExists, .failedPrecondition, .outOfRange: isFromServer
+    default: false
+    }
   }
 }

@@ -42,8 +42,9 @@ import Units
     var methods = SlowMethods()
     for duration in durations { methods.answered("/t.T/Do", after: .milliseconds(duration)) }
     methods.answered("/t.T/Other", after: .milliseconds(1))
-    #expect(methods.usualWait("/t.T/Do") == .milliseconds(wait))
-    #expect(methods.usualWait("/t.T/Other") == .zero)
+    #expect(methods.usualWait("/t.T/Do", of: .seconds(60)) == .milliseconds(wait))
+    #expect(methods.usualWait("/t.T/Do", of: .seconds(2)) == .milliseconds(min(wait, 500)))
+    #expect(methods.usualWait("/t.T/Other", of: .seconds(60)) == .zero)
   }
 
   @Test func busyNodesGetNoCopiesOfTheNextCall() async throws {
@@ -61,6 +62,33 @@ import Units
     }
     for _ in 0..<2 { _ = try await HedgeTests.call(box) }
     #expect(try await loop.submit { box.value.contacted.count }.get() == 3)
+    try await HedgeTests.close(box)
+    try await group.shutdownGracefully()
+  }
+
+  /// The first node answers OK after a second, and the second one refuses at once.
+  @Test(
+    arguments: [
+      (.notFound, true), (.invalidArgument, true), (.unavailable, false), (.unauthenticated, false),
+    ]
+      as [(Status.Code, Bool)])
+  func refusalThatEveryNodeWouldGiveEndsTheCall(_ code: Status.Code, _ ends: Bool) async throws {
+    let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    let loop = group.next()
+    let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()
+    try await HedgeTests.listen(2, box) { place, _ in
+      var router = Router()
+      router.unary("/t.T/Do") { _, call in
+        guard place == 0 else { return call.finish(Status(code, "refused")) }
+        loop.assumeIsolated().scheduleTask(in: .seconds(1)) { call.respond([0]) }
+      }
+      return router
+    }
+    var answer = Status.Code.ok
+    do { _ = try await HedgeTests.call(box) } catch let error as CallError {
+      answer = error.status.code
+    }
+    #expect(answer == (ends ? code : .ok))
     try await HedgeTests.close(box)
     try await group.shutdownGracefully()
   }
