@@ -111,10 +111,18 @@ struct NeighboursRun: Sendable {
     // Lets the disks finish what the preparation wrote.
     try await Task.sleep(for: .seconds(extent == .full ? 5 : 1))
     let second = try await client(calls)
+    // A client each: a thousand subscriptions take all streams of their connection.
+    var actors = [second]
+    for _ in habits.dropFirst() {
+      let own = try await Client.connect(to: addresses, options: options, on: calls.eventLoop)
+      actors.append(try await client(own))
+    }
     if habits.count > 1 { BenchCommand.printError("all is prepared; \(habits.count) habits begin") }
-    let acting = Task {
+    let acting = Task { [actors] in
       try await withThrowingTaskGroup(of: Void.self) { group in
-        for habit in habits { group.addTask { try await NeighboursRun.act(habit, second) } }
+        for (habit, actor) in zip(habits, actors) {
+          group.addTask { try await NeighboursRun.act(habit, actor) }
+        }
         try await group.waitForAll()
       }
     }
@@ -122,6 +130,7 @@ struct NeighboursRun: Sendable {
     acting.cancel()
     var habitError: String?
     do { try await acting.value } catch is CancellationError {} catch { habitError = "\(error)" }
+    for actor in actors.dropFirst() { await actor.calls.close() }
     for habit in habits { try await habit.cleanUp(second) }
     let after = try await waitUntilProcessed(
       calls, waiting: before.waiting, atMost: .seconds(habits.count > 1 ? 30 : 600))
