@@ -12,10 +12,6 @@ final class CompactionPacer: Sendable {
   /// How often compactions have paused.
   let pauses = Atomic<Int>(0)
 
-  /// That of the node's other background threads. At the lowest priority, busy handlers would
-  /// starve compaction.
-  private static let niceness: Int32 = 10
-
   /// Sets the pause from RocksDB's backlog, ten times a second at most. Called after writes, since
   /// nothing else adds to the backlog.
   func review(_ database: OpaquePointer) {
@@ -50,10 +46,9 @@ final class CompactionPacer: Sendable {
     unsafe rocksdb_options_set_compaction_filter_factory(options, factory)
   }
 
-  /// Runs on the thread of the compaction, which then owns the filter.
+  /// The compaction owns its filter.
   private func makeFilter() -> OpaquePointer? {
-    _ = setpriority(Int32(PRIO_PROCESS.rawValue), 0, CompactionPacer.niceness)
-    return unsafe rocksdb_compactionfilter_create(
+    unsafe rocksdb_compactionfilter_create(
       Unmanaged.passRetained(Run(self)).toOpaque(), release,
       { run, _, _, _, _, _, _, _, _ in
         if let run = unsafe run {

@@ -149,6 +149,8 @@ enum Rocks {
     "allow_fallocate=false",
     // By default a failed write or sync of the file of options is only logged.
     "fail_if_options_file_error=true",
+    // With any compaction filter, files are by default rewritten after thirty days.
+    "periodic_compaction_seconds=0",
   ].joined(separator: ";")
 
   private static func setOptionsByName(

@@ -36,19 +36,18 @@ import Units
     let reviewed = Condition.monotonicMilliseconds + 110
     while Condition.monotonicMilliseconds < reviewed { sched_yield() }
     try store.write(StateBatch())
+    var isInTime: Bool { Condition.monotonicMilliseconds < reviewed + 60_000 }
     switch kind {
     case .requested: store.compact(from: [], to: [.max])
     case .background, .behind: try store.setAutomaticCompaction(true)
     case .hurried:
       try store.setAutomaticCompaction(true)
-      try store.setAutomaticCompaction(false)
+      while store.pacer.pauses.load(ordering: .relaxed) == 0, isInTime { sched_yield() }
+      store.pacer.setHurried(true)
     }
     let before = kind == .hurried ? store.pacer.pauses.load(ordering: .relaxed) : 0
     func tables() throws -> Int { try System.list(store.directory).count { $0.hasSuffix(".sst") } }
-    let end = Condition.monotonicMilliseconds + 60_000
-    // A compaction that had not begun when it was forbidden never runs.
-    if kind == .hurried { store.compact(from: [], to: [.max]) }
-    while try tables() > 1, Condition.monotonicMilliseconds < end { sched_yield() }
+    while try tables() > 1, isInTime { sched_yield() }
     #expect(try tables() == 1)
     let pauses = store.pacer.pauses.load(ordering: .relaxed) - before
     #expect(kind == .background ? pauses > 1 : pauses <= 1, "\(pauses) pauses")
