@@ -2,10 +2,12 @@ import GRPC
 import Journal
 import Logging
 import Messages
+import NIOCore
 import NIOPosix
 import Raft
 import Replica
 import StateMachine
+import Storage
 import Units
 
 /// The streams between nodes: one to each member, and one from each.
@@ -38,19 +40,19 @@ extension Node {
   }
 
   /// Stores the members beside the identity. If nothing else can be read later, recovery uses them
-  /// to tell whether other nodes have the data, and whom to ask. If writing fails, the older file
+  /// to tell whether other nodes have the data, and whom to ask. On a full disk the older file
   /// stays.
   private func saveMembership(_ placed: PlacedConfiguration) {
     guard let dataDirectory, id.rawValue != 0, !placed.configuration.voters.isEmpty else { return }
     let saved = SavedMembership(
       cluster: cluster, node: id, incarnation: incarnation, index: placed.index,
       configuration: placed.configuration.encoded())
-    let logger = logger
-    pool.submit { _ in
-      do { try dataDirectory.saveMembership(saved) } catch {
+    pool.runIfActive(eventLoop: turn.eventLoop) { try dataDirectory.saveMembership(saved) }
+      .assumeIsolated().whenFailure { [weak self] error in
+        guard let self, let error = error as? StorageError else { return }
+        guard error.isShortage else { return stopOnDiskError(error) }
         logger.warning("members not written down", metadata: ["why": "\(error)"])
       }
-    }
   }
 
   /// Logs the new membership.

@@ -86,12 +86,8 @@ extension Node {
       try state.setAutomaticCompaction(wanted.isAllowed)
     }
     .assumeIsolated().whenFailure { [weak self] error in
-      // The option holds even if RocksDB finds no room to save it. A snapshot may have replaced the
-      // directory meanwhile.
-      guard let self, let error = error as? StorageError, !error.isShortage,
-        !snapshots.isInstalling, self.disk?.generation == wanted.generation
-      else { return }
-      stopOnDiskError(error)
+      // The option holds even if RocksDB finds no room to save it.
+      if let error = error as? StorageError, !error.isShortage { self?.stopOnDiskError(error) }
     }
   }
 

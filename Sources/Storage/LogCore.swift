@@ -163,9 +163,8 @@ struct LogCore {
   /// The payload's checksum (CRC32C) from the entry's header. O(1).
   func checksum(at index: LogIndex) -> UInt32? { replay.location(of: index)?.checksum }
 
-  func reportSpareFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
-    spares.pool.reportFailure(to: onFailure)
-  }
+  var spareFailure: StorageError? { spares.pool.diskFailure }
+  func onSpareFailure(_ body: @escaping @Sendable () -> Void) { spares.pool.onDiskFailure(body) }
 
   // MARK: Appending
 
@@ -179,7 +178,7 @@ struct LogCore {
     if let failure { throw failure }
     for batch in batches { try checkSizes(batch) }
     do throws(StorageError) {
-      try spares.pool.check()
+      if let spareFailure { throw spareFailure }
       for batch in batches where !batch.isEmpty { try add(batch) }
       if Failpoint.isArmed { batchFailpoints = BatchFailpoints(batches) }
       try flush()

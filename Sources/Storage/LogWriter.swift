@@ -1,12 +1,11 @@
 public import Journal
-internal import Synchronization
 public import Units
 
 /// The log's thread: it groups commits, serves reads between the batches, and brings the header
 /// ring up to date when idle.
 ///
 /// Batches that arrive during a sync are written together, with one write and one sync, when it
-/// returns. Callbacks run on the log's threads, so they must only hand work over.
+/// returns. Callbacks run on this thread, so they must only hand work over.
 public final class LogWriter: Sendable {
   public typealias ReadCompletion = @Sendable (Result<[JournalEntry], StorageError>) -> Void
 
@@ -22,20 +21,14 @@ public final class LogWriter: Sendable {
   ///   - queueLimit: the most bytes (`LogBatch.byteCount`) that may wait; see `append`.
   ///   - onDurable: called once for each sync, with the highest mark up to which everything is
   ///     durable.
-  ///   - onFailure: called once; no later batch is written, and the process must end.
+  ///   - onFailure: called once; nothing is written after it, and the process must end.
   public init(
     _ log: consuming RaftLog, queueLimit: ByteCount = .mebibytes(64),
     onDurable: @escaping @Sendable (_ mark: UInt64) -> Void,
     onFailure: @escaping @Sendable (StorageError) -> Void
   ) {
-    let hasFailed = Atomic(false)
-    let once: @Sendable (StorageError) -> Void = { error in
-      if !hasFailed.exchange(true, ordering: .relaxed) { onFailure(error) }
-    }
-    // An idle log would notice only with its next append.
-    log.reportSpareFailure(to: once)
     let core = Core(
-      log, queueLimit: Int(queueLimit.rawValue), onDurable: onDurable, onFailure: once)
+      log, queueLimit: Int(queueLimit.rawValue), onDurable: onDurable, onFailure: onFailure)
     self.core = core
     core.start()
   }
@@ -115,6 +108,12 @@ public final class LogWriter: Sendable {
     }
 
     func start() {
+      // An idle log would notice only with its next append. The closure must not keep the log alive.
+      log.onSpareFailure { [condition] in
+        condition.lock()
+        condition.signal()
+        condition.unlock()
+      }
       do throws(StorageError) {
         thread = try SystemThread(name: "log-writer") { [self] in run() }
       } catch { fail(error) }
@@ -196,7 +195,7 @@ public final class LogWriter: Sendable {
     /// Blocks until there is work, until headers have waited 100 ms for the ring, or until `stop`.
     private func next() -> Work {
       locked {
-        while batches.isEmpty && reads.isEmpty && !isStopping {
+        while batches.isEmpty && reads.isEmpty && !isStopping && log.spareFailure == nil {
           isWaiting = true
           if !log.needsRingSync {
             condition.wait()
@@ -232,6 +231,7 @@ public final class LogWriter: Sendable {
     }
 
     private func perform(_ work: Work) throws(StorageError) {
+      if let failure = log.spareFailure { throw failure }
       if !work.batches.isEmpty {
         try log.append(work.batches)
         let counters = log.counters

@@ -106,10 +106,11 @@ public struct RaftLog: ~Copyable {
     try core.writeRing(isDue: isDue)
   }
 
-  /// Reports at once, from any thread, if a spare segment cannot be written. Appends fail from then on.
-  func reportSpareFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
-    core.reportSpareFailure(to: onFailure)
-  }
+  /// Why a spare segment could not be written. Appends fail from then on.
+  var spareFailure: StorageError? { core.spareFailure }
+
+  /// Calls `body` on another thread when there is a `spareFailure`.
+  func onSpareFailure(_ body: @escaping @Sendable () -> Void) { core.onSpareFailure(body) }
 
   /// Whether `syncRing` has something to do.
   public var needsRingSync: Bool { core.needsRingSync }

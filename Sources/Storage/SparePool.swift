@@ -16,7 +16,7 @@ final class SparePool: @unchecked Sendable {
   private var isClosed = false
   /// An error that the thread met and that a failing disk caused.
   private var failure: StorageError?
-  private var onFailure: (@Sendable (StorageError) -> Void)?
+  private var onFailure: (@Sendable () -> Void)?
   private var filler: SystemThread?
 
   /// Adopts the spares in `directory` and removes half-filled ones.
@@ -46,28 +46,19 @@ final class SparePool: @unchecked Sendable {
     filler = nil
   }
 
-  /// Throws if a spare could not be written or synced. The log is on the same disk, so this ends
-  /// the process like any failed sync, although no acknowledged data was in the spare.
-  func check() throws(StorageError) {
+  /// Why a spare could not be written or synced. The log is on the same disk, so this ends the
+  /// process like any failed sync, although no acknowledged data was in the spare.
+  var diskFailure: StorageError? {
     condition.lock()
-    let failure = failure
-    condition.unlock()
-    if let failure { throw failure }
+    defer { condition.unlock() }
+    return failure
   }
 
-  /// Has the error of `check` reported as soon as there is one, from any thread.
-  func reportFailure(to onFailure: @escaping @Sendable (StorageError) -> Void) {
+  /// The thread calls `body` once it has set `diskFailure`.
+  func onDiskFailure(_ body: @escaping @Sendable () -> Void) {
     condition.lock()
-    self.onFailure = onFailure
+    onFailure = body
     condition.unlock()
-    report()
-  }
-
-  private func report() {
-    condition.lock()
-    let (failure, onFailure) = (failure, onFailure)
-    condition.unlock()
-    if let failure { onFailure?(failure) }
   }
 
   /// Returns a spare of the right size. If none is ready it is filled during this call, which
@@ -171,8 +162,9 @@ final class SparePool: @unchecked Sendable {
       }
       isFilling = false
       condition.broadcast()
+      let notify = failure == nil ? nil : onFailure
       condition.unlock()
-      report()
+      notify?()
     }
     if filler == nil {
       condition.lock()

@@ -28,7 +28,12 @@ extension ProcessTests {
       try await eventually("a leader") { first.output.contains("leading") }
       first.kill(SIGTERM)
       try #require(try await first.exitStatus(within: .seconds(5)) == 0)
+      // A start after a failed sync has other syncs, which would shift the count.
+      try FileManager.default.moveItem(atPath: data, toPath: data + "-stopped")
+      var outputs = ""
       for sync in 1...100 {
+        try? FileManager.default.removeItem(atPath: data)
+        try FileManager.default.copyItem(atPath: data + "-stopped", toPath: data)
         let (node, hasFailed) = try start(failing: sync)
         try await eventually("a start") { hasFailed() || node.output.contains("leading") }
         let end = ContinuousClock.now + .seconds(3)
@@ -36,11 +41,13 @@ extension ProcessTests {
           try await Task.sleep(for: .milliseconds(5))
         }
         guard hasFailed() else {
-          #expect(sync > 10 && node.status == nil, "sync \(sync): \(node.output)")
+          #expect(node.status == nil, "sync \(sync): \(node.output)")
+          #expect(outputs.contains("cannot change the options"), "\(outputs)")
           return
         }
         try #require(
           try await node.exitStatus(within: .seconds(2)) == 74, "sync \(sync): \(node.output)")
+        outputs += node.output
       }
       Issue.record("an idle node does not stop syncing")
     }

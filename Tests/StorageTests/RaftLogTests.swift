@@ -157,6 +157,20 @@ import Units
     } catch { #expect(error.code == .failed) }
   }
 
+  @Test func idleWriterReportsAFailedSpare() throws {
+    let scratch = try Scratch()
+    var log = try RaftLog(directory: scratch.path, options: small)
+    try System.makeDirectories(scratch.path + "/spare-3.tmp")
+    while log.segmentCount < 2 {
+      let index = log.last.index.rawValue + 1
+      try log.append([LogBatch(entries: entries(index...index, term: 1, size: 5_000))])
+    }
+    let failed = Awaited<StorageError>()
+    let writer = LogWriter(log, onDurable: { _ in }, onFailure: { failed.set($0) })
+    #expect(failed.get()?.path.contains("spare-3.tmp") == true)
+    writer.stop()
+  }
+
   @Test func batchesShareOneSync() throws {
     let scratch = try Scratch()
     var log = try RaftLog(directory: scratch.path, options: small)
