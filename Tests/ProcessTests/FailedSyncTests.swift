@@ -26,6 +26,11 @@ extension ProcessTests {
       }
       let first = try start(failing: 0).node
       try await eventually("a leader") { first.output.contains("leading") }
+      // Otherwise each start would fill one on another thread, and the order of syncs would vary.
+      try await eventually("a spare segment") {
+        try FileManager.default.contentsOfDirectory(atPath: data + "/log")
+          .contains { $0.hasPrefix("spare-") && $0.hasSuffix(".seg") }
+      }
       first.kill(SIGTERM)
       try #require(try await first.exitStatus(within: .seconds(5)) == 0)
       // A start after a failed sync has other syncs, which would shift the count.
@@ -37,9 +42,7 @@ extension ProcessTests {
         let (node, hasFailed) = try start(failing: sync)
         try await eventually("a start") { hasFailed() || node.output.contains("leading") }
         let end = ContinuousClock.now + .seconds(3)
-        while !hasFailed(), ContinuousClock.now < end {
-          try await Task.sleep(for: .milliseconds(5))
-        }
+        try await eventually("a failed sync, or none") { hasFailed() || ContinuousClock.now >= end }
         guard hasFailed() else {
           #expect(node.status == nil, "sync \(sync): \(node.output)")
           #expect(outputs.contains("cannot change the options"), "\(outputs)")
