@@ -1,7 +1,7 @@
 internal import Units
 
-/// How much of its time a background compaction pauses. Replicas compact at the same moment, for ten
-/// seconds and more, and every call would wait for a processor meanwhile. The pauses end long before
+/// How much of its time a background compaction pauses. Replicas compact at the same moment, for
+/// several seconds, and every call would wait for a processor meanwhile. The pauses end long before
 /// RocksDB would slow writes down.
 enum CompactionPace {
   /// The files in level 0 at which a compaction begins, and at which RocksDB delays writes.

@@ -71,7 +71,12 @@ enum Rocks {
     unsafe rocksdb_options_set_max_write_buffer_number(options, 3)
     unsafe rocksdb_options_set_max_background_jobs(options, 2)
     // Every flush holds keys of all kinds, so each compaction of level 0 rewrites all of level 1.
-    // Fewer compactions are cheaper, and filters keep the reads in between cheap.
+    // That level is therefore small, and files gather before; filters keep the reads cheap.
+    let levelOne = limits.writeBuffer.rawValue * 2
+    unsafe rocksdb_options_set_max_bytes_for_level_base(options, levelOne)
+    // Deeper levels have larger files, so that a large state needs few descriptors.
+    unsafe rocksdb_options_set_target_file_size_base(options, levelOne / 4)
+    unsafe rocksdb_options_set_target_file_size_multiplier(options, 2)
     unsafe rocksdb_options_set_level0_file_num_compaction_trigger(
       options, Int32(CompactionPace.beginsAtFiles))
     unsafe rocksdb_options_set_level0_slowdown_writes_trigger(

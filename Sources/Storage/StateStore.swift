@@ -99,7 +99,8 @@ public import Units
     unsafe pacer.review(database)
   }
 
-  private var isCompacting: Bool {
+  /// Whether a background compaction runs or is due.
+  var isCompacting: Bool {
     var (running, pending): (UInt64, UInt64) = (0, 0)
     // 0 for success; a name that is not known leaves the value.
     _ = unsafe rocksdb_property_int(database, "rocksdb.num-running-compactions", &running)

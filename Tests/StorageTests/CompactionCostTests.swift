@@ -1,0 +1,43 @@
+import Glibc
+import Testing
+import Units
+
+@testable import Storage
+
+@Suite struct CompactionCostTests {
+  /// Rows of three kinds are appended, as executions and events are, so that every flush spans all keys.
+  @Test func newRowsDoNotMakeTheWholeStateBeRewritten() throws {
+    let scratch = try Scratch()
+    let store = try StateStore(
+      directory: scratch.path + "/db", options: StateStore.Options(writeBuffer: .kibibytes(256)))
+    store.pacer.setHurried(true)
+    var (generator, number) = (SeededGenerator(seed: 1), 100_000)
+    var known = Set<String>()
+    /// Returns the bytes of the table files that are new afterwards.
+    func flush(rows: Int) throws -> Int {
+      var batch = StateBatch()
+      for _ in 0..<rows {
+        number += 1
+        // Random, or compression would shrink the state.
+        let value = (0..<1_000).map { _ in UInt8(truncatingIfNeeded: generator.next()) }
+        batch.put(Bytes("\(number % 3) \(number)".utf8), value)
+      }
+      try store.write(batch)
+      try store.flush()
+      let end = Condition.monotonicMilliseconds + 60_000
+      while store.isCompacting, Condition.monotonicMilliseconds < end { sched_yield() }
+      let tables = try System.list(store.directory).filter { $0.hasSuffix(".sst") }
+      return tables.filter { known.insert($0).inserted }.reduce(0) { sum, name in
+        var status = stat()
+        return sum + (unsafe stat(store.directory + "/" + name, &status) == 0 ? status.st_size : 0)
+      }
+    }
+    for _ in 0..<40 { _ = try flush(rows: 150) }
+    let rounds = 6
+    var written = 0
+    for _ in 0..<rounds * CompactionPace.beginsAtFiles { written += try flush(rows: 6) }
+    let state = Int(store.size.rawValue)
+    #expect(state > 6_000_000)
+    #expect(written / rounds < state / 4)
+  }
+}
