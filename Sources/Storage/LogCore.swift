@@ -241,9 +241,7 @@ struct LogCore {
   }
 
   private mutating func fail(_ error: StorageError) -> StorageError {
-    failure = StorageError(
-      code: .failed, what: "nothing is written after this failed: \(error.what)",
-      path: error.path, errno: error.errno, advice: "the process must end and start again")
+    failure = error.aftermath("nothing is written")
     return error
   }
 

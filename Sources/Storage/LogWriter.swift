@@ -173,9 +173,7 @@ public final class LogWriter: Sendable {
 
     private func fail(_ error: StorageError) {
       let waiting: [Read] = locked {
-        failure = StorageError(
-          code: .failed, what: "nothing is written after this failed: \(error.what)",
-          path: error.path, errno: error.errno, advice: "the process must end and start again")
+        failure = error.aftermath("nothing is written")
         batches.removeAll()
         bytes = 0
         defer { reads.removeAll() }

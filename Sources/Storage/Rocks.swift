@@ -27,31 +27,27 @@ enum Rocks {
   static func error(
     _ message: String, _ what: String, _ path: String, isOpening: Bool = false
   ) -> StorageError {
-    let text = "\(what) (RocksDB: \(message))"
+    var error = StorageError(code: .io, what: what, path: path)
+    error.cause = "RocksDB: \(message)"
     let message = message.replacing(path, with: "")
     if message.contains("newer version") {
-      return StorageError(
-        code: .foreignFormat, what: text, path: path, advice: "start the version that wrote it")
-    }
-    if message.hasPrefix("Corruption")
+      (error.code, error.advice) = (.foreignFormat, "start the version that wrote it")
+    } else if message.hasPrefix("Corruption")
       || isOpening && message.contains("No such file or directory")
     {
-      return StorageError(
-        code: .damaged, what: text, path: path,
-        advice: "this node fetches a snapshot from another, or comes back from a backup")
+      error.code = .damaged
+      error.advice = "this node fetches a snapshot from another, or comes back from a backup"
+    } else if message.contains("No space left") {
+      error.code = .full
+      error.advice = "free space on this file system, or move the data directory to a larger one"
+    } else if message.contains("While lock file")
+      || message.contains("lock hold by current process")
+    {
+      // Both texts are from `LockFile` in RocksDB's env_posix.cc: the lock of another process, and
+      // one of this process.
+      (error.code, error.advice) = (.locked, "another process has this store open")
     }
-    if message.contains("No space left") {
-      return StorageError(
-        code: .full, what: text, path: path,
-        advice: "free space on this file system, or move the data directory to a larger one")
-    }
-    // Both texts are from `LockFile` in RocksDB's env_posix.cc: the lock of another process, and
-    // one of this process.
-    if message.contains("While lock file") || message.contains("lock hold by current process") {
-      return StorageError(
-        code: .locked, what: text, path: path, advice: "another process has this store open")
-    }
-    return StorageError(code: .io, what: text, path: path)
+    return error
   }
 
   /// Opens a store with one column family, no write-ahead log, verified blocks and a small memory

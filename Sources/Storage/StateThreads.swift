@@ -37,7 +37,7 @@ public final class StateThreads: Sendable {
     self.store = SharedStore(store)
     let directory = self.store.directory
     progress = Progress(applied: applied) { error in
-      if error.code == .damaged { StateStore.recordDamage(directory, error.what) }
+      if error.code == .damaged { StateStore.recordDamage(directory, error.finding) }
       onFailure(error)
     }
     writer = WorkThreads(
@@ -209,7 +209,7 @@ public final class StateThreads: Sendable {
   ) {
     read(completion) { [store] () throws(StorageError) in
       do throws(StorageError) { return try body() } catch {
-        if error.code == .damaged { StateStore.recordDamage(store.directory, error.what) }
+        if error.code == .damaged { StateStore.recordDamage(store.directory, error.finding) }
         throw error
       }
     }
@@ -315,9 +315,7 @@ private final class Progress: @unchecked Sendable {
   func fail(_ cause: StorageError) {
     let isFirst = locked {
       guard error == nil else { return false }
-      error = StorageError(
-        code: .failed, what: "the state is closed after this failed: \(cause.what)",
-        path: cause.path, errno: cause.errno, advice: "the process must end and start again")
+      error = cause.aftermath("the state is closed")
       return true
     }
     if isFirst { onFailure(cause) }

@@ -37,6 +37,8 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
   public var path: String
   /// 0 if no system call failed.
   public var errno: Int32
+  /// What RocksDB said, which has no `errno`; empty for other errors.
+  public var cause = ""
   /// What an operator can do about it; may be empty.
   public var advice: String
 
@@ -48,12 +50,21 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     self.advice = advice
   }
 
+  /// The error of every operation after this one, which was final.
+  func aftermath(_ consequence: String) -> StorageError {
+    var later = self
+    later.code = .failed
+    later.what = "\(consequence) after this failed: \(what)"
+    later.advice = "the process must end and start again"
+    return later
+  }
+
   /// Whether the cause is a shortage that may pass: of space, descriptors or memory.
   public var isShortage: Bool {
     // RocksDB reports an error of the system only as text.
     code == .full
       || [EDQUOT, EMFILE, ENFILE, ENOMEM].contains {
-        errno == $0 || what.contains(System.describe($0))
+        errno == $0 || cause.contains(System.describe($0))
       }
   }
 
@@ -69,6 +80,7 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
     var text = what
     if !path.isEmpty { text += " \(path)" }
     if errno != 0 { text += ": \(System.describe(errno))" }
+    if !cause.isEmpty { text += " (\(cause))" }
     if !advice.isEmpty { text += "; \(advice)" }
     return text
   }

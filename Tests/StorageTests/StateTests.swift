@@ -64,6 +64,12 @@ func key(_ number: Int) -> Bytes {
     #expect(io.code == .io)
   }
 
+  @Test func errorNamesThePathBeforeTheCause() {
+    let error = Rocks.error("IO error: Too many open files", "cannot read the state in", "/d")
+    #expect("\(error)" == "cannot read the state in /d (RocksDB: IO error: Too many open files)")
+    #expect(error.isShortage && error.aftermath("the state is closed").isShortage)
+  }
+
   @Test func scansSupportBothDirectionsAndLimits() throws {
     let scratch = try Scratch()
     let store = try StateStore(directory: scratch.path + "/db")
