@@ -9,7 +9,13 @@ import Units
 /// in one turn.
 extension Node {
   func receive(_ events: [DiskEvent]) {
-    for event in events where end == nil { handle(event) }
+    for event in events {
+      if end == nil {
+        handle(event)
+      } else if case .failed(let error) = event {
+        stopOnDiskError(error)
+      }
+    }
   }
 
   private func handle(_ event: DiskEvent) {
@@ -86,6 +92,14 @@ extension Node {
 
   /// Ends the process after a disk error. Nothing is retried, since the disk cannot be trusted.
   func stopOnDiskError(_ error: StorageError) {
+    // The last writes of a stop come after `shutDown`. The log has all that was acknowledged, so a
+    // lack of space leaves the stop a success; a disk that fails must be known before the next start.
+    if end?.code == .ok {
+      guard !error.isShortage else {
+        return logger.warning("last writes failed", metadata: ["why": "\(error.description)"])
+      }
+      end = nil
+    }
     finish(NodeEnd(error.code == .damaged ? .data : .io, error.description))
   }
 

@@ -126,11 +126,8 @@ enum FailpointPlan {
     "staged.moved": .restore, "staged.ended": .restore,
   ]
 
-  /// At these points the process reports an error and goes on: it takes the snapshot again, and it
-  /// keeps an older list of the members.
-  static let survivable: Set<String> = [
-    "state.checkpoint.listed", "members.written", "members.renamed",
-  ]
+  /// At these points the process reports an error and goes on: it takes the snapshot again.
+  static let survivable: Set<String> = ["state.checkpoint.listed"]
 
   /// The number of further points with a case in the short run, beside one for each trigger.
   private static let more = 16
