@@ -226,6 +226,7 @@ extension Replica {
     // the past that nothing answers would ring again at once, and keep the event loop from
     // everything else.
     if !snapshots.isInstalling { next = min(next, min(storeDeadline, reads.deadline)) }
+    if store.pausesUntil > now, wantsSmallWrite { next = min(next, store.pausesUntil) }
     if !snapshots.wanted.isEmpty { next = min(next, snapshotDeadline) }
     if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
     if isLeader {

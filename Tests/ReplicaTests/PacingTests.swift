@@ -184,6 +184,23 @@ import Units
       writes.allSatisfy { areSmall ? $0 < 2 * PacingTests.limits.overlayChanges : $0 > 5_000 })
   }
 
+  @Test(arguments: [(30, Int64(0)), (200, 4)])
+  func writeOfALargeEntryComesAfterAPause(executions: Int, milliseconds: Int64) throws {
+    let leader = SoloLeader()
+    let before = leader.writes.count
+    try leader.call(SoloLeader.batch(executions))
+    #expect(leader.time { leader.writes.count > before } == .milliseconds(milliseconds))
+  }
+
+  @Test func largeEntriesDoNotProlongThePause() throws {
+    let leader = SoloLeader()
+    let before = leader.writes.count
+    for _ in 0..<4 { try leader.call(SoloLeader.batch(200)) }
+    #expect(leader.writes.count == before)
+    try leader.call(SoloLeader.batch(200))
+    #expect(leader.writes.count == before + 1)
+  }
+
   @Test func loadIsHeavyFromItsThresholdUntilAWindowStaysBelow() {
     var gauge = LoadGauge(commandsPerSecond: 4_000)
     func at(_ milliseconds: Int64) -> Monotonic { .zero + .milliseconds(1_000 + milliseconds) }

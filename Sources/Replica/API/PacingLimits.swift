@@ -8,6 +8,9 @@ public struct PacingLimits: Hashable, Sendable {
   /// Under a light load, the changes that are collected before they are written to the store:
   /// RocksDB takes them in one piece.
   public var overlayChanges = 64
+  /// An entry with four times as many is written this much later, so that a call waits for either its
+  /// apply or its write, not for both.
+  public var writePause = Timeout.milliseconds(4)
   /// For how long after a small call other work yields.
   public var span = Timeout.seconds(1)
   /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's

@@ -61,6 +61,7 @@ extension Replica {
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     for change in output.changes { overlay.put(change) }
+    pauseWrites(afterChanges: output.changes.count)
     let grants = output.notices.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)
     // One command may make thousands of records.

@@ -12,6 +12,8 @@ struct StoreProgress: Sendable {
   var requestedIndex: LogIndex
   /// Since when there are changes that no batch has.
   var dirtySince: Monotonic?
+  /// Until then few changes are no reason for a batch: see `PacingLimits.writePause`.
+  var pausesUntil = Monotonic.zero
   /// Bytes of batches since the last flush was requested, and since when there are applied entries
   /// that no flush covers. Entries that change nothing, such as ticks, count too, or a log of them
   /// would grow for ever.
@@ -52,10 +54,23 @@ extension Replica {
   private var isWriteDue: Bool {
     // Write before a flush, or the flush would be due again at once.
     if isFlushDue && store.requestedIndex < machine.index { return true }
-    if overlay.count >= limits.pacing.overlayChanges, !load.isHeavy(at: now) { return true }
+    if wantsSmallWrite, now >= store.pausesUntil { return true }
     return overlay.count >= limits.overlayChanges
       || overlay.bytes >= Int(limits.overlayBytes.rawValue)
       || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge
+  }
+
+  var wantsSmallWrite: Bool {
+    overlay.count >= limits.pacing.overlayChanges && !load.isHeavy(at: now)
+  }
+
+  /// Lets the calls that waited for a large entry go first. The pause is not prolonged, or the writes
+  /// would grow.
+  mutating func pauseWrites(afterChanges count: Int) {
+    guard count >= 4 * limits.pacing.overlayChanges, now >= store.pausesUntil,
+      overlay.count - count < limits.pacing.overlayChanges
+    else { return }
+    store.pausesUntil = now + limits.pacing.writePause
   }
 
   /// Requests a batch up to the state's index; returns false if that is not possible yet.
