@@ -20,7 +20,7 @@ struct NeighboursCommand: AsyncParsableCommand {
       Exit status: 0 all well; 1 the leader changed, something failed, or a median was above --limit.
       """)
 
-  @Option(help: "Addresses, separated by commas.") var endpoint: String
+  @Option(help: "Addresses, separated by commas.") var endpoint = ""
   @Option(help: "Which habits, separated by commas (default: all).") var habits = ""
   @Option(help: "The seconds of each measurement.") var seconds = 10
   @Option(help: "Executions a second of the well-behaved client.") var rate = 200
@@ -29,6 +29,7 @@ struct NeighboursCommand: AsyncParsableCommand {
   var limit = 5.0
   @Option(help: "The most accepted changes of leader beside a habit.") var changes = 0
   @Flag(help: "All habits at once instead of one after the other.") var together = false
+  @Flag(help: "Only print the names of the habits.") var list = false
   @Option(name: .shortAndLong, help: "table or json.") var output = LoadCommand.Output.table
   @OptionGroup var clientFlags: ClientFlags
 
@@ -46,10 +47,14 @@ struct NeighboursCommand: AsyncParsableCommand {
       }
       return habit
     }
+    let all = chosen.isEmpty ? Habits.all : chosen
+    if list { return print(all.map(\.name).joined(separator: "\n")) }
+    guard !endpoint.isEmpty else {
+      throw ValidationError("--endpoint must name the cluster's nodes")
+    }
     let run = NeighboursRun(
       addresses: try Target.list(endpoint, "--endpoint") { Address($0) },
       options: try clientFlags.options(), seconds: seconds, rate: rate, extent: extent)
-    let all = chosen.isEmpty ? Habits.all : chosen
     var report = NeighboursReport(rows: [])
     var faults: [String] = []
     for group in together ? [all] : all.map({ [$0] }) {

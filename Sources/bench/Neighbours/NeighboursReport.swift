@@ -49,7 +49,9 @@ struct NeighboursReport: Sendable {
       lines.append(NeighboursReport.cells("(nothing)", row.alone, nil))
       lines.append(NeighboursReport.cells(row.habit, row.beside, row))
     }
-    let widths = lines[0].indices.map { column in lines.map { $0[column].count }.max() ?? 0 }
+    var widths = lines[0].indices.map { column in lines.map { $0[column].count }.max() ?? 0 }
+    // The same for all habits, so that the rows of several runs make one table.
+    widths[0] = Habits.all.map(\.name.count).reduce(widths[0], max)
     return lines.map { line in
       line.enumerated().map { column, cell in
         let space = String(repeating: " ", count: widths[column] - cell.count)
