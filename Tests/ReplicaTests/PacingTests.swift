@@ -184,7 +184,7 @@ import Units
       writes.allSatisfy { areSmall ? $0 < 2 * PacingTests.limits.overlayChanges : $0 > 5_000 })
   }
 
-  @Test(arguments: [(30, Int64(0)), (200, 4)])
+  @Test(arguments: [(60, Int64(0)), (200, 4)])
   func writeOfALargeEntryComesAfterAPause(executions: Int, milliseconds: Int64) throws {
     let leader = SoloLeader()
     let before = leader.writes.count
