@@ -241,7 +241,7 @@ struct LogCore {
   }
 
   private mutating func fail(_ error: StorageError) -> StorageError {
-    failure = error.aftermath("nothing is written")
+    failure = error.laterError("nothing is written")
     return error
   }
 

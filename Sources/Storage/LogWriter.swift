@@ -173,7 +173,7 @@ public final class LogWriter: Sendable {
 
     private func fail(_ error: StorageError) {
       let waiting: [Read] = locked {
-        failure = error.aftermath("nothing is written")
+        failure = error.laterError("nothing is written")
         batches.removeAll()
         bytes = 0
         defer { reads.removeAll() }

@@ -67,7 +67,8 @@ enum Rocks {
     unsafe rocksdb_options_set_max_write_buffer_number(options, 3)
     unsafe rocksdb_options_set_max_background_jobs(options, 2)
     // Every flush holds keys of all kinds, so each compaction of level 0 rewrites all of level 1.
-    // That level is therefore small, and files gather before; filters keep the reads cheap.
+    // That level is therefore small, and a compaction waits for several files of level 0. Filters
+    // keep the reads of those files cheap.
     let levelOne = limits.writeBuffer.rawValue * 2
     unsafe rocksdb_options_set_max_bytes_for_level_base(options, levelOne)
     // Deeper levels have larger files, so that a large state needs few descriptors.

@@ -315,7 +315,7 @@ private final class Progress: @unchecked Sendable {
   func fail(_ cause: StorageError) {
     let isFirst = locked {
       guard error == nil else { return false }
-      error = cause.aftermath("the state is closed")
+      error = cause.laterError("the state is closed")
       return true
     }
     if isFirst { onFailure(cause) }

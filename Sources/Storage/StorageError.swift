@@ -51,7 +51,7 @@ public struct StorageError: Error, Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The error of every operation after this one, which was final.
-  func aftermath(_ consequence: String) -> StorageError {
+  func laterError(_ consequence: String) -> StorageError {
     var later = self
     later.code = .failed
     later.what = "\(consequence) after this failed: \(what)"

@@ -27,9 +27,9 @@ import Units
       let end = Condition.monotonicMilliseconds + 60_000
       while store.isCompacting, Condition.monotonicMilliseconds < end { sched_yield() }
       let tables = try System.list(store.directory).filter { $0.hasSuffix(".sst") }
+      // A compaction's inputs may be deleted after the listing.
       return tables.filter { known.insert($0).inserted }.reduce(0) { sum, name in
-        var status = stat()
-        return sum + (unsafe stat(store.directory + "/" + name, &status) == 0 ? status.st_size : 0)
+        sum + ((try? OpenFile(store.directory + "/" + name, .read).size()) ?? 0)
       }
     }
     for _ in 0..<40 { _ = try flush(rows: 150) }

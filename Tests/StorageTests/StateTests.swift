@@ -67,7 +67,7 @@ func key(_ number: Int) -> Bytes {
   @Test func errorNamesThePathBeforeTheCause() {
     let error = Rocks.error("IO error: Too many open files", "cannot read the state in", "/d")
     #expect("\(error)" == "cannot read the state in /d (RocksDB: IO error: Too many open files)")
-    #expect(error.isShortage && error.aftermath("the state is closed").isShortage)
+    #expect(error.isShortage && error.laterError("the state is closed").isShortage)
   }
 
   @Test func scansSupportBothDirectionsAndLimits() throws {
