@@ -23,11 +23,16 @@ extension Connection {
 
   private func feed(_ bytes: UnsafeRawBufferPointer) {
     guard let box else { return }
+    var blocks: [(start: Int, headers: ContinuedHeaders)] = []
     if isServer {
       var violation: FrameBudget.Violation?
-      unsafe scanner.scan(bytes) { frame in
+      unsafe scanner.scan(bytes) { frame, start in
         do throws(FrameBudget.Violation) {
           try budget.count(frame, isOpen: { box.session.isOpen($0) })
+          // With a higher limit, a call would be served with a shortened string.
+          if let headers = ContinuedHeaders(frame), headerLimit <= LongStrings.mostBytes {
+            blocks.append((start, headers))
+          }
           return true
         } catch {
           violation = error
@@ -36,6 +41,24 @@ extension Connection {
       }
       if let violation { return end(violation.code, violation.name) }
     }
+    var position = 0
+    for (start, headers) in blocks {
+      // This piece ends with a frame's header, so an earlier block does not wait beyond it.
+      unsafe holdOrPass(UnsafeRawBufferPointer(rebasing: bytes[position..<start]))
+      (position, continuedHeaders) = (start, headers)
+    }
+    unsafe holdOrPass(UnsafeRawBufferPointer(rebasing: bytes[position...]))
+  }
+
+  private func holdOrPass(_ bytes: UnsafeRawBufferPointer) {
+    guard continuedHeaders != nil else { return unsafe pass(bytes) }
+    guard let released = unsafe continuedHeaders?.add(bytes) else { return }
+    continuedHeaders = nil
+    unsafe released.withUnsafeBytes { unsafe pass($0) }
+  }
+
+  private func pass(_ bytes: UnsafeRawBufferPointer) {
+    guard let box, phase == .open else { return }
     inSession = true
     let error = unsafe box.session.receive(bytes)
     inSession = false

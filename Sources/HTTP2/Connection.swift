@@ -51,6 +51,7 @@ open class Connection {
   final var output = ByteBuffer()
   final var budget: FrameBudget
   final var scanner: FrameScanner
+  final var continuedHeaders: ContinuedHeaders?
   final var strikes: PingStrikes
   final var keepalive: Keepalive
   final var drain = Drain.none

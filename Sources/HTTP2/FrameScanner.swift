@@ -1,3 +1,5 @@
+internal import Units
+
 /// The nine bytes before each frame's payload (RFC 9113, section 4.1).
 struct FrameHeader: Hashable {
   enum Kind {
@@ -14,13 +16,39 @@ struct FrameHeader: Hashable {
   }
 
   static let size = 9
+  /// The default of SETTINGS_MAX_FRAME_SIZE, which we keep.
+  static let mostLength = 16_384
   static let endStream: UInt8 = 0x1
   static let acknowledgement: UInt8 = 0x1
+  static let endHeaders: UInt8 = 0x4
+  static let padded: UInt8 = 0x8
+  static let prioritized: UInt8 = 0x20
 
   var length: Int
   var kind: UInt8
   var flags: UInt8
   var stream: Int32
+
+  /// Splits `[length 24][kind 8][flags 8][reserved 1, stream 31]`.
+  init(_ word: UInt64, _ last: UInt8) {
+    length = Int(word >> 40)
+    kind = UInt8(truncatingIfNeeded: word >> 32)
+    flags = UInt8(truncatingIfNeeded: word >> 24)
+    stream = Int32(truncatingIfNeeded: (word & 0x7F_FFFF) << 8 | UInt64(last))
+  }
+
+  /// - Parameter bytes: exactly nine.
+  init(_ bytes: ArraySlice<UInt8>) {
+    self.init(bytes.dropLast().reduce(0) { $0 << 8 | UInt64($1) }, bytes[bytes.endIndex - 1])
+  }
+
+  var bytes: Bytes {
+    var bytes: Bytes = []
+    bytes.append(bigEndian: UInt32(length) << 8 | UInt32(kind))
+    bytes.append(flags)
+    bytes.append(bigEndian: UInt32(stream))
+    return bytes
+  }
 }
 
 /// Finds the frame headers in a byte stream that arrives in pieces of any size, and skips the
@@ -35,10 +63,10 @@ struct FrameScanner {
   /// - Parameter preface: bytes before the first frame: 24 on a server, 0 on a client.
   init(preface: Int) { skip = preface }
 
-  /// Calls `visit` with each frame header whose last byte lies in `buffer`, until it returns false.
-  /// `buffer` is only read during the call.
+  /// Calls `visit` with each frame header whose last byte lies in `buffer` and with the offset of its
+  /// payload, until it returns false. `buffer` is only read during the call.
   @inline(__always)
-  mutating func scan(_ buffer: UnsafeRawBufferPointer, _ visit: (FrameHeader) -> Bool) {
+  mutating func scan(_ buffer: UnsafeRawBufferPointer, _ visit: (FrameHeader, Int) -> Bool) {
     var position = 0
     let count = buffer.count
     while position < count {
@@ -53,7 +81,7 @@ struct FrameScanner {
           bigEndian: buffer.loadUnaligned(fromByteOffset: position, as: UInt64.self))
         let last = unsafe buffer[position + 8]
         position += FrameHeader.size
-        if !visit(decode(word, last)) { return }
+        if !visit(decode(word, last), position) { return }
         continue
       }
       let byte = unsafe buffer[position]
@@ -63,19 +91,15 @@ struct FrameScanner {
         receivedHeaderBytes += 1
       } else {
         receivedHeaderBytes = 0
-        if !visit(decode(header.0, byte)) { return }
+        if !visit(decode(header.0, byte), position) { return }
       }
     }
   }
 
-  /// Splits `[length 24][kind 8][flags 8][reserved 1, stream 31]`.
   private mutating func decode(_ word: UInt64, _ last: UInt8) -> FrameHeader {
-    let length = Int(word >> 40)
-    skip = length
+    let frame = FrameHeader(word, last)
+    skip = frame.length
     header.0 = 0
-    return FrameHeader(
-      length: length, kind: UInt8(truncatingIfNeeded: word >> 32),
-      flags: UInt8(truncatingIfNeeded: word >> 24),
-      stream: Int32(truncatingIfNeeded: (word & 0x7F_FFFF) << 8 | UInt64(last)))
+    return frame
   }
 }

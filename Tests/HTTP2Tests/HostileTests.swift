@@ -98,11 +98,10 @@ struct HostileTests {
   @Test func headersOverTheHardLimitEndTheConnection() throws {
     let peer = try Peer()
     let field = Frame.literal([("x", String(repeating: "y", count: 4_000))])
+    let fields = Bytes((0..<4).flatMap { _ in field })
     try peer.send(
       [.headers(1, Frame.request(), whole: false)]
-        + (0..<18).map { _ in .continuation(1, Bytes((0..<4).flatMap { _ in field }), whole: false)
-        }
-    )
+        + (0..<18).map { .continuation(1, fields, whole: $0 == 17) })
     #expect(peer.goAway?.code == .enhanceYourCalm)
     #expect(["header_list", "continuations"].contains(peer.goAway?.text ?? ""))
   }

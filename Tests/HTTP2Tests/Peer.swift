@@ -13,6 +13,8 @@ final class Peer {
     var ends: [End] = []
     var violations: [String] = []
     var received = 0
+    /// The streams whose headers were above the soft limit.
+    var tooLarge: [Int32] = []
 
     override func makeStream() -> HTTP2.Stream? { Answer(body) }
     override func wantsFlush() { needsFlush = true }
@@ -26,6 +28,9 @@ final class Peer {
     init(_ body: Bytes) {
       self.body = body
       super.init()
+    }
+    override func receivedHeaders(isFirst: Bool, isTooLarge: Bool) {
+      if isTooLarge { (connection as? Server)?.tooLarge.append(id) }
     }
     override func receivedData(_ chunk: UnsafeBufferPointer<UInt8>) {
       (connection as? Server)?.received += chunk.count

@@ -1,0 +1,66 @@
+internal import Units
+
+/// Shortens the strings of an HPACK block (RFC 7541) that libnghttp2 cannot read. It takes a name or
+/// value of more than 64 KiB for a compression error, which ends the connection for all its calls.
+///
+/// The replacement is still too large for a call, so that call is refused. Like the original it is
+/// larger than the dynamic table, so the tables of both sides stay equal (section 4.4).
+enum LongStrings {
+  /// NGHTTP2_HD_MAX_NV, which is not in the library's public header and has no option.
+  static let mostBytes = 65_536
+
+  /// The length 65,536 with a 7-bit prefix and without Huffman coding, and that many letters.
+  private static var replacement: Bytes {
+    [0x7F, 0x81, 0xFF, 0x03] + Bytes(repeating: UInt8(ascii: "x"), count: mostBytes)
+  }
+
+  /// Nil if no string is too long, or if the block is malformed: libnghttp2 reports that. The result
+  /// is shorter than `block`.
+  static func shortened(_ block: Bytes) -> Bytes? {
+    guard block.count > mostBytes, let strings = find(in: block), !strings.isEmpty else {
+      return nil
+    }
+    var result = block
+    for range in strings.reversed() { result.replaceSubrange(range, with: replacement) }
+    return result
+  }
+
+  /// The strings that are too long, each with its length prefix.
+  private static func find(in block: Bytes) -> [Range<Int>]? {
+    var found: [Range<Int>] = []
+    var rest = block[...]
+    while let first = rest.first {
+      // Section 6: an indexed field, a literal that is indexed, a table size, any other literal.
+      let (bits, isLiteral) =
+        switch first {
+        case 0x80...: (7, false)
+        case 0x40...: (6, true)
+        case 0x20...: (5, false)
+        default: (4, true)
+        }
+      guard let index = integer(bits: bits, &rest) else { return nil }
+      guard isLiteral else { continue }
+      // Index 0 means that the name is a string too.
+      for _ in 0..<(index == 0 ? 2 : 1) {
+        let start = rest.startIndex
+        guard let length = integer(bits: 7, &rest), length <= rest.count else { return nil }
+        rest = rest.dropFirst(length)
+        if length > mostBytes { found.append(start..<rest.startIndex) }
+      }
+    }
+    return found
+  }
+
+  /// Section 5.1. Nil if the bytes end within it, or if it has more than the 32 bits of libnghttp2.
+  private static func integer(bits: Int, _ rest: inout ArraySlice<UInt8>) -> Int? {
+    let mask = (1 << bits) - 1
+    guard var value = rest.popFirst().map({ Int($0) & mask }) else { return nil }
+    if value < mask { return value }
+    for shift in stride(from: 0, to: 32, by: 7) {
+      guard let byte = rest.popFirst() else { return nil }
+      value += Int(byte & 0x7F) << shift
+      if byte < 0x80 { return value }
+    }
+    return nil
+  }
+}
