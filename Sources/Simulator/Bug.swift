@@ -159,6 +159,10 @@ package struct Bug: Sendable {
       "The digest names the newest version that the build knows instead of the one in force",
       needs: [.upgrade]),
     state("keeps-lost-leases", .keepsLostLeases, "A session that was lost keeps its leases"),
+    state(
+      "hides-progress", .hidesProgress,
+      "The progress of a large batch is not written, so that a restart creates its executions again",
+      needs: [.kill]),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),

@@ -48,9 +48,11 @@ public final class Simulation {
   var nextIncarnation: UInt64 = 0
   /// An operator's membership change is in progress; there is one at a time.
   var changeIsUnderWay = false
-  /// The nodes run two builds, so a connection first reports the version that its node's build
-  /// knows.
+  /// The nodes run two builds.
   var hasMixedBuilds = false
+  /// A connection first reports the version that its node's build knows, as it does between mixed
+  /// builds. Without that, the cluster stays at the first machine version.
+  var reportsBuilds = false
   /// The highest index applied a while after the faults. Every member must reach it soon.
   var catchUpTarget: LogIndex?
   /// A test has changed a node's state from outside, so the node is expected to stop.
@@ -76,6 +78,8 @@ public final class Simulation {
   /// Injects faults while clients work, then ends them, gives the cluster time to recover and
   /// checks everything.
   public func run() -> Outcome {
+    // A few seeds keep the first version, by which a cluster acts until its last node is upgraded.
+    reportsBuilds = seed % 16 != 14
     beginClients()
     advance(until: now + mix.duration)
     heal()

@@ -37,4 +37,6 @@ package struct StateMutations: OptionSet, Sendable {
   package static let keepsLostLeases = StateMutations(rawValue: 1 << 14)
   /// The digest names the newest version that the build knows instead of the one in force.
   package static let actsAsKnown = StateMutations(rawValue: 1 << 15)
+  /// The progress of a large batch is not written, so that a restart creates its executions again.
+  package static let hidesProgress = StateMutations(rawValue: 1 << 16)
 }

@@ -1,12 +1,35 @@
-import Simulator
+import StateMachine
 import Testing
 import Units
+
+@testable import Simulator
 
 /// Whole runs. `tools/simulate` does the same at length.
 @Suite struct SeedTests {
   @Test(arguments: UInt64(0)..<4) func seedRunsWithoutViolation(_ seed: UInt64) {
     let outcome = Simulation(seed: seed).run()
     #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
+  }
+
+  @Test func runsReachTheNewestMachineVersion() {
+    var options = SimulatorOptions()
+    options.duration = .seconds(1)
+    options.without = .all
+    for (seed, version) in [(1, StateMachine.newestVersion), (14, StateMachine.firstVersion)] {
+      let simulation = Simulation(seed: UInt64(seed), options: options)
+      #expect(simulation.run().violation == nil)
+      #expect(simulation.oracle.version == version)
+    }
+  }
+
+  @Test func largeBatchesAreImportedUnderKills() {
+    var options = SimulatorOptions()
+    options.nodes = 3
+    options.duration = .seconds(2)
+    options.with = FaultKinds([.kill])
+    let simulation = Simulation(seed: 5, options: options)
+    #expect(simulation.run().violation == nil)
+    #expect(simulation.clients.importer.acknowledged.count > 1_000)
   }
 
   @Test func equalSeedsGiveEqualTraces() {

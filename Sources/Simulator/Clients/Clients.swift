@@ -22,6 +22,7 @@ struct Clients {
   var streams: [WorkerStream] = []
   var workers: [Worker] = []
   var subscribers: [EventReader] = []
+  var importer = Importer()
   /// The resource outside of the cluster that handlers change.
   var resource = FencedResource()
   /// The first answer for each idempotency key; a repeated call must get the same.
@@ -42,8 +43,8 @@ struct Clients {
   var joined: [CallID: NodeID] = [:]
   /// Clients start no new calls.
   var isClosing = false
-  /// The log index, the stamped time and the number of executions when clients stopped starting
-  /// calls.
+  /// The log index, the stamped time and the number of executions for workers when clients stopped
+  /// starting calls.
   var closed: (index: LogIndex, time: Instant, created: UInt64)?
 }
 
@@ -59,6 +60,8 @@ enum ClientEvent {
   case arrival
   /// An operator freezes the queues for a moment.
   case freeze
+  /// The importer sends a large batch.
+  case batch
   case subscriber(Int)
   case worker(Int)
   case message(to: Int, session: RecordID, epoch: Int, WorkerMessage)
@@ -79,6 +82,7 @@ extension Simulation {
     ask(ClientCommands.settings(ttl: Clients.ttl, grace: .milliseconds(100)), .setup)
     ask(ClientCommands.createJob(Clients.work), .setup)
     ask(ClientCommands.createJob(Clients.tick), .setup)
+    if mix.imports { ask(ClientCommands.createJob(Importer.job), .setup) }
     installZones()
     advance(until: now + .seconds(1))
     // The workload starts after the jobs exist: no checker can judge calls that are refused without
@@ -91,6 +95,7 @@ extension Simulation {
     addWorkers(3)
     beginWorkload()
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
+    if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
 
   /// Starts processes, arrivals and subscribers in a cluster that has its jobs.
@@ -128,6 +133,7 @@ extension Simulation {
     case .process(let place): act(process: place)
     case .arrival: arrive()
     case .freeze: freeze()
+    case .batch: sendBatch()
     case .subscriber(let number): poll(number)
     case .worker(let number): act(worker: number)
     case .message(let worker, let session, let epoch, let message):
@@ -143,7 +149,8 @@ extension Simulation {
       guard let leader, let machine = nodes[leader].replicaBox?.read({ $0.machine }) else {
         return queue.add(.client(.close), at: now + .milliseconds(50))
       }
-      clients.closed = (machine.index, machine.time, machine.counts.created)
+      let imported = min(machine.counts.created, UInt64(clients.importer.sizes.reduce(0, +)))
+      clients.closed = (machine.index, machine.time, machine.counts.created - imported)
     case .finalReads: for plan in clients.workload.finalReads { begin(plan, .finalRead) }
     }
   }

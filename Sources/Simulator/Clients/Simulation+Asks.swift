@@ -19,6 +19,7 @@ struct Ask {
     /// A call of the open loop, or a final read: nothing waits for the answer.
     case alone(RequestPlan)
     case events(subscriber: Int)
+    case batch(Int)
   }
 
   enum Request {
@@ -92,7 +93,7 @@ extension Simulation {
     clients.asks[number].lostAnswers += 1
     switch clients.asks[number].owner {
     case .process, .alone, .freeze: finish(number, .unknown)
-    case .setup, .open, .report, .events: retry(number, nil)
+    case .setup, .open, .report, .events, .batch: retry(number, nil)
     }
   }
 
@@ -136,13 +137,16 @@ extension Simulation {
     case .events(let subscriber):
       clients.asks[number].isDone = true
       received(bytes, by: subscriber)
+    case .batch(let batch):
+      clients.asks[number].isDone = true
+      acknowledge(batch: batch, bytes)
     }
   }
 
   private func refused(_ number: Int, _ failure: Failure, _ index: LogIndex) {
     switch clients.asks[number].owner {
     case .process, .alone, .freeze: finish(number, RequestPlan.outcome(of: failure), index)
-    case .setup, .open, .events:
+    case .setup, .open, .events, .batch:
       switch failure.code {
       case .unavailable, .resourceExhausted: retry(number, nil)
       default: fail("ask \(number) is refused: \(failure)")

@@ -139,13 +139,16 @@ extension Simulation {
     func records(_ kind: Keys.Kind) -> [StoreRecord] {
       replica.records(Keys.all(kind)) { store.read($0) }
     }
+    let (imported, created) = separateImported(records(.creation))
+    checkImported(imported)
     let finals = finals(
-      created: records(.creation), finished: records(.finished), attempts: records(.attempt))
+      created: created, finished: records(.finished), attempts: records(.attempt))
     guard let finals else { return fail("\(nodes[place].id) has a record that cannot be read") }
     let counts = replica.machine.counts
     let ended = finals.count { $0.state.isTerminal }
-    if UInt64(finals.count) != counts.created || UInt64(ended) != counts.ended.reduce(0, +) {
-      fail("\(finals.count) executions were made, \(ended) ended, and the counters say \(counts)")
+    let made = finals.count + imported.count
+    if UInt64(made) != counts.created || UInt64(ended) != counts.ended.reduce(0, +) {
+      fail("\(made) executions were made, \(ended) ended, and the counters say \(counts)")
     }
     for final in finals { clients.recording.record(.final(final), process: 0, at: timestamp) }
     clients.recording.record(.resumed(offset: 1), process: 0, at: timestamp)
@@ -163,6 +166,32 @@ extension Simulation {
         process: 0, at: timestamp)
     }
     clients.recording.record(.end(offset: last), process: 0, at: timestamp)
+  }
+
+  /// The checkers know no batches, so they do not get the importer's executions.
+  private func separateImported(
+    _ records: [StoreRecord]
+  ) -> (imported: [(id: RecordID, payload: Bytes)], others: [StoreRecord]) {
+    var imported: [(id: RecordID, payload: Bytes)] = []
+    var others: [StoreRecord] = []
+    for record in records {
+      if let execution = Simulation.execution(record), let payload = execution.record.payload,
+        Importer.isOwn(payload)
+      {
+        imported.append((execution.id, payload))
+      } else {
+        others.append(record)
+      }
+    }
+    return (imported, others)
+  }
+
+  private static func execution(
+    _ record: StoreRecord
+  ) -> (id: RecordID, record: NewExecutionRecord)? {
+    let id = RecordID(number(record.key[9..<17]))
+    let job = RecordID(number(record.key[1..<9]))
+    return NewExecutionRecord(job: job, id: id, record.value).map { (id, $0) }
   }
 
   private static func number(_ bytes: ArraySlice<UInt8>) -> UInt64 {
@@ -185,9 +214,7 @@ extension Simulation {
     }
     var finals: [History.Final] = []
     for record in created {
-      let id = RecordID(Simulation.number(record.key[9..<17]))
-      let job = RecordID(Simulation.number(record.key[1..<9]))
-      guard let execution = NewExecutionRecord(job: job, id: id, record.value) else { return nil }
+      guard let (id, execution) = Simulation.execution(record) else { return nil }
       var list = tries[id.rawValue] ?? []
       if let last = ends[id.rawValue]?.last, last.number > 0, last.token != .none,
         !list.contains(where: { $0.number == last.number })

@@ -33,6 +33,8 @@ struct FaultMix: Sendable {
   var leaderBias: UInt64 = 0
   /// Clients continue for seconds after the faults, so that nodes must catch up under load.
   var staysBusy = false
+  /// A client sends large batches. Few seeds have one: a batch costs as much as all other calls.
+  var imports = false
   /// From the end of the faults until clients start no new calls.
   var busySpan: Timeout { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
@@ -53,6 +55,7 @@ struct FaultMix: Sendable {
     isSteady = false
     leaderBias = 0
     staysBusy = false
+    imports = false
     limits.overlayAge = .milliseconds(20)
     limits.flushAge = .milliseconds(200)
     limits.tailEntries = 8
@@ -80,6 +83,9 @@ extension FaultMix {
     limits.replayEntries = Int(character.draw(4...200))
     staysBusy = character.below(4) == 0
     drawPacing(&character)
+    imports = seed % 16 == 5
+    // A segment must hold an entry.
+    if imports { segmentSize = 65_536 }
     if let nodes = options.nodes { self.nodes = nodes }
     if let duration = options.duration { self.duration = duration }
     load = load * options.load / 1_000

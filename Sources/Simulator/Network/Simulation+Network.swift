@@ -56,7 +56,8 @@ extension Simulation {
   /// Before its first message, a connection reports the machine version that the sender's build
   /// knows.
   func reportBuild(of sender: NodeID, to place: Int) {
-    guard hasMixedBuilds, nodes[place].replicaBox != nil, let other = self.place(of: sender),
+    guard hasMixedBuilds || reportsBuilds, nodes[place].replicaBox != nil,
+      let other = self.place(of: sender),
       nodes[place].knownBuilds[other] != nodes[other].generation
     else { return }
     nodes[place].knownBuilds[other] = nodes[other].generation

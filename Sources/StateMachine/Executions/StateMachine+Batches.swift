@@ -121,7 +121,9 @@ extension StateMachine {
       var record = RecordWriter(capacity: 12)
       record.number(batch.cursor.place)
       record.time(time)
-      output.put(Keys.key(.batchProgress, batch.first), record.bytes)
+      if !mutations.contains(.hidesProgress) {
+        output.put(Keys.key(.batchProgress, batch.first), record.bytes)
+      }
       batches.insert(batch, at: 0)
     }
   }
