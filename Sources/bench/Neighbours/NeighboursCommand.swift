@@ -17,7 +17,8 @@ struct NeighboursCommand: AsyncParsableCommand {
       measured alone, then beside each habit, and the p99 of both are compared.
       Habits:
       \(Habits.all.map { "  \($0.name): \($0.about)" }.joined(separator: "\n"))
-      Exit status: 0 all well; 1 the leader changed, something failed, or a median was above --limit.
+      Exit status: 0 all well; 1 the leader changed, something failed, a median was above --limit, or
+      with --together an enqueue took more than \(longestTogether.rounded(to: 0)) s.
       """)
 
   @Option(help: "Addresses, separated by commas.") var endpoint = ""
@@ -25,16 +26,24 @@ struct NeighboursCommand: AsyncParsableCommand {
   @Option(help: "The seconds of each measurement.") var seconds = 10
   @Option(help: "Executions a second of the well-behaved client.") var rate = 200
   @Option(help: "full, or short: a tenth of everything.") var extent = Extent.full
-  @Option(help: "The highest accepted median, as a multiple of the undisturbed one.")
-  var limit = 5.0
+  @Option(
+    help: """
+      The highest accepted median, as a multiple of the undisturbed one (default: 5; none with \
+      --together).
+      """)
+  var limit: Double?
   @Option(help: "The most accepted changes of leader beside a habit.") var changes = 0
   @Flag(help: "All habits at once instead of one after the other.") var together = false
   @Flag(help: "Only print the names of the habits.") var list = false
   @Option(name: .shortAndLong, help: "table or json.") var output = LoadCommand.Output.table
   @OptionGroup var clientFlags: ClientFlags
 
+  /// All habits together saturate a small machine, so the median shows only its size. A stall of the
+  /// cluster shows in the slowest call.
+  private static let longestTogether = 2.0
+
   func run() async throws {
-    guard (1...86_400).contains(seconds), (1...10_000).contains(rate), limit >= 1, changes >= 0
+    guard (1...86_400).contains(seconds), (1...10_000).contains(rate), limit ?? 1 >= 1, changes >= 0
     else {
       throw ValidationError(
         "--seconds is 1 to 86400, --rate 1 to 10000, --limit 1 or more, "
@@ -60,9 +69,10 @@ struct NeighboursCommand: AsyncParsableCommand {
     for group in together ? [all] : all.map({ [$0] }) {
       let row = try await run.measure(group)
       report.rows.append(row)
-      for fault in row.faults(limit: limit, changes: UInt64(changes)) {
-        faults.append("beside \(row.habit): \(fault)")
-      }
+      faults += row.faults(
+        limit: together ? limit : limit ?? 5,
+        longest: together ? NeighboursCommand.longestTogether : nil, changes: UInt64(changes)
+      ).map { "beside \(row.habit): \($0)" }
       BenchCommand.printError(
         "\(row.habit): enqueue p99 \(row.beside.enqueue.p99.rounded(to: 1)) ms, "
           + "\(row.enqueueRatio.rounded(to: 1)) times; life \(row.beside.life.p99.rounded(to: 1)) ms, "

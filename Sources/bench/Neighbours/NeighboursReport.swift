@@ -14,15 +14,19 @@ struct NeighbourRow: Sendable {
 
   /// What is wrong with this result. A median may be at most `limit` times the undisturbed one;
   /// medians are compared because a busy machine affects them less than the tail. Medians below ten
-  /// milliseconds are always accepted.
-  func faults(limit: Double, changes: UInt64) -> [String] {
+  /// milliseconds are always accepted. No enqueue may take more than `longest` seconds.
+  func faults(limit: Double?, longest: Double?, changes: UInt64) -> [String] {
     var faults: [String] = []
+    if let longest, beside.enqueue.slowest > longest * 1_000 {
+      faults.append("an enqueue took \(beside.enqueue.slowest.rounded(to: 0)) ms")
+    }
     if leaderChanges > changes { faults.append("the leader changed \(leaderChanges) times") }
     // A permitted change of leader ends streams, so errors are expected then.
     if leaderChanges == 0 {
       if let error = alone.firstError ?? beside.firstError { faults.append("an error: \(error)") }
       if let habitError { faults.append("the habit itself failed: \(habitError)") }
     }
+    guard let limit else { return faults }
     for (what, alone, beside) in [
       ("an enqueue", alone.enqueue.p50, beside.enqueue.p50),
       ("a whole life", alone.life.p50, beside.life.p50),
