@@ -146,8 +146,12 @@ extension Refusal {
       "\(count) freezes are in force, as many as may be: end one with 'clusterctl unfreeze'"
     case .quota(.operation, let count):
       "\(count) operations run, as many as may: wait for one, or cancel one"
-    case .quota(let kind, let count):
+    case .quota(.queue, let count):
+      "there are \(count) queues, as many as may be, and none can be deleted: use one that exists"
+    case .quota(let kind, let count) where [.job, .schedule, .session].contains(kind):
       "there are \(count) \(kind.plural), as many as may be: delete some, or raise the setting"
+    case .quota(let kind, let count):
+      "there are \(count) \(kind.plural), as many as may be: delete some"
     case .idempotencyKeysFull(let count):
       "\(count) idempotency keys are kept, as many as the setting allows: try again later or write "
         + "without a key"
