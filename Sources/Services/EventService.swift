@@ -36,6 +36,7 @@ struct EventService {
             .unimplemented, .unimplemented,
             "predicates over the payload are not served yet: filter by name, source or key")
         }
+        try EventFilters.check(request.filter)
         Subscriber(request, call, node, feed).start(in: queue)
       } catch {
         call.fail(error, at: node.appliedPosition)

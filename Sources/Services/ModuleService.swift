@@ -88,13 +88,14 @@ extension Checks {
   /// Checks what apply does not: that a manifest is JSON, and that its schedules can be read. Apply
   /// checks its structure.
   func manifest(_ bytes: Bytes) throws(Failure) {
+    if let refusal = ManifestCheck.sizeRefusal(bytes) { throw refusal.clientFailure }
     let manifest: JSON
     do {
       manifest = try JSON(parsing: bytes)
     } catch {
       throw Failure.field("manifest", .jsonSyntax, Checks.sentence(error, in: bytes))
     }
-    if let place = Checks.pointersToNUL(in: manifest).first {
+    if let place = Checks.pointersToNUL(in: manifest, most: 1).first {
       throw Failure.field("manifest\(place)", .fieldInvalid, Checks.nulMessage)
     }
     guard let list = manifest["capabilities"]?["jobs"]?["handlers"],
@@ -119,17 +120,29 @@ extension Checks {
   /// Finds texts with a NUL character, as JSON pointers. A manifest's texts become fields of
   /// messages, and one with a NUL character could never be read again. A handler's config and
   /// schema stay JSON, where NUL is allowed.
-  static func pointersToNUL(in json: JSON, at path: String = "") -> [String] {
-    switch json {
-    case .string(let text): text.containsNUL ? [path] : []
-    case .array(let elements):
-      elements.enumerated().flatMap { pointersToNUL(in: $1, at: "\(path)/\($0)") }
-    case .object(let members):
-      members.filter { $0.key != "config" && $0.key != "payloadSchema" }.flatMap { member in
-        member.key.containsNUL
-          ? [path] : pointersToNUL(in: member.value, at: "\(path)/\(member.key)")
-      }
-    case .null, .bool, .number: []
+  static func pointersToNUL(in json: JSON, most: Int) -> [String] {
+    // Joined only for a find, since a key may be long and have many values below it.
+    var path: [String] = [""]
+    var found: [String] = []
+    func visit(_ json: JSON, under key: String) {
+      path.append(key)
+      visit(json)
+      path.removeLast()
     }
+    func report() { if found.count < most { found.append(path.joined(separator: "/")) } }
+    func visit(_ json: JSON) {
+      switch json {
+      case .string(let text): if text.containsNUL { report() }
+      case .array(let elements):
+        for (place, element) in elements.enumerated() { visit(element, under: "\(place)") }
+      case .object(let members):
+        for member in members where member.key != "config" && member.key != "payloadSchema" {
+          if member.key.containsNUL { report() } else { visit(member.value, under: member.key) }
+        }
+      case .null, .bool, .number: break
+      }
+    }
+    visit(json)
+    return found
   }
 }

@@ -47,7 +47,9 @@ struct ServiceContext {
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
     convert: @escaping RequestConverter
   ) {
-    node.serve(into: &router, method, .write) { call in handle(call, method, kind, convert) }
+    node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      handle(call, method, kind, convert)
+    }
   }
 
   /// A write that defines something. `check` gets the zones and the machine version to check it
@@ -56,7 +58,7 @@ struct ServiceContext {
     _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
     check: @escaping DefinitionCheck
   ) {
-    node.serve(into: &router, method, .write) { call in
+    node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(node)
       handle(call, method, kind) { (body, _) throws(Failure) in
         try check(body, checks)
@@ -126,6 +128,10 @@ struct ServiceContext {
       return LargeRequestResult(refusal: refusal.clientFailure)
     }
     do throws(Failure) {
+      // A batch may have more, since it is converted one item at a time and applied in steps.
+      if method != Methods.ExecutionService.enqueueBatch {
+        try method.requestRules.checkFieldCount(request)
+      }
       let converted = try convert(request, version)
       return LargeRequestResult(
         converted: converted,

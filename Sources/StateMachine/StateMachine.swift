@@ -110,7 +110,7 @@ public struct StateMachine: Sendable {
     while output.unknown == nil, let item = reader.next() {
       let before = output.changes.count
       output.outcomes.append(run(item, &output))
-      output.recordSize(of: CommandKind(rawValue: item.kind), since: before)
+      output.recordSize(of: CommandKind(rawValue: item.kind), since: before, bytes: item.body.count)
       if output.outcomes.count % ApplyOutput.commandInterval == 0 { output.onProgress?() }
     }
     guard output.unknown == nil else { return }

@@ -41,10 +41,12 @@ final class CallPipeline {
 
   func serve(
     _ definition: Messages.Method, _ kind: MethodKind, into router: inout Router,
-    answersLocally: ((NodeCall) -> Bool)? = nil, _ handler: @escaping (NodeCall) -> Void
+    checksLargeRequests: Bool = false, answersLocally: ((NodeCall) -> Bool)? = nil,
+    _ handler: @escaping (NodeCall) -> Void
   ) {
     let method = ServedMethod(
       definition, kind, in: self, answersLocally: answersLocally, handler)
+    method.checksLargeRequests = checksLargeRequests
     methods.append(method)
     guard method.isStream else {
       router.unary(method.path) { [unowned self] request, call in receive(call, request, method) }
@@ -80,10 +82,13 @@ final class CallPipeline {
   }
 
   private func handle(_ call: NodeCall) {
-    if call.request.count > largestRequest.bytes, call.method.kind != .local {
-      largestRequest = (call.method.path, call.request.count)
-    }
+    recordSize(call.request.count, of: call.method)
     call.method.handler(call)
+  }
+
+  /// Notes the size of a request, or of a message of a stream.
+  func recordSize(_ bytes: Int, of method: ServedMethod) {
+    if bytes > largestRequest.bytes, method.kind != .local { largestRequest = (method.path, bytes) }
   }
 
   /// The method with the largest request since the last call of this function, after which a slow
@@ -101,10 +106,14 @@ extension Node {
   /// - Parameter kind: for a method whose client sends a stream, not `.write` or `.handover`. On a
   ///   node that does not lead, a `.leader` stream is passed through to the leader, both ways, and
   ///   ends with UNAVAILABLE, naming the new leader, when another one is elected.
+  /// - Parameter checksLargeRequests: whether the handler bounds the fields of a request itself. Else
+  ///   it gets no request above `FieldCount`. The messages of a stream are always its own to check.
   public func serve(
     into router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
-    _ handler: @escaping (NodeCall) -> Void
-  ) { pipeline.serve(method, kind, into: &router, handler) }
+    checksLargeRequests: Bool = false, _ handler: @escaping (NodeCall) -> Void
+  ) {
+    pipeline.serve(method, kind, into: &router, checksLargeRequests: checksLargeRequests, handler)
+  }
 
   /// What was called at this node since its start, in the order of registration. The streams between
   /// nodes are listed and not counted.

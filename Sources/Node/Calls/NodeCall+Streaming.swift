@@ -20,6 +20,9 @@ extension NodeCall {
     _ body: @escaping (Bytes) -> Void, refused: @escaping (Failure) -> Void
   ) {
     call.onMessage { message in
+      method.pipeline?.recordSize(message.count, of: method)
+      // One turn may bring thousands of messages.
+      method.pipeline?.node.repeatHeartbeats()
       if let refusal { refused(refusal) } else { body(message) }
     }
   }
@@ -28,7 +31,13 @@ extension NodeCall {
   public func onHalfClose(_ body: @escaping () -> Void) { call.onHalfClose(body) }
   /// `body` is called once if the call ends other than by its handler. Stop the work, then call
   /// `release`.
-  public func onCancel(_ body: @escaping (Cancellation) -> Void) { call.onCancel(body) }
+  public func onCancel(_ body: @escaping (Cancellation) -> Void) {
+    call.onCancel { [method] cancellation in
+      // A connection that closes cancels up to a thousand calls in one turn.
+      method.pipeline?.node.repeatHeartbeats()
+      body(cancellation)
+    }
+  }
   /// `body` is called each time `isWritable` turns from false to true.
   public func onWritable(_ body: @escaping () -> Void) { call.onWritable(body) }
 

@@ -19,6 +19,8 @@ final class ServedMethod {
   /// did.
   let answersLocally: ((NodeCall) -> Bool)?
   let handler: (NodeCall) -> Void
+  /// Whether the handler bounds a large request itself, on another thread.
+  var checksLargeRequests = false
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
   private let turn: Turn

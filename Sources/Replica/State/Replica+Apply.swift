@@ -83,7 +83,7 @@ extension Replica {
     return digests.freezesAt == nil
   }
 
-  /// The kind of the command that made the most changes since the last call, if any made many.
+  /// The kind of the largest command since the last call, by its changes and bytes, if any was large.
   package mutating func popLargestCommand() -> CommandKind? {
     defer { largestCommand = nil }
     return largestCommand?.kind

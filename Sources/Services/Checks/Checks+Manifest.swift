@@ -15,6 +15,10 @@ extension Checks {
           path: pointer, line: UInt32(clamping: place.line), column: UInt32(clamping: place.column),
           reason: reason.rawValue, message: message))
     }
+    if let refusal = ManifestCheck.sizeRefusal(manifest) {
+      add("", refusal.reason, refusal.sentence)
+      return response
+    }
     let tree: JSON
     do throws(JSON.SyntaxError) {
       tree = try JSON(parsing: manifest)
@@ -27,7 +31,7 @@ extension Checks {
       return response
     }
     // Report these alone, because the other messages would quote the NUL characters.
-    for place in Checks.pointersToNUL(in: tree).prefix(ManifestCheck.most) {
+    for place in Checks.pointersToNUL(in: tree, most: ManifestCheck.most) {
       add(place, .fieldInvalid, Checks.nulMessage)
     }
     guard response.problems.isEmpty else { return response }

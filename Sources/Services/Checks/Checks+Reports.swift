@@ -1,4 +1,5 @@
 internal import Messages
+internal import StateMachine
 internal import Units
 
 /// Checks of what workers report, over a stream or by calls.
@@ -17,6 +18,10 @@ extension Checks {
   /// length.
   static func log(_ chunk: LogChunk, at path: String) throws(Failure) -> LogChunk {
     guard !chunk.data.isEmpty else { return chunk }
+    let (size, most) = (UInt64(chunk.data.count), StateMachine.mostLogBytes)
+    guard size <= most else {
+      throw Refusal.tooLarge("\(path).data", bytes: size, most: most).clientFailure
+    }
     let lines: [LogLine]
     do throws(Failure) {
       lines = try LogLines(decoding: chunk.data).lines

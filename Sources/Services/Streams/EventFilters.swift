@@ -17,6 +17,26 @@ struct EventFilters {
   /// The other filters.
   private var plain: Index = [:]
 
+  /// Each part of a name is a node of the index, and stored events are compared with each name.
+  private static let mostNames = (count: 256, bytes: 16 << 10)
+  /// Of a source or a key, which are hashed for each name. No event has a longer one.
+  private static let mostOriginBytes = 4 << 10
+
+  static func check(_ filter: EventFilter?) throws(Failure) {
+    guard let filter else { return }
+    let count = filter.names.count
+    guard count <= mostNames.count else {
+      throw Refusal.tooMany("filter.names", count: count, most: mostNames.count).clientFailure
+    }
+    for (field, bytes, most) in [
+      ("filter.names", filter.names.reduce(0) { $0 + $1.utf8.count }, mostNames.bytes),
+      ("filter.source", filter.source.utf8.count, mostOriginBytes),
+      ("filter.key", filter.key.utf8.count, mostOriginBytes),
+    ] where bytes > most {
+      throw Refusal.textTooLong(field, bytes: bytes, most: most).clientFailure
+    }
+  }
+
   static func matches(_ event: Event, _ filter: EventFilter?) -> Bool {
     guard let filter else { return !event.system }
     if event.system && !includesSystem(filter) { return false }

@@ -78,6 +78,7 @@ final class WorkStream {
   /// would send the report again on the next stream.
   private func decoded(_ bytes: Bytes) throws(Failure) -> WorkRequest? {
     do throws(Failure) {
+      try WorkRequest.rules.checkFieldCount(bytes)
       return try WorkRequest(decoding: bytes)
     } catch {
       guard session != nil, !isAnsweringHello, let sequence = WorkRequest.sequence(ofReport: bytes)
@@ -220,7 +221,8 @@ final class WorkStream {
     isAnsweringHello = false
     // Leases that the worker reports and does not own any more are left out, and it must kill them.
     let owned = node.leases(of: id)
-    let held = hello.held.filter { lease in owned.contains { $0.token.rawValue == lease.token } }
+    let ownedTokens = Set(owned.map(\.token.rawValue))
+    let held = hello.held.filter { ownedTokens.contains($0.token) }
     node.attach(
       session: id, lastGrant: hello.lastGrant, held: hello.held.map { RecordID($0.token) },
       sink: sink)
@@ -234,8 +236,8 @@ final class WorkStream {
     welcome.stillHeld = held
     welcome.draining = node.isDraining(session: id)
     send(.welcome(welcome))
-    for lease in owned where lease.cancelling != nil {
-      guard held.contains(where: { $0.token == lease.token.rawValue }) else { continue }
+    let heldTokens = Set(held.map(\.token))
+    for lease in owned where lease.cancelling != nil && heldTokens.contains(lease.token.rawValue) {
       cancel(lease.execution, lease.token, lease.cancelling ?? .requested, killGrace)
     }
   }

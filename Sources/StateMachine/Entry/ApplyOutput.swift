@@ -87,7 +87,7 @@ public struct ApplyOutput: Sendable {
   public var unknown: UnknownContent?
   /// Outcomes whose answers name executions that do not exist yet.
   public var pending: [Pending] = []
-  /// The command that made the most changes, or `tick` for timers that expired.
+  /// The largest command by its changes and bytes, or `tick` for timers that expired.
   public private(set) var largestCommand: (kind: CommandKind, changes: Int)?
   /// Whether outcomes carry their answers. Only a node that answers clients needs them; changes do
   /// not depend on it.
@@ -108,8 +108,9 @@ public struct ApplyOutput: Sendable {
     unknown = nil
   }
 
-  mutating func recordSize(of kind: CommandKind?, since before: Int) {
-    let count = changes.count - before
+  /// - Parameter bytes: the size of the command. A KiB of it takes about as long as one change.
+  mutating func recordSize(of kind: CommandKind?, since before: Int, bytes: Int = 0) {
+    let count = changes.count - before + bytes / 1_024
     if let kind, count > (largestCommand?.changes ?? 0) { largestCommand = (kind, count) }
   }
 

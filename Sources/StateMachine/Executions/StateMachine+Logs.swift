@@ -78,7 +78,7 @@ extension StateMachine {
   }
 
   /// The most uncompressed bytes in one chunk.
-  static let mostLogBytes: UInt64 = 1 << 20
+  public static let mostLogBytes: UInt64 = 1 << 20
   /// The number of bytes by which the last chunk may exceed a log's limit.
   static let lastLogBytes: UInt64 = 1 << 10
 

@@ -21,9 +21,7 @@ struct Manifest {
     parsing bytes: Bytes, at version: UInt32 = StateMachine.newestVersion,
     known: (String) -> [ModuleState.Subscription] = { _ in [] }
   ) throws(Refusal) {
-    guard bytes.count <= Manifest.mostBytes else {
-      throw .tooLarge("manifest", bytes: UInt64(bytes.count), most: UInt64(Manifest.mostBytes))
-    }
+    if let refusal = ManifestCheck.sizeRefusal(bytes) { throw refusal }
     let json: JSON
     do throws(JSON.SyntaxError) {
       json = try JSON(parsing: bytes)

@@ -12,6 +12,12 @@ public struct ManifestCheck: Sendable {
   /// The most mistakes that are reported.
   public static let most = 100
 
+  /// Nil unless the manifest is too large to be read at all.
+  public static func sizeRefusal(_ manifest: Bytes) -> Refusal? {
+    guard manifest.count > Manifest.mostBytes else { return nil }
+    return .tooLarge("manifest", bytes: UInt64(manifest.count), most: UInt64(Manifest.mostBytes))
+  }
+
   /// The position of `refusal`, as a JSON pointer into the manifest.
   public static func pointer(_ refusal: Refusal) -> String {
     let field = refusal.failure().violations.first?.field ?? ""

@@ -1,0 +1,64 @@
+import GRPC
+import Messages
+import Testing
+import Units
+
+/// No kind of call gets a list of any length past the node that reads it.
+@Suite(.serialized) struct LongListTests {
+  static let many = FieldCount.mostInMessage + 1
+
+  @Test func writesAndStreamsRefuseLongLists() async throws {
+    let cluster = try await ServiceCluster.start()
+    try await ServicesTests.job(cluster)
+    let update = UpdateJobRequest(
+      job: Job(name: "a"), updateMask: Array(repeating: "labels", count: Self.many))
+    var execute = ExecuteJobRequest(job: "a")
+    execute.labels = (0..<Self.many).map { Label("l\($0)", "") }
+    var hello = Hello(name: "w")
+    hello.queues = Array(repeating: "q", count: Self.many)
+    let greeting = WorkRequest(message: .hello(hello)).encoded()
+    for node in 0..<3 {
+      let updated = try await cluster.call(node, Methods.JobService.updateJob, update)
+      #expect(updated.code == .invalidArgument && updated.text.hasPrefix("update_mask: too many"))
+      let executed = try await cluster.call(node, Methods.JobService.executeJob, execute)
+      #expect(executed.code == .invalidArgument && executed.text.hasPrefix("labels: too many"))
+      let end = try await cluster.open(node, Methods.WorkerService.work, greeting).waitForEnd()
+      #expect(end?.message.hasPrefix("hello.queues: too many") == true, "\(end as Status?)")
+    }
+    try await cluster.stop()
+  }
+
+  @Test func filterOfASubscriptionIsBounded() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    let cases = [
+      (256, 64, ""), (257, 1, "filter.names: 257 are given, at most 256 may be"),
+      (1, 16_385, "filter.names: it has 16385 bytes, at most 16384 are allowed"),
+    ]
+    for (count, bytes, refusal) in cases {
+      let names = Array(repeating: String(repeating: "n", count: bytes), count: count)
+      var request = SubscribeRequest(filter: EventFilter(names: names))
+      request.historyOnly = true
+      let stream = try await cluster.open(
+        0, Methods.EventService.subscribe, request.encoded(), closes: true)
+      #expect(try await stream.waitForEnd()?.message == refusal)
+    }
+    let filter = EventFilter(source: String(repeating: "s", count: 4_097))
+    let stream = try await cluster.open(
+      0, Methods.EventService.subscribe, SubscribeRequest(filter: filter).encoded(), closes: true)
+    #expect(try await stream.waitForEnd()?.message.hasPrefix("filter.source: it has 4097") == true)
+    try await cluster.stop()
+  }
+
+  /// The path of each text below the long key would be a copy of that key.
+  @Test(arguments: [100_000, 1 << 20]) func manifestWithManyMistakesIsCheap(_ key: Int) async throws
+  {
+    let cluster = try await ServiceCluster.start(1)
+    let texts = Array(repeating: #""\u0000""#, count: 15_000).joined(separator: ",")
+    let manifest = Bytes("{\"\(String(repeating: "k", count: key))\":[\(texts)]}".utf8)
+    let applied = try await cluster.call(
+      0, Methods.ModuleService.applyModule, ApplyModuleRequest(manifest: manifest))
+    #expect(applied.code == .invalidArgument)
+    #expect(applied.text.hasPrefix(key < 1 << 20 ? "manifest/kkk" : "manifest: it has"))
+    try await cluster.stop()
+  }
+}
