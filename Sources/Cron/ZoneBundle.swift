@@ -172,7 +172,11 @@ public struct ZoneBundle: Hashable, Sendable {
       let data = successors.count == 1 ? successors.first : nil
       zones.append((old.names[place], data ?? old.contents[old.places[place]]))
     }
-    return try ZoneBundle(release: release, zones: zones)
+    do { return try ZoneBundle(release: release, zones: zones) } catch {
+      throw ZoneError(
+        .malformed,
+        "with the \(lost.count) zones that are kept from the data in force: \(error.message)")
+    }
   }
 
   private static let magic = Bytes("CZB1".utf8)

@@ -95,7 +95,7 @@ public enum Codec {
       try unsafe MessageScanner.check(buffer, descriptor)
       let what =
         carillon_arena_is_over_budget() != 0
-        ? "\(buffer.count) bytes hold more messages than are taken at once"
+        ? "\(buffer.count) bytes hold too many small messages: send fewer at once"
         : "no valid protobuf"
       throw MessageError(path: "", what: what, reason: .messageMalformed)
     }

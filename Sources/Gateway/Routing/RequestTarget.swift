@@ -34,7 +34,7 @@ package struct RequestTarget {
     guard pairs.count <= RequestTarget.mostParameters else {
       throw .field(
         "query", .fieldInvalid,
-        "it has \(pairs.count) parameters, at most \(RequestTarget.mostParameters) are read")
+        "it has too many parameters, at most \(RequestTarget.mostParameters) are read")
     }
     var parameters: [Parameter] = []
     for pair in pairs {
