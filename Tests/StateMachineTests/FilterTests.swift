@@ -20,9 +20,11 @@ import Units
   func orBindsTighterThanAnd(text: String, matching: [String]) throws {
     let filter = try filter(text)
     let all = ["", "a", "b", "c", "ab", "ac", "bc", "abc"]
-    #expect(
-      all.filter { record in filter.matches { .text(record.contains($0) ? "1" : "0") } } == matching
-    )
+    var work = 0
+    let found = all.filter { record in
+      filter.matches(work: &work) { .text(record.contains($0) ? "1" : "0") }
+    }
+    #expect(found == matching)
   }
 
   @Test(arguments: [
@@ -64,6 +66,22 @@ import Units
       let (wanted, whole) = (text(6) + "a", text(20))
       #expect(
         TextSearch(wanted).isFound(in: whole) == whole.lowercased().contains(wanted.lowercased()))
+    }
+  }
+
+  /// The search by bytes must not show: `é` has two spellings, and CR LF is one character.
+  @Test func containsComparesCharacters() throws {
+    var random = SeededGenerator(seed: 3)
+    let letters = ["e", "E", "\u{E9}", "\u{301}", "\r", "\n", "\u{2FF}", "K", "\u{212A}"]
+    func text(_ most: UInt64) -> String {
+      (0..<random.below(most)).map { _ in letters[Int(random.below(9))] }.joined()
+    }
+    for _ in 0..<10_000 {
+      let (wanted, whole) = ("e" + text(3), text(8))
+      let verdict = try filter("a:'\(wanted)'").verdict { _ in .text(whole) }
+      #expect(
+        verdict == whole.contains(wanted), "\(wanted.debugDescription) in \(whole.debugDescription)"
+      )
     }
   }
 

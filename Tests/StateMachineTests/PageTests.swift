@@ -20,11 +20,23 @@ import Units
     #expect(selected.messages.count == 10 && keysRead < 40)
   }
 
-  @Test func filterOnLabelsStopsEarlyAndSaysSo() throws {
-    let page = try Page(10, "", "labels.a = b", "create_time", fields: ["labels."])
-    let selected = page.select(1..<9_000, key: { UInt64($0) }, { _ in Count() }, { _, _ in .none })
-    #expect(selected.note == ListNote(stoppedEarly: true, scanned: 5_000))
-    #expect(selected.token == page.token(5_000))
+  /// Each value has 32 characters, and no term matches.
+  @Test(arguments: [
+    ("name:x", 1, "n", 0, UInt64(20_000)), ("name=x", 64, "n", 0, 521), ("name:x", 64, "n", 0, 521),
+    ("name:x", 1, "ж", 0, 1_516), ("name=x", 1, "ж", 0, 20_000), ("labels.a=x", 1, "n", 80, 5_000),
+    ("labels.a=x", 1, "n", 256 << 10, 128),
+  ])
+  func costlyFilterStopsEarlyAndSaysSo(
+    term: String, terms: Int, letter: String, storedBytes: Int, examined: UInt64
+  ) throws {
+    let filter = Array(repeating: term, count: terms).joined(separator: " OR ")
+    let page = try Page(10, "", filter, "create_time", fields: ["name", "labels."])
+    let value = String(repeating: letter, count: 32)
+    let selected = page.select(
+      1..<30_000, key: { UInt64($0) }, storedBytes: { _ in storedBytes }, { _ in Count() },
+      { _, _ in .text(value) })
+    #expect(selected.note == ListNote(stoppedEarly: true, scanned: examined))
+    #expect(selected.token == page.token(examined))
   }
 
   @Test func countsFollowSuspensionAndDeletion() throws {

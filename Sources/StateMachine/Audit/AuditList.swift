@@ -9,6 +9,7 @@ struct AuditList: Sendable {
   private let oldest: Instant
   private var response = ListAuditEventsResponse()
   private var scanned: UInt64 = 0
+  private var work = 0
 
   private static let batch = 500
 
@@ -52,13 +53,15 @@ struct AuditList: Sendable {
       if response.events.count == page.size { return answer(next: last) }
     }
     guard records.count == AuditList.batch else { return answer(next: nil) }
-    guard scanned >= Page.mostExamined else { return read(after: last) }
+    guard scanned >= Page.mostExamined || work >= Filter.mostWorkElsewhere else {
+      return read(after: last)
+    }
     response.note = ListNote(stoppedEarly: true, scanned: scanned)
     return answer(next: last)
   }
 
-  private func matches(_ record: AuditRecord) -> Bool {
-    page.filter.matches { field in
+  private mutating func matches(_ record: AuditRecord) -> Bool {
+    page.filter.matches(work: &work) { field in
       switch field {
       case "principal": .text(record.principal)
       case "method": .text(record.method)

@@ -72,6 +72,7 @@ private struct EventList: Sendable {
   private var found: [Event] = []
   private var scanned: UInt64 = 0
   private var rounds = 0
+  private var work = 0
   private var room = Page.mostBytes
 
   init(
@@ -113,6 +114,7 @@ private struct EventList: Sendable {
     var at: UInt64 = 0
     for record in records {
       guard let event = EventReads.event(record) else { continue }
+      if at > 0, work >= Filter.mostWorkElsewhere { return answer(next: at) }
       scanned += 1
       at = event.offset
       guard isWanted(event), var message = visibility.view(of: Rendering.event(event)) else {
@@ -134,9 +136,9 @@ private struct EventList: Sendable {
     page.isDescending ? offset <= first : offset >= last
   }
 
-  private func isWanted(_ event: EventRecord) -> Bool {
+  private mutating func isWanted(_ event: EventRecord) -> Bool {
     if !request.name.isEmpty && !EventPattern.matches(request.name, event.name) { return false }
-    return page.filter.matches { field in
+    return page.filter.matches(work: &work) { field in
       switch field {
       case "name": return .text(event.name)
       case "source": return .text(event.source)

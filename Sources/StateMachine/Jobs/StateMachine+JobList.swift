@@ -12,6 +12,7 @@ extension StateMachine {
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
       isShown: { !self.jobs[job: $0].isHidden && visibility.shows(job: self.jobs[job: $0].id) },
+      storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
       { Rendering.job(self, $0) },
       { slot, field in
         let current = self.jobs[job: slot].current

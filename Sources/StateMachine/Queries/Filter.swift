@@ -30,6 +30,8 @@ struct Filter: Sendable, Hashable {
     var time: Instant?
     /// Set if `text` is searched for in prose.
     var search: TextSearch?
+    /// Set if `text` is searched for in other texts, and is simple.
+    var exactSearch: TextSearch?
   }
 
   indirect enum Expression: Sendable, Hashable {
@@ -82,9 +84,27 @@ struct Filter: Sendable, Hashable {
   /// The terms that every match satisfies.
   var requiredTerms: [Term] { requiredGroups.filter { $0.count == 1 }.map { $0[0] } }
 
-  func matches(_ value: (String) -> Value) -> Bool {
-    verdict { value($0.field) } == true
+  /// Adds to `work` what the comparisons cost.
+  func matches(work: inout Int, _ value: (String) -> Value) -> Bool {
+    verdict { term in
+      let found = value(term.field)
+      work += term.work(for: found)
+      return found
+    } == true
   }
+
+  /// The work after which a list stops. A unit is a comparison of short values, which takes about a
+  /// tenth of a microsecond.
+  static let mostWork = 100_000
+  /// The same for lists of stored records, which are not filtered on the event loop.
+  static let mostWorkElsewhere = 1_000_000
+
+  /// Labels are in a record's stored message, which is decoded for each. What it has beyond a few KiB
+  /// is one long field, which is only copied.
+  static func work(toDecode bytes: Int) -> Int { 12 + min(bytes, 8 << 10) / 16 + bytes / 1_024 }
+
+  /// About how many comparisons a record costs, if its values are not known.
+  var weight: Int { terms.reduce(0) { $0 + ($1.op == .has ? 4 : 1) } }
 
   /// Whether a record matches; nil if that depends on values that are unknown.
   func verdict(_ value: (Term) -> Value) -> Bool? { expression.verdict(value) }
@@ -135,11 +155,19 @@ extension Filter.Term {
     case .flag(let flag): return compare(flag ? "true" : "false", text)
     case .text(let found):
       if let search { return search.isFound(in: found) }
-      if op == .has { return text == "*" ? !found.isEmpty : found.contains(text) }
-      return compare(found, text)
+      guard op == .has else { return compare(found, text) }
+      if text == "*" { return !found.isEmpty }
+      if let exactSearch, TextSearch.isSimple(found) { return exactSearch.isFound(in: found) }
+      return found.contains(text)
     case .number(let number): return UInt64(text).map { compare(number, $0) } ?? false
     case .time(let found): return time.map { compare(found, $0) } ?? false
     }
+  }
+
+  fileprivate func work(for value: Filter.Value) -> Int {
+    guard case .text(let found) = value else { return 1 }
+    let isByBytes = op != .has || search != nil || exactSearch != nil && TextSearch.isSimple(found)
+    return 1 + (isByBytes ? found.utf8.count / 16 : found.utf8.count + text.utf8.count)
   }
 
   private func compare<Value: Comparable>(_ left: Value, _ right: Value) -> Bool {

@@ -71,7 +71,9 @@ struct FilterParser {
     let term = Filter.Term(
       field: name, place: place, op: op, text: text, isNegated: isNegated,
       time: field.kind == .time ? Instant(rfc3339: text) : nil,
-      search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil)
+      search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil,
+      exactSearch: op == .has && TextSearch.isSimple(text)
+        ? TextSearch(text, ignoresCase: false) : nil)
     terms.append(term)
     guard terms.count <= Filter.mostTerms else {
       throw .field("filter", .filterSyntax, "more than \(Filter.mostTerms) terms")

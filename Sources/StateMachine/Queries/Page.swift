@@ -36,7 +36,8 @@ struct Page: Sendable {
     case "create_time", "create_time asc": isDescending = false
     default:
       throw .field(
-        "order_by", .fieldInvalid, "'\(order)' is no order: create_time or create_time desc")
+        "order_by", .fieldInvalid,
+        "'\(order.prefix(bytes: 64))' is no order: create_time or create_time desc")
     }
     let request = "\(path)\u{0}\(filter)\u{0}\(isDescending)"
     list = Hash128(of: Bytes((name.isEmpty ? request : "\(name)\u{1}\(request)").utf8))
@@ -65,10 +66,13 @@ struct Page: Sendable {
   }
 
   /// Builds a page from `items`, which ascend by key. It seeks the end of the previous page, and
-  /// examines at most `mostExamined` items from there.
+  /// examines at most `mostExamined` items from there, or fewer if the filter is costly.
+  ///
+  /// - Parameter storedBytes: the size of the message that has an item's labels.
   func select<Items: RandomAccessCollection, Message: WireMessage>(
     _ items: Items, key: (Items.Element) -> UInt64,
     isShown: (Items.Element) -> Bool = { _ in true },
+    storedBytes: (Items.Element) -> Int = { _ in 0 },
     _ render: (Items.Element) -> Message, _ value: (Items.Element, String) -> Filter.Value
   ) -> (messages: [Message], token: String, note: ListNote?) where Items.Index == Int {
     var place =
@@ -77,21 +81,23 @@ struct Page: Sendable {
       : items.lowerBound(where: { !followsPreviousPage(key($0)) })
     var messages: [Message] = []
     var examined: UInt64 = 0
-    var labelsRead = 0
+    var work = 0
     var last: UInt64 = 0
     var bytes = 0
     while items.startIndex <= place, place < items.endIndex {
       if messages.count == size { return (messages, token(last), nil) }
-      if examined == Page.mostExamined || labelsRead >= Page.mostLabelsRead {
+      if examined == Page.mostExamined || work >= Filter.mostWork {
         return (messages, token(last), ListNote(stoppedEarly: true, scanned: examined))
       }
       let item = items[place]
+      var labelsRead = 0
       let isSelected =
         isShown(item)
-        && filter.matches { field in
+        && filter.matches(work: &work) { field in
           if field.hasPrefix("labels.") { labelsRead += 1 }
           return value(item, field)
         }
+      if labelsRead > 0 { work += labelsRead * Filter.work(toDecode: storedBytes(item)) }
       if isSelected {
         let message = render(item)
         bytes += message.encoded().count
@@ -107,8 +113,6 @@ struct Page: Sendable {
 
   /// The most records that are examined for one page.
   static let mostExamined: UInt64 = 20_000
-  /// Labels are in a record's stored message, which has to be decoded for each.
-  static let mostLabelsRead = 5_000
 }
 
 extension StateMachine {

@@ -10,10 +10,10 @@ public struct ScheduleScan: Sendable {
   /// Where the next part begins; nil at the end.
   private var next: RecordID? = RecordID(0)
 
-  /// The bounds of one part: schedules that are looked at, copied, and fields that are compared.
+  /// The bounds of one part: schedules that are looked at and copied, and the filter's work.
   private static let mostExamined = 16_384
   private static let mostCopied = 2_048
-  private static let mostCompared = 4_096
+  private static let mostWork = Filter.mostWork / 4
 
   public init(filter text: String) throws(Failure) {
     let fields = StateMachine.scheduleFields
@@ -32,10 +32,10 @@ public struct ScheduleScan: Sendable {
     let visibility = machine.visibility(for: principal)
     let start = machine.schedules.lowerBound(from)
     var found: [ScheduleState] = []
-    var compared = 0
+    var work = 0
     for place in start..<machine.schedules.schedules.count {
       guard place - start < ScheduleScan.mostExamined, found.count < ScheduleScan.mostCopied,
-        compared < ScheduleScan.mostCompared
+        work < ScheduleScan.mostWork
       else {
         next = machine.schedules[place].id
         return found
@@ -45,11 +45,15 @@ public struct ScheduleScan: Sendable {
       guard !machine.schedules[place].isSuspended,
         includesInactive || machine.schedules[place].isActive
       else { continue }
-      if visibility.isLimited { compared += 1 }
+      if visibility.isLimited { work += 6 }
       guard visibility.shows(job: machine.schedules[place].job) else { continue }
-      let matches = filter.matches { field in
-        compared += 1
+      var labelsRead = 0
+      let matches = filter.matches(work: &work) { field in
+        if field.hasPrefix("labels.") { labelsRead += 1 }
         return machine.value(ofSchedule: place, field)
+      }
+      if labelsRead > 0 {
+        work += labelsRead * Filter.work(toDecode: machine.schedules[place].resource.count)
       }
       if matches { found.append(machine.schedules[place]) }
     }

@@ -51,6 +51,7 @@ extension StateMachine {
     let selected = page.select(
       places, key: { schedules[$0].id.rawValue },
       isShown: { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) },
+      storedBytes: { schedules[$0].resource.count },
       { Rendering.schedule(self, $0) }, { value(ofSchedule: $0, $1) })
     return .answer(
       ListSchedulesResponse(

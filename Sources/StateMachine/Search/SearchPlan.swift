@@ -178,7 +178,7 @@ extension StateMachine {
   private func addLive(_ search: LiveSearch, to plan: inout SearchPlan, most: Int) {
     guard search.states != 0 else { return }
     // The event loop may evaluate the filter for all of them.
-    let limit = StateMachine.mostLive * 4 / max(4, plan.filter.filter.terms.count)
+    let limit = StateMachine.mostLive * 4 / max(4, plan.filter.filter.weight)
     let found = search.run(
       executions, most: plan.filter.isDecidedInMemory ? min(most + 1, limit) : limit)
     plan.isLiveComplete = found.isComplete
