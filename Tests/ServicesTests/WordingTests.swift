@@ -38,5 +38,7 @@ import Units
     let name = String(repeating: "x", count: 100_000)
     #expect(Refusal.notFound(.job, name: name).sentence.utf8.count < 200)
     #expect(Refusal.badName("job.name", kind: .plain, name: name).sentence.utf8.count < 200)
+    let oneCharacter = "e" + String(repeating: "\u{301}", count: 100_000)
+    #expect(Refusal.notFound(.job, name: oneCharacter).sentence.utf8.count < 1_100)
   }
 }

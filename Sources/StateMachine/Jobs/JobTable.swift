@@ -43,12 +43,13 @@ struct JobTable: Sendable {
 
   var count: Int { names.count }
 
-  func slot(named name: String) -> Int32? { names[name] }
+  /// Hashing normalizes a text first, which is slow for megabytes. All names are far below the bound.
+  func slot(named name: String) -> Int32? { name.utf8.count <= 4_096 ? names[name] : nil }
   func slot(of id: RecordID) -> Int32? { ids[id] }
 
   /// By name or by the text of an id.
   func slot(nameOrID text: String) -> Int32? {
-    names[text] ?? RecordID(text: text).flatMap { ids[$0] }
+    slot(named: text) ?? RecordID(text: text).flatMap { ids[$0] }
   }
 
   subscript(job slot: Int32) -> JobState {
