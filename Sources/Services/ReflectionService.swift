@@ -12,7 +12,6 @@ struct ReflectionService {
       context.node.serve(into: &router, method, .local) { call in
         call.onMessage { message in
           do throws(Failure) {
-            try method.requestRules.checkFieldCount(message)
             let request = try Reflection.ServerReflectionRequest(decoding: message)
             call.send(ReflectionService.answer(request).encoded())
           } catch {

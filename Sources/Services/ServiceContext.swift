@@ -71,8 +71,8 @@ struct ServiceContext {
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
     _ convert: @escaping RequestConverter
   ) {
-    let inlineLimit =
-      kind == .enqueueBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
+    let isBatch = kind == .enqueueBatch || kind == .applyJobs
+    let inlineLimit = isBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
     if call.request.count > inlineLimit { return handleLarge(call, method, kind, convert) }
     do throws(Failure) {
       let converted = try convert(call.request, node.machineVersion)

@@ -12,8 +12,8 @@ import Units
 
 /// Clusters of up to three nodes with real disks and sockets, in one process.
 struct ClusterTests {
-  /// Serves one small write, the comparison of the nodes' states, and a stream that sends back what
-  /// it gets. The nodes have no other services, so any methods of these kinds do.
+  /// Serves one small write, the comparison of the nodes' states, a stream that sends back what it
+  /// gets, and slow calls. The nodes have no other services, so any methods of these kinds do.
   @Sendable static func serve(_ node: Node, _ router: inout Router) {
     node.serve(into: &router, writeMethod, .write) { call in
       let record = MemberRecord(node: NodeID(99), name: "nobody", address: "127.0.0.1:1")
@@ -32,6 +32,7 @@ struct ClusterTests {
       }
     }
     CallPipelineTests.serveEcho(node, &router)
+    CrowdedTurnTests.serve(node, &router)
   }
 
   static let writeMethod = Methods.QueueService.pauseQueue

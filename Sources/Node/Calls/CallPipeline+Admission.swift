@@ -39,11 +39,7 @@ extension CallPipeline {
     if !isForwarded, method.isAPI {
       do { try count(call) } catch { return call.fail(error) }
     }
-    if !method.checksLargeRequests {
-      do { try method.definition.requestRules.checkFieldCount(request) } catch {
-        return call.fail(error)
-      }
-    }
+    if let refusal = method.refusal(ofFieldsIn: request) { return call.fail(refusal) }
     if call.isLong { principal.opened(call) }
     if let answersLocally = method.answersLocally, answersLocally(call) { return }
     route(call, as: method.kind)

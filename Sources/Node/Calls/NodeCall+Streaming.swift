@@ -15,7 +15,7 @@ extension NodeCall {
   public func send(_ message: Bytes) -> Bool { call.send(message) }
 
   /// `body` is called with every message of the client, in order. If the principal may not make the
-  /// call any more, `refused` is called instead; it ends the call.
+  /// call any more, or the message has too many fields, `refused` is called instead; it ends the call.
   public func onMessage(
     _ body: @escaping (Bytes) -> Void, refused: @escaping (Failure) -> Void
   ) {
@@ -23,7 +23,11 @@ extension NodeCall {
       method.pipeline?.recordSize(message.count, of: method)
       // One turn may bring thousands of messages.
       method.pipeline?.node.repeatHeartbeats()
-      if let refusal { refused(refusal) } else { body(message) }
+      if let refusal = refusal ?? method.refusal(ofFieldsIn: message) {
+        refused(refusal)
+      } else {
+        body(message)
+      }
     }
   }
 

@@ -19,7 +19,7 @@ final class ServedMethod {
   /// did.
   let answersLocally: ((NodeCall) -> Bool)?
   let handler: (NodeCall) -> Void
-  /// Whether the handler bounds a large request itself, on another thread.
+  /// Whether the handler bounds the fields of a large request itself.
   var checksLargeRequests = false
   private(set) var counts: MethodCounts
   private let metrics: MethodMetrics?
@@ -56,6 +56,13 @@ final class ServedMethod {
     guard isExecuteJob else { return isAlwaysLong }
     // A large request is not decoded on the loop just for this.
     return request.count > 64 << 10 || (try? ExecuteJobRequest(decoding: request))?.wait == true
+  }
+
+  /// Why a request, or a message of a stream, must not be decoded; nil if it may.
+  func refusal(ofFieldsIn message: Bytes) -> Failure? {
+    guard !checksLargeRequests else { return nil }
+    do { try definition.requestRules.checkFieldCount(message) } catch { return error }
+    return nil
   }
 
   /// Whether it is part of the public API, and so needs credentials.

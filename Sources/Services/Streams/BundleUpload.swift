@@ -52,7 +52,6 @@ final class BundleUpload {
   private func received(_ message: Bytes) {
     guard !isOver else { return }
     do throws(Failure) {
-      try UploadBundleRequest.rules.checkFieldCount(message)
       let request = try UploadBundleRequest(decoding: message)
       try context.checkVersion(of: message, Methods.ModuleService.uploadBundle)
       try append(request)

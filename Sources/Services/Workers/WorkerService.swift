@@ -12,7 +12,7 @@ struct WorkerService {
   func register(into router: inout Router) {
     typealias Method = Methods.WorkerService
     let context = context
-    context.node.serve(into: &router, Method.work, .leader) { call in
+    context.node.serve(into: &router, Method.work, .leader, checksLargeRequests: true) { call in
       WorkStream(call, context).start()
     }
     context.registerWrite(&router, Method.openSession, .openSession)
