@@ -52,8 +52,8 @@ public struct Replica: Sendable {
   var leadership = Leadership.none
   var alarms = Alarms()
   var output = ApplyOutput()
-  /// The command that made the most changes since `popLargestCommand` was last called.
-  var largestCommand: (kind: CommandKind, changes: Int)?
+  /// The largest command that was applied and that `popLargestCommand` has not yet returned.
+  var largestCommand: (kind: CommandKind, size: Int)?
   /// The notices of this turn.
   var notices: [Notice] = []
   /// Nil unless the node has metrics.

@@ -177,11 +177,41 @@ import Units
     }
     enqueue(for: .milliseconds(250))
     let before = leader.writes.count
-    enqueue(for: .milliseconds(600))
+    enqueue(for: .milliseconds(1_000))
     let writes = leader.writes.dropFirst(before)
     #expect(!writes.isEmpty)
     #expect(
       writes.allSatisfy { areSmall ? $0 < 2 * PacingTests.limits.overlayChanges : $0 > 5_000 })
+  }
+
+  /// 10,000 commands a second.
+  @Test func surgeIsWrittenAfterItsFirstSecondAndLaterWorkAsUsual() throws {
+    let leader = SoloLeader()
+    var writes: [Monotonic] = []
+    var seen = leader.writes.count
+    for _ in 0..<2_200 {
+      for _ in 0..<10 { leader.step(.command(leader.newCall(), SoloLeader.enqueue())) }
+      leader.turn()
+      leader.wait(.milliseconds(1))
+      if leader.writes.count > seen { writes.append(leader.now) }
+      seen = leader.writes.count
+    }
+    let began = try #require(leader.replica.load.heavySince)
+    let later = writes.map { ($0 - began).milliseconds }.filter { $0 > 1 }
+    #expect(later.map { ($0 + 50) / 100 } == [10, 15, 20])
+  }
+
+  @Test func surgeIsWrittenBeforeApplyHasToWait() throws {
+    var limits = ReplicaLimits()
+    limits.overlayChanges = 500
+    let leader = SoloLeader(limits: limits)
+    for _ in 0..<500 {
+      for _ in 0..<10 { leader.step(.command(leader.newCall(), SoloLeader.enqueue())) }
+      leader.turn()
+      leader.wait(.milliseconds(1))
+    }
+    #expect(leader.replica.machine.counts.waiting == 5_000)
+    #expect((4_000..<4_100).contains(leader.writes.max() ?? 0))
   }
 
   @Test(arguments: [(60, Int64(0)), (200, 4)])

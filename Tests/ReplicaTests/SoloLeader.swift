@@ -19,6 +19,8 @@ final class SoloLeader {
   private(set) var entries: [CommandBatchReader] = []
   /// Called after each turn.
   var onTurn: (() -> Void)?
+  /// The time that passes before a turn that yielded is continued.
+  var yieldTime = Timeout.zero
 
   private let sync: Timeout
   private var alarm = Monotonic.distantFuture
@@ -26,12 +28,15 @@ final class SoloLeader {
   private var effects = ReplicaEffects()
   private var lastCall: UInt64 = 0
 
-  init(sync: Timeout = .milliseconds(1), version: UInt32 = StateMachine.newestVersion) {
+  init(
+    sync: Timeout = .milliseconds(1), version: UInt32 = StateMachine.newestVersion,
+    limits: ReplicaLimits = ReplicaLimits()
+  ) {
     self.sync = sync
     var machine = StateMachine()
     machine.knownVersion = version
     replica = Replica(
-      identity: ReplicaIdentity(node: NodeID(1), incarnation: Incarnation(1)),
+      identity: ReplicaIdentity(node: NodeID(1), incarnation: Incarnation(1)), limits: limits,
       restored: .founding(Member(id: NodeID(1), incarnation: Incarnation(1))), machine: machine,
       seed: 1)
     turn()
@@ -50,6 +55,7 @@ final class SoloLeader {
     onTurn?()
     let list = effects.list
     effects.removeAll()
+    var yields = false
     for effect in list {
       switch effect {
       case .alarm(let time): alarm = time
@@ -60,10 +66,13 @@ final class SoloLeader {
       case .write(let number, let changes):
         writes.append(changes.count)
         turn(.written(number))
-      case .yield: turn(.resume)
+      case .yield: yields = true
       default: break
       }
     }
+    guard yields else { return }
+    now = now + yieldTime
+    turn(.resume)
   }
 
   func wait(_ span: Timeout) {
@@ -92,10 +101,14 @@ final class SoloLeader {
     return now - began
   }
 
+  func newCall() -> CallID {
+    lastCall += 1
+    return CallID(lastCall)
+  }
+
   @discardableResult
   func send(_ command: Command) -> CallID {
-    lastCall += 1
-    let call = CallID(lastCall)
+    let call = newCall()
     turn(.command(call, command))
     return call
   }

@@ -11,6 +11,9 @@ public struct PacingLimits: Hashable, Sendable {
   /// An entry with four times as many is written this much later, so that a call waits for either its
   /// apply or its write, not for both.
   public var writePause = Timeout.milliseconds(4)
+  /// For this long after the load has turned heavy, up to eight times as many changes are collected
+  /// for a write. A burst, such as thousands of due times, then has the processors to itself.
+  public var surge = Timeout.seconds(1)
   /// For how long after a small call other work yields.
   public var span = Timeout.seconds(1)
   /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's

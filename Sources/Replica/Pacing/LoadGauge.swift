@@ -11,6 +11,8 @@ struct LoadGauge: Sendable {
   private var windowEnd = Monotonic.zero
   private var commands = 0
   private var heavyUntil = Monotonic.zero
+  /// When the load last turned from light to heavy.
+  private(set) var heavySince: Monotonic?
 
   init(commandsPerSecond: Int) {
     threshold = commandsPerSecond * Int(LoadGauge.window.milliseconds) / 1_000
@@ -19,8 +21,10 @@ struct LoadGauge: Sendable {
   mutating func add(commands count: Int, at now: Monotonic) {
     if now >= windowEnd { (windowEnd, commands) = (now + LoadGauge.window, 0) }
     commands += count
+    guard commands >= threshold else { return }
+    if !isHeavy(at: now) { heavySince = now }
     // Through the next window, which needs its time to fill.
-    if commands >= threshold { heavyUntil = windowEnd + LoadGauge.window }
+    heavyUntil = windowEnd + LoadGauge.window
   }
 
   /// For work that was held back, and so has not shown in the count.

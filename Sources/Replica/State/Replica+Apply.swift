@@ -9,12 +9,7 @@ extension Replica {
     else { return }
     var budget = limits.applyCommands
     while machine.index < committed.index {
-      // Stop while the disk lags, because unwritten changes must not grow without bound.
-      if overlay.count > 4 * limits.overlayChanges
-        || overlay.bytes > 4 * Int(limits.overlayBytes.rawValue)
-      {
-        break
-      }
+      if isOverlayFull { break }
       if budget <= 0 {
         effects.append(.yield)
         break
@@ -53,7 +48,7 @@ extension Replica {
       return false
     }
     if let one = output.largestCommand,
-      one.changes > (largestCommand?.changes ?? ApplyOutput.progressInterval)
+      one.size > (largestCommand?.size ?? ApplyOutput.progressInterval)
     {
       largestCommand = one
     }
@@ -83,7 +78,7 @@ extension Replica {
     return digests.freezesAt == nil
   }
 
-  /// The kind of the largest command since the last call, by its changes and bytes, if any was large.
+  /// Returns and forgets the kind of the largest command that was applied, if any was large.
   package mutating func popLargestCommand() -> CommandKind? {
     defer { largestCommand = nil }
     return largestCommand?.kind

@@ -55,9 +55,26 @@ extension Replica {
     // Write before a flush, or the flush would be due again at once.
     if isFlushDue && store.requestedIndex < machine.index { return true }
     if wantsSmallWrite, now >= store.pausesUntil { return true }
-    return overlay.count >= limits.overlayChanges
-      || overlay.bytes >= Int(limits.overlayBytes.rawValue)
-      || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge
+    return overlay.count >= usualWrite.changes || overlay.bytes >= usualWrite.bytes
+      || !overlay.isEmpty && now >= writeDeadline(since: store.dirtySince ?? now)
+  }
+
+  /// Whether apply has to wait for the store: unwritten changes must not grow without bound.
+  var isOverlayFull: Bool {
+    overlay.count > usualWrite.changes + 3 * limits.overlayChanges
+      || overlay.bytes > 4 * Int(limits.overlayBytes.rawValue)
+  }
+
+  /// How much is collected for one write under a heavy load.
+  private var usualWrite: (changes: Int, bytes: Int) {
+    let (changes, bytes) = (limits.overlayChanges, Int(limits.overlayBytes.rawValue))
+    return now < surgeEnd ? (8 * changes, 3 * bytes) : (changes, bytes)
+  }
+
+  private var surgeEnd: Monotonic { load.heavySince.map { $0 + limits.pacing.surge } ?? .zero }
+
+  private func writeDeadline(since: Monotonic) -> Monotonic {
+    max(since + limits.overlayAge, surgeEnd)
   }
 
   var wantsSmallWrite: Bool {
@@ -182,7 +199,7 @@ extension Replica {
     var deadline = Monotonic.distantFuture
     // Blocked work needs no alarm: the next answer from the disk brings another turn.
     if let since = store.dirtySince, !overlay.isFrozen, machine.index <= raft.persistedIndex {
-      deadline = since + limits.overlayAge
+      deadline = writeDeadline(since: since)
     }
     if let since = store.unflushedSince, store.flushing == nil, !overlay.isFrozen,
       machine.index <= raft.persistedIndex

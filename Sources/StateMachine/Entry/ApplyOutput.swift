@@ -88,7 +88,7 @@ public struct ApplyOutput: Sendable {
   /// Outcomes whose answers name executions that do not exist yet.
   public var pending: [Pending] = []
   /// The largest command by its changes and bytes, or `tick` for timers that expired.
-  public private(set) var largestCommand: (kind: CommandKind, changes: Int)?
+  public private(set) var largestCommand: (kind: CommandKind, size: Int)?
   /// Whether outcomes carry their answers. Only a node that answers clients needs them; changes do
   /// not depend on it.
   public var wantsAnswers: Bool
@@ -110,8 +110,8 @@ public struct ApplyOutput: Sendable {
 
   /// - Parameter bytes: the size of the command. A KiB of it takes about as long as one change.
   mutating func recordSize(of kind: CommandKind?, since before: Int, bytes: Int = 0) {
-    let count = changes.count - before + bytes / 1_024
-    if let kind, count > (largestCommand?.changes ?? 0) { largestCommand = (kind, count) }
+    let size = changes.count - before + bytes / 1_024
+    if let kind, size > (largestCommand?.size ?? 0) { largestCommand = (kind, size) }
   }
 
   /// An answer that has to wait until `StateMachine.isCreating` is false for its batch.
