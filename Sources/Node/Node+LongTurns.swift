@@ -12,9 +12,11 @@ extension Node {
   /// Called after each turn of the loop.
   func turnEnded(after elapsed: Timeout) {
     let request = pipeline.popLargestMethod()
-    let applied = replicaBox?.read { $0.popLargestCommand() } ?? nil
+    let (applied, listed) =
+      replicaBox?.read { ($0.popLargestCommand(), $0.popList()) } ?? (nil, nil)
     guard end == nil else { return }
-    let cause = applied.map { "apply \($0)" } ?? (request.isEmpty ? "other" : request)
+    let work = applied.map { "apply \($0)" } ?? listed.map { "query \($0)" }
+    let cause = work ?? (request.isEmpty ? "other" : request)
     let isSlow = turnStatistics.record(elapsed, cause: cause)
     guard isSlow, elapsed >= Node.stall else { return }
     let now = Clock.monotonic

@@ -7,8 +7,8 @@ struct TurnStatistics: Sendable {
   private(set) var slowTurns: UInt64 = 0
   private(set) var longest = Timeout.zero
 
-  /// Slow turns by cause: the method with the largest request of the turn, or the command that was
-  /// applied.
+  /// Slow turns by cause: a large command that was applied, a list, or the method with the largest
+  /// request of the turn.
   private(set) var causes: [String: (count: UInt64, longest: Timeout)] = [:]
   /// When the log last named a slow turn.
   var loggedAt = Monotonic.zero

@@ -1,5 +1,7 @@
 import GRPC
 import Messages
+import Node
+import TestKit
 import Testing
 import Units
 
@@ -25,6 +27,34 @@ import Units
       let end = try await cluster.open(node, Methods.WorkerService.work, greeting).waitForEnd()
       #expect(end?.message.hasPrefix("hello.queues: too many") == true, "\(end as Status?)")
     }
+    try await cluster.stop()
+  }
+
+  @Test func clientStreamsRefuseManyFields() async throws {
+    let cluster = try await ServiceCluster.start(1)
+    let unknownFields = Bytes((0..<Self.many).flatMap { _ in [0xF8, 7, 1] })
+    let methods = [Methods.WorkerService.work, Methods.ModuleService.uploadBundle]
+    for method in methods + Methods.ServerReflection.all {
+      let end = try await cluster.open(0, method, unknownFields).waitForEnd()
+      #expect(end?.message.hasPrefix("127: too many") == true, "\(method.path): \(end as Status?)")
+    }
+    try await cluster.stop()
+  }
+
+  @Test func slowTurnIsNamedAfterALargeCommandOrAList() async throws {
+    let cluster = try await ServiceCluster.start(1) { $0.limits.slowTurn = .zero }
+    func causes() async throws -> [String] {
+      try await cluster.nodes[0].status().slowTurnCauses.map(\.cause)
+    }
+    for count in [1, 1_000] {
+      let events = Array(repeating: EventDraft(name: "a.b"), count: count)
+      let published = try await cluster.call(
+        0, Methods.EventService.publishEvents, PublishEventsRequest(events: events))
+      #expect(published.code == .ok)
+      #expect(try await causes().contains("apply publishEvents") == (count > 1))
+    }
+    #expect(try await cluster.call(0, Methods.JobService.listJobs, ListJobsRequest()).code == .ok)
+    #expect(try await causes().contains("query listJobs"))
     try await cluster.stop()
   }
 

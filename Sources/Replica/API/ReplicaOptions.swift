@@ -63,6 +63,8 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var criticalBytes = ByteCount.mebibytes(1)
   /// How long a read waits for a leader, or for its index, before it fails.
   public var readTimeout = Timeout.seconds(2)
+  /// How much longer a list may wait for other lists.
+  public var listWait = Timeout.seconds(8)
   /// A member that is silent for this long may be replaced by a node with its name.
   public var replaceAfter = Timeout.seconds(10)
   /// How far the leader's clock may be from the voters' median.

@@ -57,6 +57,7 @@ struct StoreRun: Sendable {
   let isLarge: Bool
 
   static let smallReadLimit = 16
+  private static let smallReadBytes = 64 << 10
   private static let pageRecords = 1_024
 
   init(purpose: ReadPurpose, slots: [Slot]) {
@@ -76,6 +77,8 @@ struct StoreRun: Sendable {
     }
   }
 
+  private var bytes: Int { results.joined().reduce(0) { $0 + $1.value.count } }
+
   /// Whether this continues a client's query that has read more than an ordinary page needs.
   var isSearch: Bool {
     guard case .query(_, _, _, let records) = purpose else { return false }
@@ -84,7 +87,9 @@ struct StoreRun: Sendable {
 
   /// The query to continue on another thread; nil if what was found is quickly looked at.
   var evaluation: QueryRun? {
-    guard isLarge, count > StoreRun.smallReadLimit else { return nil }
+    guard isLarge, count > StoreRun.smallReadLimit || bytes > StoreRun.smallReadBytes else {
+      return nil
+    }
     return switch purpose {
     case .query(_, let query, _, _), .retention(_, let query), .operation(_, let query): query
     case .deferred, .lease, .leases: nil
@@ -138,6 +143,10 @@ struct Reads: Sendable {
   var rounds: [(id: ReadID, purpose: RoundPurpose)] = []
   /// Queries that wait until an index is applied.
   var waiting: [(index: LogIndex, query: PendingQuery)] = []
+  /// Lists whose index is applied. One of them runs in each turn.
+  var lists: Deque<PendingQuery> = []
+  /// The list that ran last, until `popList` has returned it.
+  var lastList: QueryKind?
   var store = StoreReads()
   /// Queries and deferred answers that are not answered yet.
   var calls = 0

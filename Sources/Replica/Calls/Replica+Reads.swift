@@ -1,7 +1,7 @@
 import DequeModule
 import Messages
 import Raft
-import StateMachine
+package import StateMachine
 import Units
 
 /// Any node answers reads from the state that it has applied. For a linearizable read the leader
@@ -100,12 +100,22 @@ extension Replica {
 
   /// Runs the queries whose index is applied.
   mutating func runReads() {
-    guard !reads.waiting.isEmpty, !snapshots.isInstalling else { return }
+    guard !snapshots.isInstalling else { return }
+    runWaiting()
+    runList()
+  }
+
+  private mutating func runWaiting() {
+    guard !reads.waiting.isEmpty else { return }
     var waiting: [(index: LogIndex, query: PendingQuery)] = []
     swap(&waiting, &reads.waiting)
     for item in waiting {
       if item.index <= machine.index {
-        continueQuery(machine.begin(item.query.query), of: item.query.call, at: applied)
+        if item.query.query.kind.isList {
+          reads.lists.append(item.query)
+        } else {
+          begin(item.query)
+        }
       } else if now >= item.query.deadline {
         fail(
           item.query.call,
@@ -117,6 +127,32 @@ extension Replica {
         reads.waiting.append(item)
       }
     }
+  }
+
+  /// A list may take milliseconds, and a client may ask for hundreds at once. Heartbeats, writes and
+  /// other reads get their turn between two of them.
+  private mutating func runList() {
+    guard let list = reads.lists.popFirst() else { return }
+    reads.lastList = list.query.kind
+    begin(list)
+    while let late = reads.lists.first, now >= late.deadline + limits.listWait {
+      reads.lists.removeFirst()
+      fail(
+        late.call,
+        Failure(
+          .resourceExhausted, .quotaExceeded,
+          "more lists are asked of this node than it can answer: ask for fewer at once, or ask "
+            + "another node", retryAfter: .seconds(1)))
+    }
+    if !reads.lists.isEmpty { effects.append(.yield) }
+  }
+
+  /// Returns and forgets the kind of the list that ran last.
+  package mutating func popList() -> QueryKind? { reads.lastList.take() }
+
+  private mutating func begin(_ pending: PendingQuery) {
+    output.onProgress?()
+    continueQuery(machine.begin(pending.query), of: pending.call, at: applied)
   }
 
   /// Continues a query that was begun at `place`. More entries may be applied while the store is

@@ -52,6 +52,16 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// Body: the id to continue from (big-endian), or empty. Answers a `RetainCommand` that deletes
   /// expired records; the answer is empty if there are none and the scan has reached the end.
   case retention
+
+  /// Whether it may look at thousands of records in memory.
+  package var isList: Bool {
+    switch self {
+    case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
+      .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings:
+      true
+    default: false
+    }
+  }
 }
 
 /// A read that a query needs.
