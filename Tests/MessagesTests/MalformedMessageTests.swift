@@ -128,7 +128,7 @@ import Units
     var manyMessages = WireWriter()
     for _ in 0..<2_000_000 { manyMessages.blob(1, []) }
     let failure = try #require(decodingFailure(EnqueueBatchRequest.self, manyMessages.bytes))
-    #expect(failure.message.contains("more messages than are taken at once"))
+    #expect(failure.message.contains("too many small messages"))
     // The largest batch that is allowed is accepted.
     var batch = WireWriter()
     for _ in 0..<10_000 { batch.blob(1, [0x0A, 0x01, 0x61]) }
