@@ -105,6 +105,8 @@ struct Rules {
   private static func imports(_ file: Tree.File, _ table: ImportTable) -> [String] {
     // Its imports are those of the scripts in its strings.
     guard !file.path.hasSuffix("Console/Generated/AssetFiles.swift") else { return [] }
+    // It belongs to no target, and is the only file that may import XCTest.
+    guard file.path != "Tests/XCTMain.swift" else { return [] }
     var found: [String] = []
     for (offset, line) in file.lines.enumerated() {
       guard line.range(of: "import ") != nil, let module = importedModule(line) else { continue }
