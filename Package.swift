@@ -214,13 +214,19 @@ let package = Package(
 
     program("failover", ["FaultLab", "Units", arguments]),
 
-    // Tests: one target for each module, and others for whole programs. They share `TestKit`.
+    // Tests: one target for each module, and others for whole programs. They share three kits of
+    // fixtures, so that a test builds no more than it uses.
+    .target(name: "TestKit", dependencies: ["Units"], path: "Tests/TestKit", swiftSettings: strict),
     .target(
-      name: "TestKit",
-      dependencies: [
-        "Services", "Node", "Client", "GRPC", "Certificates", "Messages", "Units", logging,
-      ] + nio,
-      path: "Tests/TestKit", swiftSettings: strict),
+      name: "NetworkTestKit",
+      dependencies: ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units", logging]
+        + nio,
+      path: "Tests/NetworkTestKit", swiftSettings: strict),
+    .target(
+      name: "NodeTestKit",
+      dependencies: ["TestKit", "NetworkTestKit", "Services", "Node", "GRPC", "Units", logging]
+        + nio,
+      path: "Tests/NodeTestKit", swiftSettings: strict),
     tests("UnitsTests", ["Units"]),
     tests("MessagesTests", ["Messages", "Units"], exclude: ["Fixtures"]),
     tests(
@@ -256,7 +262,7 @@ let package = Package(
     tests(
       "GRPCTests",
       [
-        "TestKit", "GRPC", "Certificates", "HTTP2", "Units",
+        "TestKit", "NetworkTestKit", "GRPC", "Certificates", "HTTP2", "Units",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio + tls),
     .executableTarget(
@@ -282,6 +288,7 @@ let package = Package(
       [
         "TestKit", "Node", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC",
         "Certificates", "Telemetry", "Messages", "Units", logging, metrics,
+        "NetworkTestKit", "NodeTestKit",
         .product(name: "NIOEmbedded", package: "swift-nio"),
       ] + nio),
     tests(
@@ -289,24 +296,31 @@ let package = Package(
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
         "StateMachine", "Cron", "Telemetry", "Units", logging, metrics,
+        "NetworkTestKit", "NodeTestKit",
       ] + nio),
     tests(
       "RecoveryTests",
       [
         "TestKit", "Recovery", "Services", "Node", "Replica", "Raft", "StateMachine", "Journal",
         "Storage", "Client", "GRPC", "Messages", "Units", logging,
+        "NetworkTestKit", "NodeTestKit",
       ] + nio),
-    tests("ClientTests", ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio),
+    tests(
+      "ClientTests",
+      ["NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio
+    ),
     tests(
       "GatewayTests",
-      ["TestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + http
-        + nio),
+      [
+        "TestKit", "NetworkTestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages",
+        "Units", logging,
+      ] + http + nio),
     tests("ConsoleTests", ["Console", "Messages", "Units"]),
     tests(
       "WorkerTests",
       [
         "TestKit", "Worker", "Sandbox", "SandboxHost", "Client", "GRPC", "Messages", "Units",
-        "Telemetry", logging,
+        "Telemetry", "NetworkTestKit", logging,
       ] + nio),
     tests(
       "ControlTests",
@@ -318,6 +332,50 @@ let package = Package(
     tests("TidyTests", []),
     tests(
       "ProcessTests",
-      ["TestKit", "Client", "GRPC", "Certificates", "Messages", "Checkers", "Units"] + nio),
+      [
+        "TestKit", "NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Checkers",
+        "Units",
+      ] + nio),
   ]
 )
+
+// MARK: Smaller builds
+
+/// What a test target runs without importing it.
+let startedBy = ["ProcessTests": ["clusterd", "clusterctl", "failover", "CSlowDisk"]]
+
+/// Programs that no test runs.
+let handTools: Set = ["grpc-cost", "log-start", "record-log", "flips"]
+
+/// Removes the targets, products and packages that `roots` do not need.
+@MainActor func keepOnly(_ roots: [String]) {
+  var targets: Set<String> = []
+  var packages: Set<String> = []
+  var pending = roots
+  while let name = pending.popLast() {
+    guard targets.insert(name).inserted else { continue }
+    pending += startedBy[name] ?? []
+    for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
+      switch dependency {
+      case .byNameItem(let name, _), .targetItem(let name, _): pending.append(name)
+      case .productItem(_, let package, _, _): packages.insert(package ?? "")
+      @unknown default: break
+      }
+    }
+  }
+  package.targets.removeAll { !targets.contains($0.name) }
+  package.products.removeAll {
+    !targets.isSuperset(of: ($0 as? Product.Library)?.targets ?? [$0.name])
+  }
+  package.dependencies.removeAll { dependency in
+    guard case .sourceControl(_, let url, _) = dependency.kind else { return false }
+    return !packages.contains { url.hasSuffix("/\($0)") || url.hasSuffix("/\($0).git") }
+  }
+}
+
+// `tools/build` sets these variables, for --only and --lean.
+if let target = Context.environment["CARILLON_ONLY_TARGET"] {
+  keepOnly([target])
+} else if Context.environment["CARILLON_LEAN"] != nil {
+  package.targets.removeAll { handTools.contains($0.name) }
+}

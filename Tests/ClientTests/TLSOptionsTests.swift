@@ -2,7 +2,7 @@ import Certificates
 import GRPC
 import NIOCore
 import NIOPosix
-import TestKit
+import NetworkTestKit
 import Testing
 import Units
 

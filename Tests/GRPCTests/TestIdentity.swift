@@ -2,6 +2,7 @@ import Certificates
 import Foundation
 import NIOCore
 import NIOSSL
+import NetworkTestKit
 import TestKit
 import Units
 

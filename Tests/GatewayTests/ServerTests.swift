@@ -6,6 +6,7 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import Synchronization
 import TestKit
 import Testing

@@ -2,6 +2,7 @@ import Certificates
 import GRPC
 import Messages
 import NIOCore
+import NetworkTestKit
 import Replica
 import StateMachine
 import TestKit

@@ -1,5 +1,6 @@
 import Certificates
 import Foundation
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

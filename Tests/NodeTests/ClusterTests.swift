@@ -3,7 +3,9 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import Node
+import NodeTestKit
 import Replica
 import StateMachine
 import TestKit

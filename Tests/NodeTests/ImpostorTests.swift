@@ -3,9 +3,9 @@ import GRPC
 import Logging
 import Messages
 import NIOCore
+import NetworkTestKit
 import Raft
 import Replica
-import TestKit
 import Testing
 import Units
 

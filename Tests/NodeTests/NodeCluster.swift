@@ -3,6 +3,7 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import NodeTestKit
 import Replica
 import StateMachine
 import Storage

@@ -3,6 +3,7 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import Raft
 import Replica
 import StateMachine

@@ -2,6 +2,8 @@ import Certificates
 import Foundation
 import GRPC
 import NIOCore
+import NetworkTestKit
+import NodeTestKit
 import TestKit
 import Testing
 import Units

@@ -4,6 +4,7 @@ import Journal
 import Logging
 import NIOCore
 import NIOPosix
+import NodeTestKit
 import Raft
 import Replica
 import StateMachine

@@ -2,7 +2,9 @@ import GRPC
 import Logging
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import Node
+import NodeTestKit
 import Replica
 import Synchronization
 import TestKit

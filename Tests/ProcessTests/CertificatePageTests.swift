@@ -5,6 +5,7 @@ import GRPC
 import Messages
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

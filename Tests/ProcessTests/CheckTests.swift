@@ -1,6 +1,7 @@
 import Foundation
 import GRPC
 import Glibc
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

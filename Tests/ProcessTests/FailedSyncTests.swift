@@ -1,5 +1,6 @@
 import Foundation
 import Glibc
+import NetworkTestKit
 import TestKit
 import Testing
 

@@ -4,6 +4,7 @@ import GRPC
 import Glibc
 import Messages
 import NIOPosix
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

@@ -1,5 +1,6 @@
 import Foundation
 import GRPC
+import NetworkTestKit
 import TestKit
 import Testing
 

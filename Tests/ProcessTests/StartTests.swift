@@ -4,6 +4,7 @@ import GRPC
 import Glibc
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

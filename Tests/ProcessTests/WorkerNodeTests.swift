@@ -3,6 +3,7 @@ import Foundation
 import GRPC
 import Glibc
 import Messages
+import NetworkTestKit
 import TestKit
 import Testing
 import Units

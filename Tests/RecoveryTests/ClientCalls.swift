@@ -1,6 +1,6 @@
 import Client
 import Messages
-import TestKit
+import NetworkTestKit
 import Testing
 import Units
 

@@ -4,9 +4,9 @@ import GRPC
 import Messages
 import NIOPosix
 import Node
+import NodeTestKit
 import Recovery
 import Replica
-import TestKit
 import Testing
 import Units
 

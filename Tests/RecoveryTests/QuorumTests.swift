@@ -2,7 +2,9 @@ import Client
 import GRPC
 import Glibc
 import Messages
+import NetworkTestKit
 import Node
+import NodeTestKit
 import Recovery
 import TestKit
 import Testing

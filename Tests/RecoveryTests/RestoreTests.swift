@@ -3,7 +3,9 @@ import GRPC
 import Journal
 import Messages
 import NIOCore
+import NetworkTestKit
 import Node
+import NodeTestKit
 import Recovery
 import Storage
 import TestKit

@@ -1,5 +1,6 @@
 import Messages
 import Node
+import NodeTestKit
 import Testing
 import Units
 

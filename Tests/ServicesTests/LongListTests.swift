@@ -1,7 +1,7 @@
 import GRPC
 import Messages
 import Node
-import TestKit
+import NodeTestKit
 import Testing
 import Units
 

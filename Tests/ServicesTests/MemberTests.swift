@@ -1,6 +1,8 @@
 import GRPC
 import Messages
+import NetworkTestKit
 import Node
+import NodeTestKit
 import Replica
 import TestKit
 import Testing

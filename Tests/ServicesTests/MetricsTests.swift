@@ -2,6 +2,8 @@ import CoreMetrics
 import Foundation
 import GRPC
 import Messages
+import NetworkTestKit
+import NodeTestKit
 import Telemetry
 import TestKit
 import Testing

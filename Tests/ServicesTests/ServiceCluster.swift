@@ -3,6 +3,7 @@ import Messages
 import NIOCore
 import NIOPosix
 import Node
+import NodeTestKit
 import Raft
 import Replica
 import Synchronization

@@ -1,4 +1,5 @@
 import Node
+import NodeTestKit
 import TestKit
 import Testing
 import Units

@@ -2,7 +2,9 @@ import Certificates
 import Foundation
 import GRPC
 import Messages
+import NetworkTestKit
 import Node
+import NodeTestKit
 import TestKit
 import Testing
 import Units

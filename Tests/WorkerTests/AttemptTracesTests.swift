@@ -1,8 +1,8 @@
 import Logging
 import Messages
+import NetworkTestKit
 import Sandbox
 import Telemetry
-import TestKit
 import Testing
 import Units
 

@@ -85,6 +85,8 @@ extension FailpointTrigger {
 
 /// How many cases a run has.
 enum FailpointExtent: String, Sendable {
+  /// A few cases, each with another `FailpointTrigger`. Each kind of action occurs.
+  case sample
   /// Every point is reached. Each kind of action occurs, and each `FailpointTrigger` has a case at
   /// least.
   case drawn = ""
@@ -129,8 +131,11 @@ enum FailpointPlan {
   /// At these points the process reports an error and goes on: it takes the snapshot again.
   static let survivable: Set<String> = ["state.checkpoint.listed"]
 
-  /// The number of further points with a case in the short run, beside one for each trigger.
+  /// The number of further points with a case in a drawn run, beside one for each trigger.
   private static let more = 16
+
+  /// The number of cases in a sample.
+  private static let sampleSize = 8
 
   /// Whether the point is hit often enough to wait for a later hit.
   private static func isHitAgain(_ point: String) -> Bool {
@@ -165,13 +170,14 @@ enum FailpointPlan {
       }
       return shuffled(cases, &random)
     case .each: cases = points.map { drawn($0, .kill, &random) }
-    case .drawn:
+    case .drawn, .sample:
       var seen: Set<FailpointTrigger> = []
       let firsts = points.filter { point in
         triggers[point].map { seen.insert($0).inserted } ?? false
       }
       let others = points.filter { !firsts.contains($0) }
-      for (number, point) in (firsts + others.prefix(more)).enumerated() {
+      let chosen = (firsts + others.prefix(more)).prefix(extent == .sample ? sampleSize : .max)
+      for (number, point) in chosen.enumerated() {
         let actions: [FailpointCase.Action] = [.kill, .error, .kill, .stall]
         cases.append(drawn(point, actions[number % actions.count], &random))
       }

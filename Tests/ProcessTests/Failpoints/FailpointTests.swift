@@ -2,6 +2,7 @@ import Checkers
 import Foundation
 import Glibc
 import Messages
+import NetworkTestKit
 import Synchronization
 import TestKit
 import Testing
@@ -12,7 +13,7 @@ import Units
 ///
 /// `tools/failpoints` kills at each point (`CARILLON_FAILPOINTS=each`), or takes every action at
 /// each (`all`). Without it a run reaches every point and takes actions at points that
-/// `CARILLON_SEED` selects.
+/// `CARILLON_SEED` selects. A `sample` has fewer of those, and need not reach the other points.
 extension ProcessTests {
   @Suite struct FailpointTests {
     static let environment = ProcessInfo.processInfo.environment
@@ -28,7 +29,7 @@ extension ProcessTests {
       #expect(unknown.isEmpty, "in no plan: \(unknown.joined(separator: " "))")
       let only = FailpointTests.only
       let planned = points.filter { FailpointPlan.triggers[$0] != nil && $0.hasPrefix(only) }
-      let extent = try #require(FailpointTests.extent, "CARILLON_FAILPOINTS is each or all")
+      let extent = try #require(FailpointTests.extent, "CARILLON_FAILPOINTS: sample, each or all")
       var random = SeededGenerator(seed: FailpointTests.seed)
       let cases = FailpointPlan.cases(of: planned, extent, &random)
       // Both mostly wait, so two clusters run at a time.
@@ -36,7 +37,7 @@ extension ProcessTests {
       let loaded = try await FailpointCampaign(cases.filter { $0.isUnderLoad }).runUnderLoad()
       var coverage = try await founded
       coverage.add(loaded)
-      let wanted = only.isEmpty ? points : planned
+      let wanted = extent == .sample ? cases.map(\.point) : only.isEmpty ? points : planned
       print(
         "failpoints, seed \(FailpointTests.seed): \(cases.count) cases in "
           + "\((ContinuousClock.now - began).inMilliseconds / 1_000) s, "

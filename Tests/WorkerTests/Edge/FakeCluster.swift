@@ -5,6 +5,7 @@ import Logging
 import Messages
 import NIOCore
 import NIOPosix
+import NetworkTestKit
 import TestKit
 import Units
 

@@ -6,15 +6,18 @@ import Synchronization
 
 /// Ports without a listener, below the range that the system gives to clients.
 package enum Ports {
-  private static let next = Mutex<Int>(
-    20_000 + Int(ProcessInfo.processInfo.processIdentifier % 900) * 10)
+  /// Each lane of `tools/test` has its own range, because the port of a node that is down looks free.
+  private static let first =
+    ProcessInfo.processInfo.environment["CARILLON_TEST_LANE"] == "2" ? 26_000 : 20_000
+  private static let size = 6_000
+  private static let next = Mutex<Int>(Int(ProcessInfo.processInfo.processIdentifier % 600) * 10)
 
   package static func free(_ count: Int) async throws -> [Address] {
     var found: [Address] = []
     while found.count < count {
-      let port = next.withLock { port in
-        port = port >= 32_000 ? 20_000 : port + 1
-        return port
+      let port = next.withLock { offset in
+        offset = (offset + 1) % size
+        return first + offset
       }
       let bootstrap = ServerBootstrap(group: MultiThreadedEventLoopGroup.singleton)
         .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)

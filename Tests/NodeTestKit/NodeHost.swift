@@ -2,8 +2,10 @@ package import GRPC
 package import Logging
 import NIOCore
 package import NIOPosix
+import NetworkTestKit
 package import Node
 import Services
+package import TestKit
 import Units
 
 /// Runs nodes with real disks and sockets in this process. Their data is in one temporary directory.

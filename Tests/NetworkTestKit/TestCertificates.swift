@@ -1,5 +1,6 @@
 package import Certificates
 import Foundation
+import TestKit
 import Units
 
 /// Certificates of one cluster, with an authority of its own. They are deleted with this value.
