@@ -15,7 +15,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[3]
 BIN = Path(os.environ.get("CARILLON_BIN", ROOT / ".build/debug"))
-PORT = int(os.environ.get("CARILLON_INTEROP_PORT", 7641))
+PORT = int(os.environ.get("CARILLON_INTEROP_PORT", 7651))
 TALKER = b"""#!/bin/sh
 for line in $(seq 1 "$(cat)"); do echo "line $line"; sleep 0.02; done
 echo '{"said":"all"}' >&3

@@ -1,0 +1,114 @@
+# shellcheck shell=bash
+# Runs the steps in $selected, alone or side by side, and reports their times and results.
+
+# is_among WORD WORDS...
+is_among() {
+  local word
+  for word in "${@:2}"; do [ "$word" != "$1" ] || return 0; done
+  return 1
+}
+
+is_selected() { is_among "$1" "${selected[@]:?}"; }
+
+# begin_run DIR: the logs and the table of times go to DIR.
+begin_run() {
+  logs=$1 work=$(mktemp -d) started=$SECONDS
+  mkdir -p "$logs"
+  touch "$work/times" "$work/unsteady"
+  trap end_run EXIT
+  trap 'exit 130' INT
+  trap 'exit 143' TERM
+}
+
+# Interrupts what still runs, as Ctrl-C would, and lets it stop its nodes.
+end_run() {
+  local group
+  trap '' INT TERM
+  for group in $(jobs -p); do kill -INT -- "-$group" 2>/dev/null || true; done
+  wait
+  rm -rf "$work"
+}
+
+# in_background COMMAND...: in a process group of its own, whose id is $!. With setsid the kernel would give
+# even an idle command an equal share of the processors (autogroup).
+in_background() {
+  set -m
+  "$@" </dev/null &
+  set +m
+}
+
+# run_step NAME [held]: runs the function step_NAME. With `held`, its output is printed when it has ended.
+run_step() {
+  local name=$1 began=$SECONDS status passed failed
+  local counts=$work/$1.counts output=$work/$1.output log=$logs/$1.log
+  local command=("step_${name//-/_}")
+  [[ $name != kit-* ]] || command=(step_kit "${name#kit-}")
+  : >"$counts"
+  printf '\n== %s%s\n' "$name" "${2:+ begins}"
+  # Not behind `||`, which would switch errexit off inside the step.
+  set +e
+  (set -e; "${command[@]}") 2>&1 | if [ $# -gt 1 ]; then cat >"$log"; else tee "$log"; fi
+  status=${PIPESTATUS[0]}
+  set -e
+  [ "$status" -eq 0 ] || { count 0 1; echo "$status" >>"$work/status"; }
+  read -r passed failed < <(total "$counts")
+  {
+    flock 9
+    [ $# -eq 1 ] || { printf '\n== %s\n' "$name"; cat "$log"; }
+    printf -- '-- %s took %d s\n' "$name" $((SECONDS - began))
+    echo "$name $((began - started)) $((SECONDS - began)) $passed $failed" >&9
+  } 9>>"$work/times"
+}
+
+# run_lane NUMBER STEPS [held]
+run_lane() {
+  local name
+  export CARILLON_TEST_LANE=$1
+  for name in $2; do run_step "$name" "${@:3}"; done
+}
+
+# side_by_side LANE [LANE]: each lane is a list of steps, which run one after the other if they are selected.
+side_by_side() {
+  local lane name chosen lanes=() groups=() held=() number
+  for lane; do
+    chosen=''
+    for name in $lane; do ! is_selected "$name" || chosen+=" $name"; done
+    [ -z "$chosen" ] || lanes+=("$chosen")
+  done
+  [ ${#lanes[@]} -le 1 ] || held=(held)
+  for number in "${!lanes[@]}"; do
+    in_background run_lane $((number + 1)) "${lanes[number]}" "${held[@]}"
+    groups+=($!)
+  done
+  for number in "${!groups[@]}"; do
+    wait "${groups[number]}" && continue
+    echo "tools/test: the lane of${lanes[number]} broke off with status $?" >&2
+    counts=$work/lanes.counts count 0 1
+  done
+}
+
+# alone STEP...: one after the other, with no other step beside them.
+alone() { side_by_side "$*"; }
+
+# Ends the run if a step has failed, because later steps need what the earlier ones make.
+stop_on_failure() {
+  local status
+  [ -e "$work/status" ] || return 0
+  status=$(head -n 1 "$work/status")
+  # A wrong target is a mistake in the command line, and no test result.
+  [ "$status" -ne 64 ] || exit 64
+  finish $((status == 69 ? 69 : 1))
+}
+
+# finish [STATUS]: prints the table of steps and the last line, and exits with STATUS (1) if a test failed.
+finish() {
+  local passed failed
+  echo
+  { echo 'step start seconds passed failed'; sort -s -n -k 2,2 "$work/times"; } |
+    awk '{ printf "%-14s %6s %8s %7s %7s\n", $1, $2, $3, $4, $5 }' | tee "$logs/times.txt"
+  sed 's/^/passed only when run once more: /' "$work/unsteady"
+  read -r passed failed < <(total "$work"/*.counts)
+  printf '\n%d passed, %d failed in %d s\n' "$passed" "$failed" $((SECONDS - started))
+  [ "$failed" -eq 0 ] || exit "${1:-1}"
+  exit 0
+}

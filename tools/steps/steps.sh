@@ -1,0 +1,177 @@
+# shellcheck shell=bash disable=SC2154 # tools/test sets the options
+# What each step of tools/test does. With full=yes a step runs all its cases.
+
+bin=.build/debug
+mapfile -t kits < <(tools/kits)
+
+steps=()
+declare -A subjects=() additions=()
+# describe NAME SUBJECT [WHAT --full ADDS]
+describe() { steps+=("$1") subjects[$1]=$2 additions[$1]=${3:-}; }
+
+list_steps() {
+  local name
+  for name in "${steps[@]}"; do
+    printf '%-13s %s\n' "$name" "${subjects[$name]}"
+    [ -z "${additions[$name]}" ] || printf '%-13s   --full: %s\n' '' "${additions[$name]}"
+  done
+}
+
+is_root() { [ "$(id -u)" -eq 0 ]; }
+
+# What the compiler reads is installed before the build, and all else during it.
+step_libraries() { if [ "$quick" = yes ]; then tools/setup; else tools/setup --package; fi; }
+
+describe setup "Debian packages, .venv, and a bare Debian root for the package"
+step_setup() {
+  if [ "$quick" = yes ]; then tools/setup --unit-tests; else tools/setup --tests; fi
+  if is_selected package && is_root; then
+    Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
+      echo "the step 'package' tries that again"
+  fi
+}
+
+describe check "format, generated code, scripts, types of Python"
+step_check() { tools/check --no-build; }
+
+describe build "the debug build, without warnings or unlisted imports" "the programs that no test runs"
+step_build() {
+  local flags=(--tests --lean)
+  [ "$full" = no ] || flags=(--tests)
+  [ -z "$only" ] || flags=(--only "$only")
+  # Without the lines of progress, which would bury a message, and the notice that every --only gets.
+  tools/build "${flags[@]}" 2>&1 >/dev/null | sed -uE '/^\[[0-9]+\/[0-9]+\] /d; /^warning: --multiroot-data-file /d'
+}
+
+io_targets='^(NodeTests|WorkerTests|ServicesTests|ClientTests|GatewayTests|GRPCTests|TelemetryTests)\.'
+
+describe unit "unit tests that only compute, and the Raft core with a simulated network"
+step_unit() { tests swift_test --skip "^ProcessTests\.|$io_targets"; }
+
+describe unit-io "unit tests that wait for timers, sockets and processes"
+step_unit_io() {
+  # Six at a time: each test has clusters of its own, which would starve each other.
+  SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 timed --filter "$io_targets" --skip '\.YieldTests'
+}
+
+describe latency "unit tests that count microseconds"
+step_latency() { timed --filter '\.YieldTests'; }
+
+step_filter() { tests swift_test --filter "$filter"; }
+
+# The tests of --only, in the groups that they have in a whole run.
+step_target() {
+  if [ -n "$filter" ]; then
+    step_filter
+  elif [[ $only. =~ $io_targets ]]; then
+    step_unit_io
+    [ "$only" != NodeTests ] || step_latency
+  else
+    tests swift_test
+  fi
+}
+
+# Suites of ProcessTests that put no load on their nodes. A suite that is not named runs in `processes`.
+light_suites='^ProcessTests\..*\b(Start|Check|Service|ServedMethods|Doctor|Operator|Operations|OtherUser'
+light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|MembershipPage)Tests/'
+
+describe processes "real nodes under load: kill -9, SIGTERM, changes of members, full disks, flipped bytes"
+step_processes() {
+  timed --filter '^ProcessTests\.' --skip "$light_suites" --skip '\b(Failpoint|PowerCut)Tests/'
+}
+
+describe commands "real nodes without load: starts, refusals, and the commands of the manual"
+step_commands() { timed --filter "$light_suites"; }
+
+describe failpoints "faults at 8 failpoints that the commit selects, or CARILLON_SEED" \
+  "31 failpoints, and each of the others is reached"
+step_failpoints() {
+  local commit
+  if [ "$full" = no ]; then
+    commit=$(git rev-parse HEAD 2>/dev/null) || commit=1
+    export CARILLON_FAILPOINTS=sample CARILLON_SEED=${CARILLON_SEED:-$((16#${commit:0:7}))}
+  fi
+  timed --filter '\bFailpointTests/'
+}
+
+describe power-cuts "as root: file systems shut down under load, and at 2 failpoints" "6 failpoints"
+step_power_cuts() {
+  local points=2
+  [ "$full" = no ] || points=6
+  tests tools/powercut --no-build --seed 1 --points $points
+}
+
+describe python "a stock Python gRPC client through every node"
+step_python() { tests Tests/InteropTests/run --bin $bin; }
+
+describe rest "the REST API of real nodes, and schemathesis against its OpenAPI document"
+step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
+
+describe handlers "handlers in TypeScript, JavaScript and Python on real nodes"
+step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
+
+describe console "each page and action in Chromium, with screenshots in .build/screenshots"
+step_console() { tests Tests/InteropTests/console/run --bin $bin; }
+
+describe alarms "a real Prometheus, and a real fault for each rule"
+step_alarms() { tests Tests/InteropTests/monitoring/run --bin $bin; }
+
+describe package "as root: the package's contents, and one machine under systemd" \
+  "upgrades, three machines, the container, tools/build"
+step_package() {
+  local cases=(test_contents test_service.OneMachine)
+  is_root || { echo "the package is not tested: that needs root"; return; }
+  [ "$full" = no ] || cases=()
+  tests Tests/PackageTests/run --bin $bin "${cases[@]}"
+}
+
+has_namespaces() { is_root && unshare --net ip link set lo up 2>/dev/null; }
+
+# own_network COMMAND...: in a network namespace if possible, because all kits use the same ports.
+own_network() {
+  if has_namespaces; then unshare --net sh -c 'ip link set lo up && exec "$@"' sh "$@"; else "$@"; fi
+}
+
+for kit in "${kits[@]}"; do
+  describe "kit-${kit##*/}" "an earlier release: its data, clients and commands, and its kit's upgrade"
+done
+step_kit() {
+  local kit=../shared/released/$1
+  tests own_network env CORRECTED=Tests/ReleaseTests/corrected "$kit/check" $bin
+  tests own_network "$kit/rolling" $bin
+}
+
+describe upgrade "tools/rolling from the newest release: node by node under every write" "from every release"
+step_upgrade() {
+  local kit from=("${kits[@]}")
+  [ ${#kits[@]} -gt 0 ] || { echo "earlier releases are not tested: no kit in ../shared/released"; return; }
+  [ "$full" = yes ] || from=("${kits[-1]}")
+  for kit in "${from[@]}"; do
+    echo "from ${kit##*/}"
+    tests own_network tools/rolling "$kit/bin" $bin
+  done
+}
+
+describe failover "what clients see if the leader is killed, or all nodes" \
+  "altered bytes, SIGTERM of all nodes, a failed sync"
+step_failover() {
+  local scenarios=(leader-kill-mixed all-down)
+  [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync)
+  CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
+}
+
+describe simulator "500 seeds of simulated clusters; equal traces in release and debug for 6" "2,000 and 24"
+step_simulator() {
+  local seeds=0..499 compared=0..5
+  [ "$full" = no ] || seeds=0..1999 compared=0..23
+  tests tools/simulate --seeds $seeds
+  tests tools/simulate --determinism --seeds $compared
+  # With freed memory overwritten, a use of it crashes at once and not by chance.
+  tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 $bin/simulate --seeds 1..3
+}
+
+describe neighbours "nothing" "one client beside the large requests of others, on a release build"
+step_neighbours() {
+  [ "$full" = yes ] || { echo "left out: only --full and --step neighbours run it"; return; }
+  tests tools/soak neighbours --short
+}
