@@ -24,8 +24,8 @@ run_schedule() {
     simulator_build=$!
   fi
 
-  alone target filter unit unit-io
-  side_by_side processes 'commands handlers'
+  alone target filter unit unit-io load
+  side_by_side 'processes handlers' commands
   alone failpoints power-cuts
   side_by_side console 'python rest package'
   alone alarms

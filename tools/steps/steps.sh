@@ -71,13 +71,18 @@ step_target() {
   fi
 }
 
-# Suites of ProcessTests that put no load on their nodes. A suite that is not named runs in `processes`.
+# Suites of ProcessTests that need a rate or a latency of their nodes, and those that put no load on them.
+# A suite that is not named runs in `processes`.
+loaded_suites='^ProcessTests\..*\b(Leader|Member|FullDisk|WrongReport)Tests/'
 light_suites='^ProcessTests\..*\b(Start|Check|Service|ServedMethods|Doctor|Operator|Operations|OtherUser'
 light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|MembershipPage)Tests/'
 
-describe processes "real nodes under load: kill -9, SIGTERM, changes of members, full disks, flipped bytes"
+describe load "real nodes under steady load: kill -9, SIGTERM, changes of members, full disks"
+step_load() { timed --filter "$loaded_suites"; }
+
+describe processes "real nodes with damaged bytes, renewed certificates, workers and operations"
 step_processes() {
-  timed --filter '^ProcessTests\.' --skip "$light_suites" --skip '\b(Failpoint|PowerCut)Tests/'
+  timed --filter '^ProcessTests\.' --skip "$loaded_suites|$light_suites" --skip '\b(Failpoint|PowerCut)Tests/'
 }
 
 describe commands "real nodes without load: starts, refusals, and the commands of the manual"
