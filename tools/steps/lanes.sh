@@ -20,11 +20,17 @@ begin_run() {
   trap 'exit 143' TERM
 }
 
-# Interrupts what still runs, as Ctrl-C would, and lets it stop its nodes.
+# Interrupts what still runs, as Ctrl-C would, and lets it stop its nodes. SIGTERM follows, because a run that
+# was started in the background ignores SIGINT.
 end_run() {
-  local group
+  local group groups last=$((SECONDS + 10))
   trap '' INT TERM
-  for group in $(jobs -p); do kill -INT -- "-$group" 2>/dev/null || true; done
+  groups=$(jobs -pr)
+  for group in $groups; do kill -INT -- "-$group" 2>/dev/null || true; done
+  for group in $groups; do
+    while [ $SECONDS -lt $last ] && kill -0 -- "-$group" 2>/dev/null; do sleep 0.1; done
+    kill -TERM -- "-$group" 2>/dev/null || true
+  done
   wait
   rm -rf "$work"
 }
