@@ -13,20 +13,24 @@ struct Leader {
   private var random = SeededGenerator(seed: 1)
   private var keys = 0
   /// Requests that were accepted or refused against the script's expectation.
-  private(set) var unexpected: [String] = []
+  var unexpected: [String] = []
+  /// Who sends the requests.
+  var principal = "ann"
 
   var machine: StateMachine { recording.machine }
+  /// Whether the frozen code of versions 1 and 2 applies the commands.
+  var isVersion2: Bool { machine.version <= 2 }
 
   // MARK: Entries
 
   @discardableResult
   mutating func apply(
-    _ commands: [Command], after span: Timeout = .milliseconds(1)
+    _ commands: [Command], after span: Timeout = .milliseconds(1), takesSmallStep: Bool = false
   ) -> [CommandOutcome] {
     clock = clock + span
     var batch = CommandBatch()
     for command in commands { batch.append(command) }
-    batch.stamp(time: clock, seed: random.next())
+    batch.stamp(time: clock, seed: random.next(), takesSmallStep: takesSmallStep)
     recording.apply(index: machine.index.next(), term: term, batch: batch.bytes)
     storeChanges()
     return recording.output.outcomes
@@ -74,7 +78,9 @@ struct Leader {
   mutating func send(
     _ kind: CommandKind, bytes: Bytes, session: RecordID = .none
   ) -> CommandOutcome {
-    let command = Leader.command(kind, bytes, session: session, key: nextKey())
+    var command = Leader.command(
+      kind, bytes, principal: principal, session: session, key: nextKey())
+    if machine.access.isOn { command.header.origin = "10.0.0.9" }
     let outcome = apply([command])[0]
     if keys % 4 == 0 { apply([command]) }
     return outcome
@@ -86,17 +92,26 @@ struct Leader {
     _ kind: CommandKind, _ message: some WireMessage, session: RecordID = .none,
     file: String = #fileID, line: UInt = #line
   ) -> Bytes {
+    if !reachesLog(message) { unexpected.append("\(file):\(line): \(kind) cannot reach the log") }
     let outcome = send(kind, message, session: session)
     if case .success(let answer) = outcome { return answer }
     unexpected.append("\(file):\(line): \(kind) was not accepted: \(OutcomeRecord.text(outcome))")
     return []
   }
 
-  /// Sends a request that must be refused.
+  /// From machine version 3 on, `Services` refuses unsupported fields before the log. Recording such
+  /// a request would keep a later version from supporting the field.
+  private func reachesLog<Message: WireMessage>(_ message: Message) -> Bool {
+    isVersion2
+      || Message.rules.unsupportedFields(in: message.encoded(), at: machine.version).isEmpty
+  }
+
+  /// Sends a request that must be refused, unless that happens before the log.
   mutating func expectRefused(
     _ kind: CommandKind, _ message: some WireMessage, session: RecordID = .none,
     file: String = #fileID, line: UInt = #line
   ) {
+    guard reachesLog(message) else { return }
     expectRefused(kind, bytes: message.encoded(), session: session, file: file, line: line)
   }
 
@@ -105,7 +120,7 @@ struct Leader {
     line: UInt = #line
   ) {
     let outcome = send(kind, bytes: bytes, session: session)
-    if case .failure = outcome { return }
+    if outcome.isRefusal { return }
     unexpected.append("\(file):\(line): \(kind) was not refused: \(OutcomeRecord.text(outcome))")
   }
 
@@ -121,7 +136,14 @@ struct Leader {
   mutating func tick(after span: Timeout) { propose(.tick, [], after: span) }
 
   mutating func raiseVersion(to version: UInt32) {
-    propose(.raiseVersion, RaiseVersionCommand(version).encoded())
+    apply([Leader.raise(to: version)])
+  }
+
+  /// From machine version 3 on, the state keeps the release that raised the version.
+  static func raise(to version: UInt32) -> Command {
+    Command(
+      CommandHeader(.raiseVersion, principal: version > 2 ? "0.2.0" : ""),
+      body: RaiseVersionCommand(version).encoded())
   }
 
   /// Grants the ready work to all sessions.
@@ -229,7 +251,11 @@ struct Leader {
 
   /// The answer to a query, as a leader reads it before it proposes; nil if the query is refused.
   func query(_ kind: QueryKind, _ body: Bytes) -> Bytes? {
-    var step = machine.begin(Query(kind, body))
+    answer(machine.begin(Query(kind, body)))
+  }
+
+  func answer(_ first: QueryStep) -> Bytes? {
+    var step = first
     while true {
       switch step {
       case .answer(let bytes): return bytes

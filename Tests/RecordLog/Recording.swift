@@ -7,38 +7,30 @@ struct Recording {
   private(set) var machine = StateMachine()
   private(set) var log = ReleasedLog()
   private(set) var output = ApplyOutput(wantsAnswers: true)
-  /// The kinds of commands and their outcomes, for `Coverage`.
   private(set) var coverage = Coverage()
 
   /// - Parameter batch: nil for an entry without commands.
   mutating func apply(index: LogIndex, term: Term, batch: Bytes?) {
     output.removeAll()
+    let operations = machine.operations.running
     if let batch {
       machine.apply(index: index, term: term, batch: batch, into: &output)
       precondition(output.unknown == nil, "entry \(index) is beyond this build")
     } else {
       machine.advance(index: index, term: term)
     }
-    let kinds = batch.map { Recording.kinds($0) } ?? []
-    coverage.add(kinds, output.outcomes, version: machine.version)
+    let kinds = ReleasedLog.kinds(in: batch)
+    coverage.add(kinds, output.outcomes, operations: operations, machine)
     log.entries.append(
       ReleasedLog.Entry(
         index: index, term: term, commands: Recording.text(kinds), batch: batch,
-        digest: machine.digest, outcomes: OutcomeRecord.hash(output.outcomes)))
-  }
-
-  private static func kinds(_ batch: Bytes) -> [String] {
-    var kinds: [String] = []
-    guard var reader = CommandBatchReader(batch) else { return [] }
-    while let item = reader.next() {
-      kinds.append(CommandKind(rawValue: item.kind).map { "\($0)" } ?? "kind \(item.kind)")
-    }
-    return kinds
+        digest: machine.digest,
+        outcomes: OutcomeRecord.hash(output.outcomes, of: kinds, at: machine.version)))
   }
 
   /// `createJob, enqueue ×3`
-  private static func text(_ kinds: [String]) -> String {
-    var groups: [(kind: String, count: Int)] = []
+  private static func text(_ kinds: [CommandKind]) -> String {
+    var groups: [(kind: CommandKind, count: Int)] = []
     for kind in kinds {
       if groups.last?.kind == kind {
         groups[groups.count - 1].count += 1
@@ -46,7 +38,7 @@ struct Recording {
         groups.append((kind, 1))
       }
     }
-    return groups.map { $0.count == 1 ? $0.kind : "\($0.kind) ×\($0.count)" }
+    return groups.map { $0.count == 1 ? "\($0.kind)" : "\($0.kind) ×\($0.count)" }
       .joined(separator: ", ")
   }
 }

@@ -184,16 +184,7 @@ extension Scripts {
     // Retention deletes what is old enough, but keeps dead letters.
     for span: Timeout in [.hours(24 * 8), .hours(24 * 31)] {
       leader.tick(after: span)
-      var next = RecordID.none
-      repeat {
-        var start = Bytes()
-        if next != .none { start.append(bigEndian: next.rawValue) }
-        guard let body = leader.query(.retention, start), !body.isEmpty,
-          let command = RetainCommand(body[...])
-        else { break }
-        next = command.next
-        leader.propose(.retain, body)
-      } while next != .none
+      leader.retain()
     }
   }
 }

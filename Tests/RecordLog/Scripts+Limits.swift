@@ -28,11 +28,18 @@ extension Scripts {
     }
     fill(Array(bundles.dropLast()), bundles[1_000])
     // One module exists already.
+    // From version 5 on, an upload pushes out an old one unless modules name nearly all of them.
+    let namesBundles = !leader.isVersion2
     let modules = (1...1_000).map { number in
-      let request = ApplyModuleRequest(manifest: Bytes(#"{"name":"m\#(number)"}"#.utf8))
+      var request = ApplyModuleRequest(manifest: Bytes(#"{"name":"m\#(number)"}"#.utf8))
+      let hash = ContentHash(of: [UInt8(number & 0xFF), UInt8(number >> 8)]).description
+      if namesBundles, leader.query(.getBundle, GetBundleRequest(hash: hash).encoded()) != nil {
+        request.bundle = hash
+      }
       return Command(CommandHeader(.applyModule), body: request.encoded())
     }
     fill(Array(modules.dropLast()), modules[modules.count - 1])
+    if namesBundles { fullBundles(&leader) }
     let queues = (0..<10_000).map { number in
       Command(
         CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "\(number)").encoded())
@@ -40,6 +47,14 @@ extension Scripts {
     fill(
       queues, Command(CommandHeader(.pauseQueue), body: PauseQueueRequest(queue: "more").encoded()))
     leader.expectRefused(.updateQueue, UpdateQueueRequest(queue: Queue(name: "more")))
+  }
+
+  /// A bundle that only a module's history needs gives way to an upload.
+  private static func fullBundles(_ leader: inout Leader) {
+    let chunk = BundleChunkCommand(bundle: ContentHash(of: [7]), chunk: 0, isLast: true, bytes: [7])
+    leader.expect("quota.bundle", .putBundleChunk, bytes: chunk.encoded())
+    leader.expectAccepted(.applyModule, apply(manifest("m500")))
+    leader.expect(nil, .putBundleChunk, bytes: chunk.encoded())
   }
 
   // MARK: An entry has 65,535 records

@@ -110,3 +110,46 @@ extension Scripts {
     }
   }
 }
+
+extension Scripts {
+  /// Random work that also uses what the machine version in force has added since version 2.
+  static func mixedRandom(_ leader: inout Leader, seed: UInt64, steps: Int) {
+    var random = SeededGenerator(seed: seed)
+    for _ in 0..<steps {
+      if leader.machine.version >= StateMachine.listsVersion, random.below(5) == 0 {
+        laterStep(&leader, &random)
+      } else {
+        step(&leader, &random)
+      }
+    }
+  }
+
+  private static func laterStep(_ leader: inout Leader, _ random: inout SeededGenerator) {
+    let name = "job\(random.below(4))"
+    let schedule = pick(leader.machine.allSchedules, &random)
+    switch random.below(10) {
+    case 0:
+      let kind = pick([OperationSpec.Kind.cancel, .discard, .requeue], &random) ?? .cancel
+      leader.start(kind, isCounted: random.below(2) == 0) { $0.filter = "priority = 5" }
+    case 1, 2, 3:
+      if let id = pick(leader.machine.operations.running, &random) { leader.proceed(id, steps: 1) }
+    case 4:
+      guard let schedule else { return }
+      leader.send(.skipDueTimes, SkipDueTimesRequest(schedule: schedule.id.text, count: 1))
+    case 5 where leader.machine.version >= StateMachine.freezesVersion:
+      let scope = pick([FreezeRequest.Scope.schedules, .queues, .everything], &random) ?? .queues
+      let until = leader.clock + .seconds(Int64(1 + random.below(30)))
+      leader.send(.freeze, FreezeRequest(scope: scope, untilTime: until))
+    case 6:
+      let job = Job(name: name, module: random.below(2) == 0 ? "m" : "", handler: "on.sh")
+      leader.send(.updateJob, UpdateJobRequest(job: job, updateMask: ["module", "handler"]))
+    case 7:
+      leader.send(
+        random.below(2) == 0 ? .disableModule : .enableModule, EnableModuleRequest(module: "m"))
+    case 8:
+      let item = EnqueueRequest(job: name, dedupKey: "k\(random.below(5))")
+      leader.send(.enqueueItems, bytes: Leader.items([item, EnqueueRequest(job: name), item]))
+    default: leader.send(.publishEvents, PublishEventsRequest(events: [EventDraft(name: "vm.up")]))
+    }
+  }
+}

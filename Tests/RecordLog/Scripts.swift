@@ -1,4 +1,5 @@
 import Messages
+import ReleasedLog
 import StateMachine
 import Units
 
@@ -13,7 +14,10 @@ enum Scripts {
   /// Changes a valid request into another one.
   typealias Change<Message> = @Sendable (inout Message) -> Void
 
-  static let all = [
+  /// The scripts of each release. Its logs are in a folder of that name, except those of 0.1.0.
+  static let byRelease = ["0.1.0": version2, "0.2.0": version8]
+
+  private static let version2 = [
     Script(name: "version-1") { leader in
       everything(&leader)
       // Data that was written before the version was raised is read afterwards.
@@ -37,7 +41,7 @@ enum Scripts {
     },
   ]
 
-  private static func everything(_ leader: inout Leader) {
+  static func everything(_ leader: inout Leader) {
     unreadable(&leader)
     cluster(&leader)
     jobs(&leader)
@@ -71,7 +75,8 @@ enum Scripts {
   // MARK: Requests that cannot be read
 
   private static func unreadable(_ leader: inout Leader) {
-    for kind in CommandKind.allCases where kind != .tick {
+    let known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
+    for kind in known where kind != .tick && kind != .claimSession {
       leader.expectRefused(kind, bytes: [0xFF])
     }
     // A string with a NUL, one that is not UTF-8, and one that ends too early.

@@ -14,8 +14,60 @@ public import Units
 /// ```
 /// Texts and bytes carry their length as u32. Little-endian.
 public enum OutcomeRecord {
-  public static func hash(_ outcomes: [CommandOutcome]) -> Hash128 {
-    Hash128(of: encoded(outcomes))
+  /// From machine version 3 on, a later build may answer with more fields and other wording. So only
+  /// the fields count that a stored answer keeps.
+  ///
+  /// - Parameter version: the machine version after the entry.
+  public static func hash(
+    _ outcomes: [CommandOutcome], of kinds: [CommandKind], at version: UInt32
+  ) -> Hash128 {
+    var kept = outcomes
+    for (place, kind) in zip(outcomes.indices, kinds) where version > 2 {
+      guard case .success(let answer) = outcomes[place], let rules = answerRules(of: kind) else {
+        continue
+      }
+      kept[place] = .success(rules.kept(answer, at: version))
+    }
+    return Hash128(of: encoded(kept))
+  }
+
+  /// Nil compares the whole answer. The state machine's own table is not used, so that a change
+  /// there cannot hide a changed answer.
+  private static func answerRules(of kind: CommandKind) -> MessageRules? {
+    switch kind {
+    case .createJob, .updateJob, .enableJob, .disableJob: Job.rules
+    case .executeJob, .cancelExecution: Execution.rules
+    case .applyJobs: ApplyJobsResponse.rules
+    case .createSchedule, .updateSchedule, .pauseSchedule, .resumeSchedule, .skipDueTimes:
+      Schedule.rules
+    case .triggerSchedule: TriggerScheduleResponse.rules
+    case .enqueue: EnqueueResponse.rules
+    case .enqueueBatch: EnqueueBatchResponse.rules
+    case .requeue: RequeueExecutionsResponse.rules
+    case .discardExecutions, .startCancel, .startDiscard, .startRequeue, .startPurge,
+      .startReprioritize, .startBackfill, .cancelOperation:
+      Operation.rules
+    case .openSession: OpenSessionResponse.rules
+    case .complete: CompleteExecutionResponse.rules
+    case .fail: FailExecutionResponse.rules
+    case .appendLogs: AppendLogsResponse.rules
+    case .reportProgress: ReportProgressResponse.rules
+    case .extendLease: ExtendLeaseResponse.rules
+    case .drainWorker: Worker.rules
+    case .publishEvents: PublishEventsResponse.rules
+    case .putBundleChunk: UploadBundleResponse.rules
+    case .applyModule: ApplyModuleResponse.rules
+    case .enableModule, .disableModule: Module.rules
+    case .updateQueue, .pauseQueue, .resumeQueue: Queue.rules
+    case .freeze, .unfreeze: FreezeRecord.rules
+    case .updateSettings: Settings.rules
+    case .release: ReleaseResponse.rules
+    case .createToken, .rotateToken: CreateTokenResponse.rules
+    case .signIn: Token.rules
+    case .createBinding: Binding.rules
+    case .enableAccess, .disableAccess: AccessStatus.rules
+    default: nil
+    }
   }
 
   public static func encoded(_ outcomes: [CommandOutcome]) -> Bytes {

@@ -1,6 +1,5 @@
 import Foundation
 import ReleasedLog
-import StateMachine
 import Testing
 import Units
 
@@ -11,81 +10,31 @@ import Units
     .appendingPathComponent("Released")
 
   static let names: [String] = {
-    let found = try? FileManager.default.contentsOfDirectory(atPath: folder.path)
+    let found = try? FileManager.default.subpathsOfDirectory(atPath: folder.path)
     return (found ?? []).filter { $0.hasSuffix(".log") }.sorted()
   }()
 
-  static func log(_ name: String) throws -> ReleasedLog {
-    try ReleasedLog(Bytes(Data(contentsOf: folder.appendingPathComponent(name))))
-  }
+  static let ofRelease010 = names.filter { !$0.contains("/") }
+  static let ofRelease020 = names.filter { $0.hasPrefix("0.2.0/") }
 
-  static func apply(
-    _ entry: ReleasedLog.Entry, to machine: inout StateMachine, _ output: inout ApplyOutput
-  ) {
-    output.removeAll()
-    if let batch = entry.batch {
-      machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
-    } else {
-      machine.advance(index: entry.index, term: entry.term)
-    }
-  }
-
-  /// How the results of an entry differ from the recorded ones; nil if they do not.
-  static func difference(
-    _ entry: ReleasedLog.Entry, _ machine: borrowing StateMachine, _ output: ApplyOutput
-  ) -> String? {
-    let isSameState = machine.digest == entry.digest
-    let isSameAnswer = OutcomeRecord.hash(output.outcomes) == entry.outcomes
-    if isSameState && isSameAnswer { return nil }
-    let what =
-      !isSameState && !isSameAnswer ? "state and answers" : isSameState ? "answers" : "state"
-    let outcomes = output.outcomes.prefix(20).map { "\n  \(OutcomeRecord.text($0))" }.joined()
-    return "entry \(entry.index) (\(entry.commands)), machine version \(machine.version): "
-      + "other \(what) than released; now:\(outcomes)"
+  /// Records an issue for each difference, and returns whether there was none.
+  @discardableResult
+  static func replay(_ name: String, adding coverage: inout Coverage) throws -> Bool {
+    let log = try ReleasedLog(Bytes(Data(contentsOf: folder.appendingPathComponent(name))))
+    let differences = try log.replay(adding: &coverage)
+    for difference in differences { Issue.record("\(name), \(difference)") }
+    return differences.isEmpty
   }
 
   @Test func releasedLogsAreFound() {
-    #expect(
-      ReleasedLogTests.names.count >= 3, "too few are found in \(ReleasedLogTests.folder.path)")
+    #expect(Self.ofRelease010.count == 8, "in \(Self.folder.path)")
+    #expect(Self.ofRelease020.count == 8, "in \(Self.folder.path)")
   }
 
-  /// The state is stored and loaded again eight times on the way, since a restart must change
-  /// nothing.
-  @Test(arguments: names) func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
-    var machine = StateMachine()
-    var output = ApplyOutput(wantsAnswers: true)
-    var store: [Bytes: Bytes] = [:]
-    var loaded = LogIndex.zero
-    var found = 0
-    let entries = try ReleasedLogTests.log(name).entries
-    let span = max(1, entries.count / 8)
-    for (place, entry) in entries.enumerated() {
-      ReleasedLogTests.apply(entry, to: &machine, &output)
-      if let difference = ReleasedLogTests.difference(entry, machine, output) {
-        Issue.record("\(name), loaded last after entry \(loaded): \(difference)")
-        found += 1
-        // Every later digest would differ too.
-        if machine.digest != entry.digest || found == 10 { return }
-      }
-      for change in output.changes where ReleasedLogTests.isLoaded(change.key) {
-        store[change.key] = change.value
-      }
-      guard place % span == span - 1 || place == entries.count - 1 else { continue }
-      store[Keys.meta] = machine.metaRecord()
-      machine = try ReleasedLogTests.load(store)
-      loaded = entry.index
-      try #require(machine.digest == entry.digest, "\(name), loaded after entry \(loaded)")
-    }
-  }
-
-  /// The other records are for queries only.
-  static func isLoaded(_ key: Bytes) -> Bool { key[0] < Keys.decisions.upper[0] }
-
-  static func load(_ store: [Bytes: Bytes]) throws -> StateMachine {
-    var loader = StateMachine.Loader()
-    for key in store.keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
-      try loader.add(key, store[key] ?? [])
-    }
-    return try loader.finish()
+  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0.
+  @Test(arguments: names.filter { !ofRelease020.contains($0) })
+  func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
+    var coverage = Coverage()
+    try Self.replay(name, adding: &coverage)
   }
 }

@@ -1,0 +1,68 @@
+import StateMachine
+import Units
+
+extension ReleasedLog {
+  /// Applies the log under this build, and returns how the results differ from the recorded ones.
+  ///
+  /// The state is stored and loaded again eight times on the way, since a restart must change
+  /// nothing.
+  public func replay(adding coverage: inout Coverage) throws -> [String] {
+    var machine = StateMachine()
+    var output = ApplyOutput(wantsAnswers: true)
+    var store: [Bytes: Bytes] = [:]
+    var loaded = LogIndex.zero
+    var found: [String] = []
+    let span = max(1, entries.count / 8)
+    for (place, entry) in entries.enumerated() {
+      let kinds = ReleasedLog.kinds(in: entry.batch)
+      let operations = machine.operations.running
+      output.removeAll()
+      if let batch = entry.batch {
+        machine.apply(index: entry.index, term: entry.term, batch: batch, into: &output)
+      } else {
+        machine.advance(index: entry.index, term: entry.term)
+      }
+      coverage.add(kinds, output.outcomes, operations: operations, machine)
+      if let difference = ReleasedLog.difference(entry, kinds, machine, output) {
+        found.append("loaded last after entry \(loaded): \(difference)")
+        // Every later digest would differ too.
+        if machine.digest != entry.digest || found.count == 10 { return found }
+      }
+      // The other records are for queries only.
+      for change in output.changes where change.key[0] < Keys.decisions.upper[0] {
+        store[change.key] = change.value
+      }
+      guard place % span == span - 1 || place == entries.count - 1 else { continue }
+      store[Keys.meta] = machine.metaRecord()
+      machine = try ReleasedLog.load(store)
+      loaded = entry.index
+      guard machine.digest == entry.digest else {
+        return found + ["the state that is loaded after entry \(loaded) has another digest"]
+      }
+    }
+    return found
+  }
+
+  /// How the results of an entry differ from the recorded ones; nil if they do not.
+  private static func difference(
+    _ entry: Entry, _ kinds: [CommandKind], _ machine: borrowing StateMachine, _ output: ApplyOutput
+  ) -> String? {
+    let isSameState = machine.digest == entry.digest
+    let isSameAnswer =
+      OutcomeRecord.hash(output.outcomes, of: kinds, at: machine.version) == entry.outcomes
+    if isSameState && isSameAnswer { return nil }
+    let what =
+      !isSameState && !isSameAnswer ? "state and answers" : isSameState ? "answers" : "state"
+    let outcomes = output.outcomes.prefix(20).map { "\n  \(OutcomeRecord.text($0))" }.joined()
+    return "entry \(entry.index) (\(entry.commands)), machine version \(machine.version): "
+      + "other \(what) than released; now:\(outcomes)"
+  }
+
+  private static func load(_ store: [Bytes: Bytes]) throws -> StateMachine {
+    var loader = StateMachine.Loader()
+    for key in store.keys.sorted(by: { $0.lexicographicallyPrecedes($1) }) {
+      try loader.add(key, store[key] ?? [])
+    }
+    return try loader.finish()
+  }
+}
