@@ -136,6 +136,7 @@ let package = Package(
     module("Sandbox", ["CLinux", "Units"]),
     module("Telemetry", ["CLinux", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
+    module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
     // Layer 4: the node, its services, clients and workers.
     module(
@@ -152,7 +153,7 @@ let package = Package(
       "Services",
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Messages",
-        "Telemetry", "Units", deque, logging,
+        "Functions", "Telemetry", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "Units"] + nio),
@@ -167,7 +168,10 @@ let package = Package(
       exclude: ["DESIGN.md", "Assets"]),
     module(
       "Worker",
-      ["Client", "GRPC", "Sandbox", "Archives", "Telemetry", "Messages", "Units", logging] + nio),
+      [
+        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Messages", "Units",
+        logging,
+      ] + nio),
 
     // Layer 5: what simulates, operates or breaks whole clusters.
     module(
@@ -180,7 +184,8 @@ let package = Package(
     module(
       "Control",
       [
-        "CLinux", "Client", "Recovery", "GRPC", "Certificates", "Messages", "Units", arguments,
+        "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
+        "Certificates", "Messages", "Units", arguments,
       ] + nio),
 
     module(
@@ -200,7 +205,7 @@ let package = Package(
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
       ] + nio),
-    program("clusterctl", ["Control", arguments]),
+    program("clusterctl", ["Control", "Sandbox", arguments]),
     program(
       "simulate",
       ["Simulator", "Checkers", "Raft", "RaftScripts", "Replica", "Units", arguments]),
@@ -278,6 +283,7 @@ let package = Package(
       ] + nio,
       path: "Tests/Flips", swiftSettings: strict),
     tests("TelemetryTests", ["TestKit", "Telemetry", "Units", logging, metrics, http1] + nio),
+    tests("FunctionsTests", ["Functions", "Sandbox", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
     .executableTarget(

@@ -45,6 +45,8 @@ public struct HandlerLimits: Hashable, Sendable {
   /// Memory of the whole attempt if control groups can be used. Otherwise the limit applies to each
   /// process (its data segment), and the whole attempt is sampled.
   public var memory: ByteCount = .zero
+  /// Leaves the data segment unlimited, for a program that reserves far more than it uses.
+  public var isMemoryOnlySampled = false
   /// Open descriptors of each process.
   public var openFiles: UInt64 = 1_024
   /// The largest file that it may write.

@@ -60,7 +60,7 @@ struct HiddenDirectories {
 
   /// A handler could replace a link, but not what it led to.
   private static func withoutLinks(_ path: String) -> String {
-    Kernel.resolved(RawPath(path)).map { String(decoding: $0, as: UTF8.self) } ?? path
+    HostFiles.resolved(path) ?? path
   }
 
   private static func movable(above paths: [String]) -> [String] {

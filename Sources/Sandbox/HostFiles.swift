@@ -74,6 +74,11 @@ public enum HostFiles {
     (Kernel.status(path)?.st_mode ?? 0) & S_IFMT == S_IFLNK
   }
 
+  /// The absolute path without links; nil if it leads nowhere.
+  public static func resolved(_ path: String) -> String? {
+    Kernel.resolved(RawPath(path)).map { String(decoding: $0, as: UTF8.self) }
+  }
+
   /// Follows links.
   public static func isDirectory(_ path: String) -> Bool { Kernel.kind(path) == S_IFDIR }
   public static func isFile(_ path: String) -> Bool { Kernel.kind(path) == S_IFREG }

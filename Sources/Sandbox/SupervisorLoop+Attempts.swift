@@ -71,7 +71,7 @@ extension SupervisorLoop {
       list.append(Kernel.Limit(CARILLON_FILE_SIZE, limits.fileSize.rawValue))
     }
     if limits.openFiles > 0 { list.append(Kernel.Limit(CARILLON_OPEN_FILES, limits.openFiles)) }
-    if limits.memory != .zero, !groups.limitsMemory {
+    if limits.memory != .zero, !groups.limitsMemory, !limits.isMemoryOnlySampled {
       list.append(Kernel.Limit(CARILLON_DATA, limits.memory.rawValue))
     }
     if limits.processes > 0, !groups.limitsProcesses {

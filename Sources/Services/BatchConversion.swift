@@ -8,7 +8,7 @@ enum BatchConversion {
   static func convert(
     _ body: Bytes, _ version: UInt32
   ) throws(Failure) -> ServiceContext.ConvertedRequest? {
-    guard version >= EnqueueItemsCommand.since else {
+    guard version >= .longWork else {
       for (place, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
         try check(request, place)
       }

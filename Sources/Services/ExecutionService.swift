@@ -15,7 +15,7 @@ struct ExecutionService {
       (body, version) throws(Failure) in
       try BatchConversion.convert(body, version)
     }
-    context.registerRead(&router, Method.getExecution, .getExecution)
+    ExecutionRead(context: context).register(&router, Method.getExecution)
     list(&router, Method.listExecutions)
     context.registerRead(&router, Method.listLogs, .listLogs)
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
@@ -131,8 +131,7 @@ struct ExecutionService {
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
         let request = try RequeueExecutionsRequest(decoding: call.request)
-        if request.selection?.ids.isEmpty != false, node.machineVersion >= StateMachine.listsVersion
-        {
+        if request.selection?.ids.isEmpty != false, node.machineVersion >= .lists {
           let (spec, isDryRun) = try OperationRequests.requeue(request)
           return try OperationStart(.requeue, call, method, context).run(spec, isDryRun: isDryRun)
         }
@@ -148,11 +147,11 @@ struct ExecutionService {
         try Checks.json(request.payload, request.contentType, at: "payload")
         let header = try context.header(.requeue, call, method)
         let isPlain = !request.validateOnly && !request.keepDefinition && !request.failedOnly
-        guard isPlain || node.machineVersion >= RequeueCommand.Options.since else {
+        guard isPlain || node.machineVersion >= .decisions else {
           throw Failure(
             .unimplemented, .unimplemented,
             "validate_only, keep_definition and failed_only are acted on since machine version "
-              + "\(RequeueCommand.Options.since), and the cluster is at \(node.machineVersion): they "
+              + "\(MachineVersion.decisions.rawValue), and the cluster is at \(node.machineVersion): they "
               + "work once all nodes run the newer release")
         }
         gather(ids[...], [], request, header, call)
@@ -199,7 +198,7 @@ struct ExecutionService {
   private static func command(
     _ found: [RequeueCandidate], _ request: RequeueExecutionsRequest, version: UInt32
   ) -> RequeueCommand {
-    guard version >= RequeueCommand.Options.since else {
+    guard version >= .decisions else {
       return RequeueCommand(sources: found.map(\.source))
     }
     var command = RequeueCommand(sources: [])

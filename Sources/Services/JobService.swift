@@ -14,7 +14,12 @@ struct JobService {
       try checks.job(try CreateJobRequest(decoding: body).job, at: "job")
     }
     context.registerWrite(&router, Method.updateJob, .updateJob) { (body, checks) throws(Failure) in
-      try checks.job(try UpdateJobRequest(decoding: body).job, at: "job")
+      let request = try UpdateJobRequest(decoding: body)
+      try checks.job(request.job, at: "job")
+      // The zone may be meant for the schedule that the job has.
+      if request.updateMask.contains("zone"), let zone = request.job?.zone {
+        _ = try checks.zone(zone, at: "job.zone")
+      }
     }
     context.registerWrite(&router, Method.deleteJob, .deleteJob)
     context.registerWrite(&router, Method.enableJob, .enableJob)

@@ -67,17 +67,21 @@ struct ServiceContext {
     }
   }
 
-  private func handle(
+  /// Checks a write and makes its command.
+  ///
+  /// - Parameter proceed: takes the command, if it needs more than to be submitted.
+  func handle(
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
-    _ convert: @escaping RequestConverter
+    proceed: ((Command) -> Void)? = nil, _ convert: @escaping RequestConverter
   ) {
     let isBatch = kind == .enqueueBatch || kind == .applyJobs
     let inlineLimit = isBatch ? ServiceContext.largeBatchSize : ServiceContext.largeRequestSize
-    if call.request.count > inlineLimit { return handleLarge(call, method, kind, convert) }
+    if call.request.count > inlineLimit { return handleLarge(call, method, kind, proceed, convert) }
     do throws(Failure) {
       let converted = try convert(call.request, node.machineVersion)
       let header = try header(converted?.kind ?? kind, call, method)
-      submit(Command(header, body: converted?.body ?? call.request), call, converted?.payloads)
+      let command = Command(header, body: converted?.body ?? call.request)
+      if let proceed { proceed(command) } else { submit(command, call, converted?.payloads) }
     } catch {
       call.fail(error, at: node.appliedPosition)
     }
@@ -93,7 +97,7 @@ struct ServiceContext {
 
   private func handleLarge(
     _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
-    _ convert: @escaping RequestConverter
+    _ proceed: ((Command) -> Void)?, _ convert: @escaping RequestConverter
   ) {
     let (request, version) = (call.request, node.machineVersion)
     let isAccepted = node.runOffLoop(bytes: request.count) {
@@ -104,9 +108,12 @@ struct ServiceContext {
         let versionCheck = version == node.machineVersion ? result.versionCheck : nil
         let header = try header(
           result.converted?.kind ?? kind, call, method, versionCheck: versionCheck)
-        submit(
-          Command(header, body: result.converted?.body ?? request), call, result.converted?.payloads
-        )
+        let command = Command(header, body: result.converted?.body ?? request)
+        if let proceed {
+          proceed(command)
+        } else {
+          submit(command, call, result.converted?.payloads)
+        }
       } catch {
         call.fail(error, at: node.appliedPosition)
       }

@@ -1,7 +1,6 @@
 import Configuration
 import Glibc
 import Messages
-import Telemetry
 import Units
 
 /// A checked configuration file. It keeps the line of each key, so that errors can name it.

@@ -112,6 +112,7 @@ struct NodeService: Service {
     options.version = Version.text
     options.capacity = settings.options.workerSlots
     options.queues = settings.workerQueues
+    options.path = settings.workerPath
     tracing.attach(to: &options)
     if !settings.keyFiles.isEmpty { options.hidden = settings.privateDirectories }
     var client = ClientOptions()

@@ -9,6 +9,7 @@ struct NodeSettings {
   var options: NodeOptions
   /// The queues that the node's own worker serves; empty for all.
   var workerQueues: [String] = []
+  var workerPath: String
   var log: LogSettings
   var console: ConsoleSettings?
   var metrics: MetricsSettings?
@@ -18,7 +19,8 @@ struct NodeSettings {
   /// with `_` between its words.
   static let keys =
     [
-      "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "allowPlaintext",
+      "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "worker.path",
+      "allowPlaintext",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
@@ -55,6 +57,7 @@ struct NodeSettings {
     set("listen", flags.listen)
     set("advertise", flags.advertise)
     set("data", flags.data)
+    set("worker.path", flags.workerPath)
     set("tls.directory", flags.tlsDirectory)
     set("tls.certificate", flags.tlsCertificate)
     set("tls.key", flags.tlsKey)
@@ -104,6 +107,10 @@ struct NodeSettings {
     for queue in workerQueues where !WorkerOptions.isQueueName(queue) {
       throw reader.invalid(
         "worker.queues", "'\(queue)' is no queue: \(WorkerOptions.queueNameRule)")
+    }
+    workerPath = try reader.string("worker.path") ?? WorkerOptions.defaultPath
+    if let refusal = WorkerOptions.refusal(ofPath: workerPath) {
+      throw reader.invalid("worker.path", refusal)
     }
     options.zoneDirectory = try reader.string("zones") ?? options.zoneDirectory
     options.server.drainGrace =

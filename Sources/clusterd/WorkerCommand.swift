@@ -53,6 +53,12 @@ struct WorkerCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
+      "The PATH of handlers, with node, esbuild and python3; else CARILLON_WORKER_PATH, else the "
+        + "system's directories.", valueName: "directory:..."))
+  var workerPath: String?
+
+  @Option(
+    help: ArgumentHelp(
       "The authority of the nodes' certificates; else CARILLON_TLS_AUTHORITY, else plain text.",
       valueName: "file"))
   var tlsAuthority: String?
@@ -96,6 +102,9 @@ struct WorkerCommand: AsyncParsableCommand {
     for text in queue where !WorkerOptions.isQueueName(text) {
       throw ValidationError("--queue '\(text)' is no queue: \(WorkerOptions.queueNameRule)")
     }
+    if let refusal = WorkerOptions.refusal(ofPath: handlerPath) {
+      throw ValidationError("the PATH of handlers: \(refusal)")
+    }
     for text in label where !text.contains("=") {
       throw ValidationError("the label '\(text)' has no value: write key=value")
     }
@@ -107,6 +116,7 @@ struct WorkerCommand: AsyncParsableCommand {
       options.version = Version.text
       options.capacity = slots
       options.queues = queue
+      options.path = handlerPath
       options.handlers = handlers.map { absolute($0) }
       options.labels = label.map { text in
         let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
@@ -125,6 +135,10 @@ struct WorkerCommand: AsyncParsableCommand {
         options: options, addresses: addresses, client: client, certificates: watch,
         drain: .seconds(Int64(drain)), logger: logger)
     }
+  }
+
+  private var handlerPath: String {
+    workerPath ?? WorkerCommand.variable("CARILLON_WORKER_PATH") ?? WorkerOptions.defaultPath
   }
 
   private var endpoints: String {

@@ -117,13 +117,13 @@ extension Scripts {
       leader.expectAccepted(.deleteJob, DeleteJobRequest(job: "b", liveExecutions: .cancel))
       leader.finishSteps()
     }
-    if version >= AccessTable.since {
+    if version >= .access {
       // Access control stays on from here.
       leader.expectAccepted(
         .enableAccess, EnableAccessRequest(principal: "ann", secretHash: secret("ann")))
       addPrincipal(&leader, name, Binding(role: .viewer))
     }
-    if version >= StateMachine.freezesVersion { signIn(&leader, by: "ann", as: name) }
+    if version >= .freezes { signIn(&leader, by: "ann", as: name) }
     leader.beginTerm()
   }
 }

@@ -104,7 +104,7 @@ struct Rules {
 
   private static func imports(_ file: Tree.File, _ table: ImportTable) -> [String] {
     // Its imports are those of the scripts in its strings.
-    guard !file.path.hasSuffix("Console/Generated/AssetFiles.swift") else { return [] }
+    guard !file.path.hasSuffix("/Generated/AssetFiles.swift") else { return [] }
     // It belongs to no target, and is the only file that may import XCTest.
     guard file.path != "Tests/XCTMain.swift" else { return [] }
     var found: [String] = []

@@ -1,20 +1,25 @@
-"""Sources/Console/Generated/AssetFiles.swift: the console's styles, scripts and icon."""
+"""AssetFiles.swift of Console and Functions: the files in their Assets folders."""
 
 from pathlib import Path
 
+SUFFIXES = {"Console": (".css", ".js", ".svg"), "Functions": (".mjs", ".py", ".ts")}
+
 
 def assets() -> dict[str, str]:
+    return {f"Sources/{target}/Generated/AssetFiles.swift": source(target) for target in SUFFIXES}
+
+
+def source(target: str) -> str:
     lines = [
-        "// Made by tools/generate from Sources/Console/Assets; do not edit.",
+        f"// Made by tools/generate from Sources/{target}/Assets; do not edit.",
         "// swift-format-ignore-file",
         "",
         "/// As strings, which compile in a fraction of the time that arrays of bytes take.",
         "enum AssetFiles {",
         "  static let all: [(name: String, text: String)] = [",
     ]
-    for path in sorted(Path("Sources/Console/Assets").glob("*.*")):
-        if path.suffix in (".css", ".js", ".svg"):
+    for path in sorted(Path(f"Sources/{target}/Assets").glob("*.*")):
+        if path.suffix in SUFFIXES[target]:
             text = path.read_text(encoding="utf-8")
             lines += [f'("{path.name}", ###"""', *text.split("\n"), '"""###),']
-    lines += ["  ]", "}", ""]
-    return {"Sources/Console/Generated/AssetFiles.swift": "\n".join(lines)}
+    return "\n".join([*lines, "  ]", "}", ""])

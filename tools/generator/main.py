@@ -18,6 +18,7 @@ OWNED = (
     "Sources/CMessages/generated",
     "Sources/CMessages/include",
     "Sources/Console/Generated",
+    "Sources/Functions/Generated",
     "Sources/Messages/Generated",
     "Sources/Gateway/Generated",
 )

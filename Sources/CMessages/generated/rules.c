@@ -361,6 +361,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 5, 0},
   {65535, 6, 4, 0, 0},
   {65535, 7, 4, 0, 0},
+  {9, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 2, 4, 0},
@@ -453,6 +454,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 66, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1133,6 +1135,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 169, 4, 1, 0},
   {65535, 0, 2, 0, 0},
@@ -1447,6 +1450,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {3, 95, 4, 8, 0},
   {6, 226, 4, 8, 0},
   {6, 226, 4, 8, 0},
+  {9, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
   {6, 0, 2, 0, 0},
   {6, 0, 2, 0, 0},
@@ -1460,6 +1464,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1605,7 +1610,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {3, 260, 4, 1, 0},
   {3, 95, 4, 8, 0},
-  {3, 263, 4, 9, 0},
+  {3, 264, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1640,9 +1645,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 262, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 255, 4, 0, 0},
-  {1, 263, 4, 1, 0},
+  {1, 264, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1682,8 +1691,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 273, 4, 1, 0},
+  {65535, 274, 4, 1, 0},
   {65535, 255, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1714,7 +1724,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 274, 4, 0, 0},
+  {65535, 275, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1722,10 +1732,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 274, 4, 1, 0},
+  {65535, 275, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 274, 4, 0, 0},
+  {65535, 275, 4, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1739,7 +1749,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 282, 4, 1, 0},
+  {65535, 283, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1787,7 +1797,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 283, 4, 0, 0},
+  {1, 284, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1795,7 +1805,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 283, 4, 1, 0},
+  {65535, 284, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1810,29 +1820,33 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 289, 4, 1, 0},
+  {1, 290, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
+  {9, 292, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
+  {9, 292, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1865,7 +1879,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 293, 4, 1, 0},
+  {65535, 295, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1882,7 +1896,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 22, 4, 1, 0},
   {1, 65, 4, 1, 0},
-  {1, 297, 4, 0, 0},
+  {1, 299, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1893,11 +1907,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 296, 4, 2, 2},
+  {65535, 298, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 22, 4, 1, 0},
-  {1, 297, 4, 0, 0},
+  {1, 299, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 30, 3, 0, 0},
@@ -1934,30 +1948,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 294, 4, 2, 1},
-  {1, 295, 4, 2, 1},
-  {1, 303, 4, 2, 1},
-  {1, 304, 4, 2, 1},
-  {1, 298, 4, 2, 1},
-  {1, 301, 4, 2, 1},
-  {1, 300, 4, 2, 1},
-  {1, 290, 4, 2, 1},
+  {1, 296, 4, 2, 1},
+  {1, 297, 4, 2, 1},
   {1, 305, 4, 2, 1},
+  {1, 306, 4, 2, 1},
+  {1, 300, 4, 2, 1},
+  {1, 303, 4, 2, 1},
+  {1, 302, 4, 2, 1},
+  {1, 291, 4, 2, 1},
+  {1, 307, 4, 2, 1},
+  {9, 292, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 292, 4, 2, 1},
-  {1, 309, 4, 2, 1},
-  {1, 310, 4, 2, 1},
-  {1, 307, 4, 2, 1},
-  {1, 291, 4, 2, 1},
+  {1, 294, 4, 2, 1},
   {1, 311, 4, 2, 1},
-  {65535, 312, 4, 2, 1},
+  {1, 312, 4, 2, 1},
+  {1, 309, 4, 2, 1},
+  {1, 293, 4, 2, 1},
+  {1, 313, 4, 2, 1},
+  {65535, 314, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1970,9 +1985,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 308, 4, 1, 0},
+  {1, 310, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
+  {9, 292, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1980,65 +1996,65 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {1, 290, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 291, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 288, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 307, 4, 1, 0},
-  {65535, 311, 4, 0, 0},
+  {1, 293, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 289, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 309, 4, 1, 0},
+  {65535, 313, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 288, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 289, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 292, 4, 1, 0},
-  {65535, 307, 4, 1, 0},
-  {65535, 311, 4, 0, 0},
+  {65535, 294, 4, 1, 0},
+  {65535, 309, 4, 1, 0},
+  {65535, 313, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 300, 4, 0, 0},
+  {1, 302, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 294, 4, 0, 0},
+  {1, 296, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 7, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 295, 4, 0, 0},
+  {1, 297, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 7, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 298, 4, 0, 0},
+  {1, 300, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 301, 4, 0, 0},
+  {1, 303, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 288, 4, 1, 0},
+  {1, 289, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2047,14 +2063,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 32, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
+  {1, 290, 4, 1, 0},
+  {1, 0, 1, 0, 0},
+  {1, 0, 1, 0, 0},
   {1, 289, 4, 1, 0},
-  {1, 0, 1, 0, 0},
-  {1, 0, 1, 0, 0},
-  {1, 288, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {65535, 311, 4, 0, 0},
+  {65535, 313, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2064,13 +2080,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
+  {9, 292, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 330, 4, 1, 0},
+  {65535, 332, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -2443,6 +2460,7 @@ const char *const carillon_field_names[] = {
   "warnings",
   "retry",
   "timeouts",
+  "logs",
   NULL,
   "reason",
   "detail",
@@ -2536,6 +2554,7 @@ const char *const carillon_field_names[] = {
   NULL,
   "execution",
   "omit_payload",
+  "include_logs",
   NULL,
   "page_size",
   "page_token",
@@ -3215,6 +3234,7 @@ const char *const carillon_field_names[] = {
   "order_by",
   "name",
   "omit_payloads",
+  "source",
   NULL,
   "events",
   "next_page_token",
@@ -3529,6 +3549,7 @@ const char *const carillon_field_names[] = {
   "disabled",
   "last_success",
   "last_failure",
+  "runtime",
   NULL,
   "key",
   "pointer",
@@ -3545,6 +3566,7 @@ const char *const carillon_field_names[] = {
   "page_token",
   "filter",
   "order_by",
+  "module",
   NULL,
   "jobs",
   "next_page_token",
@@ -3722,6 +3744,10 @@ const char *const carillon_field_names[] = {
   "expected_version",
   "validate_only",
   "enable",
+  "name",
+  "functions",
+  NULL,
+  "scripts",
   NULL,
   "module",
   "changes",
@@ -3764,6 +3790,7 @@ const char *const carillon_field_names[] = {
   "validate_only",
   NULL,
   "manifest",
+  "name",
   NULL,
   "problems",
   "module",
@@ -3904,6 +3931,9 @@ const char *const carillon_field_names[] = {
   "any_handler",
   "host",
   "process",
+  "capabilities",
+  NULL,
+  "runtimes",
   NULL,
   "session",
   "ttl",
@@ -3915,6 +3945,7 @@ const char *const carillon_field_names[] = {
   "kill_grace",
   "draining",
   "log_budget_bytes",
+  "capabilities",
   NULL,
   "execution",
   "token",
@@ -4025,6 +4056,7 @@ const char *const carillon_field_names[] = {
   "extend",
   "hello",
   "goodbye",
+  "capabilities",
   NULL,
   "count",
   NULL,
@@ -4055,6 +4087,7 @@ const char *const carillon_field_names[] = {
   "results",
   NULL,
   "confirmed_sequence",
+  "capabilities",
   NULL,
   "deadline_time",
   "note",
@@ -4146,6 +4179,7 @@ const char *const carillon_field_names[] = {
   "host",
   "process",
   "ttl",
+  "capabilities",
   NULL,
   "page_size",
   "page_token",
@@ -4225,282 +4259,284 @@ const carillon_message_rule carillon_message_rules[] = {
   {287, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
   {292, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
   {294, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {296, 63, 65535, 0, 0}, /* carillon.v1.Execution */
-  {359, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {366, 19, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {385, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {397, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {401, 6, 65535, 0, 0}, /* carillon.v1.ApprovalState */
-  {407, 32, 65535, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {439, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {445, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {447, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {449, 3, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {452, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {463, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {468, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {470, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {475, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {478, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {485, 4, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {489, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {496, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {499, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {504, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {511, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {518, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {526, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {531, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {537, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {540, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {542, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {549, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {554, 5, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {559, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {562, 3, 65535, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {565, 3, 65535, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {568, 56, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {624, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {628, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {633, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {636, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {638, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {644, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {649, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {654, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {658, 4, 65535, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {662, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {664, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {669, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {673, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {678, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {683, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {686, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {694, 7, 65535, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {701, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {706, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {711, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {716, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {725, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {731, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {734, 20, 65535, 0, 0}, /* carillon.v1.Calendar */
-  {754, 3, 65535, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {757, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {759, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {764, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {767, 5, 65535, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {772, 4, 65535, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {776, 37, 65535, 0, 0}, /* carillon.v1.Queue */
-  {813, 3, 65535, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {816, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {820, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {822, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {827, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {832, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {837, 4, 65535, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {841, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {843, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {847, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {852, 33, 65535, 0, 0}, /* carillon.v1.Pool */
-  {885, 3, 65535, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {888, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {890, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {895, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {898, 5, 65535, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {903, 4, 65535, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {907, 6, 65535, 0, 0}, /* carillon.v1.FreezeRequest */
-  {913, 9, 65535, 0, 0}, /* carillon.v1.FreezeRecord */
-  {922, 3, 65535, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {925, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {929, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {932, 46, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {978, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {980, 27, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1007, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1007, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1011, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1020, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1024, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1029, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1037, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1041, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1043, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1047, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1049, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1053, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1059, 4, 65535, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1063, 6, 65535, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1069, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1073, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1076, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1080, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1080, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1086, 21, 65535, 0, 0}, /* carillon.v1.Event */
-  {1107, 3, 65535, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1110, 2, 1, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1112, 4, 1, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1116, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1118, 6, 65535, 0, 0}, /* carillon.v1.EventFilter */
-  {1124, 7, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1131, 7, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1138, 5, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1143, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1147, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1151, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1154, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1158, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1161, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1168, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1173, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1181, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1190, 33, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1223, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1226, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1228, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1233, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1236, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1241, 4, 65535, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1245, 39, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1284, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1287, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1289, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1294, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1297, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1302, 4, 65535, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1306, 4, 65535, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1310, 2, 65535, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1312, 5, 65535, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1317, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1322, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1326, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1329, 3, 65535, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1332, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1338, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1340, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1342, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1344, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1349, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1354, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1357, 4, 65535, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1361, 3, 65535, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1364, 6, 65535, 0, 0}, /* carillon.v1.RejectRequest */
-  {1370, 2, 65535, 0, 0}, /* carillon.v1.RejectResponse */
-  {1372, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1377, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1383, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1386, 4, 65535, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1390, 4, 65535, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1394, 51, 65535, 0, 0}, /* carillon.v1.Job */
-  {1445, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1448, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1451, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1454, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1456, 5, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1461, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1466, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1471, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1476, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1479, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1483, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1495, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1500, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1502, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1508, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {1513, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {1516, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {1520, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {1534, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {1539, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {1541, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {1548, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {1552, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {1554, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {1557, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {1563, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {1569, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {1571, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {1573, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {1576, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {1581, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {1604, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {1612, 7, 65535, 0, 0}, /* carillon.v1.Module.Listener */
-  {1619, 4, 65535, 0, 0}, /* carillon.v1.Module.Emitter */
-  {1623, 4, 65535, 0, 0}, /* carillon.v1.Module.Route */
-  {1627, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {1632, 6, 1, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {1638, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {1642, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {1651, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {1653, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {1658, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {1662, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {1665, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {1669, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {1674, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {1678, 2, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {1680, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {1683, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {1690, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1711, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1714, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1719, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1722, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1727, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1731, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1736, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1738, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1742, 42, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1784, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1784, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1789, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1792, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1795, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1799, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1804, 16, 1, 0, 0}, /* carillon.v1.Hello */
-  {1820, 11, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1831, 36, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1867, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {1873, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {1881, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {1897, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {1901, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {1908, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1918, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1920, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1924, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1929, 12, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {1941, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1943, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1945, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1948, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1956, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1962, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1967, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1969, 2, 1, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1971, 3, 65535, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1974, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1978, 2, 1, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1980, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1982, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1986, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1990, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1996, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2000, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2004, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2006, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2010, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2013, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2017, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2020, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2024, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2027, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2031, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2033, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2038, 24, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2062, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2067, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2072, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2074, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {296, 64, 65535, 0, 0}, /* carillon.v1.Execution */
+  {360, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {367, 19, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {386, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {398, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {402, 6, 65535, 0, 0}, /* carillon.v1.ApprovalState */
+  {408, 32, 65535, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {440, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {446, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {448, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {450, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {454, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {465, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {470, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {472, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {477, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {480, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {487, 4, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {491, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {498, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {501, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {506, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {513, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {520, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {528, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {533, 6, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {539, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {542, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {544, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {551, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {556, 5, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {561, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {564, 3, 65535, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {567, 3, 65535, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {570, 56, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {626, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {630, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {635, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {638, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {640, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {646, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {651, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {656, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {660, 4, 65535, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {664, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {666, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {671, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {675, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {680, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {685, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {688, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {696, 7, 65535, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {703, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {708, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {713, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {718, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {727, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {733, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {736, 20, 65535, 0, 0}, /* carillon.v1.Calendar */
+  {756, 3, 65535, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {759, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {761, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {766, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {769, 5, 65535, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {774, 4, 65535, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {778, 37, 65535, 0, 0}, /* carillon.v1.Queue */
+  {815, 3, 65535, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {818, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {822, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {824, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {829, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {834, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {839, 4, 65535, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {843, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {845, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {849, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {854, 33, 65535, 0, 0}, /* carillon.v1.Pool */
+  {887, 3, 65535, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {890, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {892, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {897, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {900, 5, 65535, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {905, 4, 65535, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {909, 6, 65535, 0, 0}, /* carillon.v1.FreezeRequest */
+  {915, 9, 65535, 0, 0}, /* carillon.v1.FreezeRecord */
+  {924, 3, 65535, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {927, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {931, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {934, 46, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {980, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {982, 27, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1009, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1009, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1013, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1022, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1026, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1031, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1039, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1043, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1045, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1049, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1051, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1055, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1061, 4, 65535, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1065, 6, 65535, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1071, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1075, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1078, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1082, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1082, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1088, 21, 65535, 0, 0}, /* carillon.v1.Event */
+  {1109, 3, 65535, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1112, 2, 1, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1114, 4, 1, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1118, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1120, 6, 65535, 0, 0}, /* carillon.v1.EventFilter */
+  {1126, 8, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1134, 7, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1141, 5, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1146, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1150, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1154, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1157, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1161, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1164, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1171, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1176, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1184, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1193, 33, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1226, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1229, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1231, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1236, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1239, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1244, 4, 65535, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1248, 39, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1287, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1290, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1292, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1297, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1300, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1305, 4, 65535, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1309, 4, 65535, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1313, 2, 65535, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1315, 5, 65535, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1320, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1325, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1329, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1332, 3, 65535, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1335, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1341, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1343, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1345, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1347, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1352, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1357, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1360, 4, 65535, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1364, 3, 65535, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1367, 6, 65535, 0, 0}, /* carillon.v1.RejectRequest */
+  {1373, 2, 65535, 0, 0}, /* carillon.v1.RejectResponse */
+  {1375, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1380, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1386, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1389, 4, 65535, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1393, 4, 65535, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1397, 52, 65535, 0, 0}, /* carillon.v1.Job */
+  {1449, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1452, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1455, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1458, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1460, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1466, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1471, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1476, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1481, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1484, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1488, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1500, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1505, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1507, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1513, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {1518, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {1521, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {1525, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {1539, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {1544, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {1546, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {1553, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {1557, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {1559, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {1562, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {1568, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {1574, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {1576, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {1578, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {1581, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {1586, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {1609, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {1617, 7, 65535, 0, 0}, /* carillon.v1.Module.Listener */
+  {1624, 4, 65535, 0, 0}, /* carillon.v1.Module.Emitter */
+  {1628, 4, 65535, 0, 0}, /* carillon.v1.Module.Route */
+  {1632, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {1637, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {1645, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {1647, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {1651, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {1660, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {1662, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {1667, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {1671, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {1674, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {1678, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {1683, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {1687, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {1690, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {1693, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {1700, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1721, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1724, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1729, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1732, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1737, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1741, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {1746, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {1748, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {1752, 42, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1794, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1794, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {1799, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {1802, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1805, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1809, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1814, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1831, 2, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1833, 12, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1845, 36, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1881, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {1887, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {1895, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {1911, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {1915, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {1922, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1932, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1934, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1938, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1943, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {1956, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1958, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1960, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1963, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1971, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1977, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1982, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1984, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1987, 3, 65535, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1990, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1994, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1996, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1998, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2002, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2006, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2012, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2016, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2020, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2022, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2026, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2029, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2033, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2036, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2040, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2043, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2047, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2049, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2054, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2079, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2084, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2089, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2091, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

@@ -117,6 +117,7 @@ enum Comments {
     carillon.v1.Execution.end_reason Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
     carillon.v1.Execution.causation The event that a listener answered, or that caused it.
     carillon.v1.Execution.redacted Fields masked by redaction rules.
+    carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
@@ -134,6 +135,7 @@ enum Comments {
     carillon.v1.EnqueueRequest.children A flow: all of it in one entry.
     carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
     carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
+    carillon.v1.GetExecutionRequest.include_logs Fills `logs`.
     carillon.v1.RequeueExecutionsRequest.keep_definition Keeps the definition and bundle that it was created with, instead of the newest.
     carillon.v1.RequeueExecutionsRequest.failed_only Only what ended FAILED, TIMEOUT or EXPIRED.
     carillon.v1.RequeueExecutionsResponse.items Where ids were given.
@@ -269,6 +271,7 @@ enum Comments {
     carillon.v1.EventFilter.predicate Over the payload: `payload.size > 10`.
     carillon.v1.EventFilter.include_system The runtime's own too.
     carillon.v1.ListEventsRequest.name An event's name, or a pattern.
+    carillon.v1.ListEventsRequest.source Only the events of this source.
     carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
     carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
     carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
@@ -303,6 +306,8 @@ enum Comments {
     carillon.v1.JobService.ExecuteJob The manual trigger.
     carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
     carillon.v1.Job A definition. An execution keeps the version that it was created with; only waiting executions of a module's job follow the newest one.
+    carillon.v1.Job.module The module whose files it runs, by name or id. The job follows that module: to each new version, out of service while it is disabled, and into its deletion.
+    carillon.v1.Job.handler A file, or a function in one: `jobs/sync.py#run`.
     carillon.v1.Job.enabled Absent is true.
     carillon.v1.Job.priority 1 is the highest, 9 the lowest; 0 is 5.
     carillon.v1.Job.config JSON, handed to every execution.
@@ -316,8 +321,10 @@ enum Comments {
     carillon.v1.Job.warnings What keeps it from running, such as a disabled module.
     carillon.v1.Job.disabled Who disabled it, and why: absent where its definition says so.
     carillon.v1.Job.last_success The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
     carillon.v1.GetJobRequest.job Name or id.
+    carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.
     carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
     carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
     carillon.v1.ExecuteJobRequest.force By this trigger the dedup key and the overlap rules do not count.
@@ -348,8 +355,13 @@ enum Comments {
     carillon.v1.Module.history What RollbackModule can go back to, newest first.
     carillon.v1.Module.disabled Who disabled it, and why.
     carillon.v1.Module.changes In the answer to a call that changes it: what became of its jobs, schedules and listeners.
+    carillon.v1.ApplyModuleRequest.manifest JSON; comments and last commas are allowed.
     carillon.v1.ApplyModuleRequest.validate_only The answer says what would change; the bundle need not be there yet.
     carillon.v1.ApplyModuleRequest.enable Enable it in the same entry.
+    carillon.v1.ApplyModuleRequest.name The module's name, if the manifest has none.
+    carillon.v1.ApplyModuleRequest.functions The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
+    carillon.v1.BundleFunctions Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
+    carillon.v1.BundleFunctions.scripts The files with these endings that run as scripts instead: they are executable and begin with `#!`.
     carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `event_type`.
     carillon.v1.ApplyModuleResponse.Change.change `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
     carillon.v1.ApplyModuleResponse.Change.changed_fields Which differ from before.
@@ -357,6 +369,7 @@ enum Comments {
     carillon.v1.ApplyModuleResponse.Change.disabled Who switched it off, where it stays off: a disabled job, a paused schedule.
     carillon.v1.ApplyModuleResponse.Change.waiting Of a job that is deleted: its executions that wait and run, and go on.
     carillon.v1.RollbackModuleRequest.module_version Empty is the one before.
+    carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
     carillon.v1.ValidateManifestResponse.module What it would be.
     carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
     carillon.v1.SecretService.ResolveSecrets For a held lease.
@@ -376,8 +389,11 @@ enum Comments {
     carillon.v1.Hello.unanswered Sequence numbers of changes that are not answered yet.
     carillon.v1.Hello.isolation What this host enforces: `namespaces`, `cgroups`, `network` …
     carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
+    carillon.v1.Capabilities What a worker's host can run. It may change during a session.
+    carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
     carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
     carillon.v1.Welcome.last_answered The last sequence number that was answered.
+    carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
     carillon.v1.Lease One grant.
     carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
     carillon.v1.Lease.last_outcome Of the last attempt.
@@ -395,6 +411,7 @@ enum Comments {
     carillon.v1.LogLines What a chunk holds.
     carillon.v1.WorkRequest.sequence Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
     carillon.v1.WorkRequest.last_grant The last grant received.
+    carillon.v1.WorkRequest.capabilities Replaces those of the session. It has no result: the answers to later beats show it.
     carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
     carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
     carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
@@ -402,6 +419,7 @@ enum Comments {
     carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
     carillon.v1.WorkResponse.Result.index Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was refused before.
     carillon.v1.WorkResponse.Beat.confirmed_sequence The renewal that was sent last and is confirmed by a quorum.
+    carillon.v1.WorkResponse.Beat.capabilities As in `Welcome`.
     carillon.v1.KeepAliveResponse.ttl From when this was sent.
     carillon.v1.LeaseExecutionsRequest.count At most; 0 is 1.
     carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.

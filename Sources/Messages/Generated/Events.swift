@@ -130,14 +130,17 @@ public struct ListEventsRequest: WireMessage {
   /// An event's name, or a pattern.
   public var name: String = ""
   public var omitPayloads: Bool = false
+  /// Only the events of this source.
+  public var source: String = ""
 
-  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", name: String = "", omitPayloads: Bool = false) {
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", name: String = "", omitPayloads: Bool = false, source: String = "") {
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.filter = filter
     self.orderBy = orderBy
     self.name = name
     self.omitPayloads = omitPayloads
+    self.source = source
   }
 
   public init() {}
@@ -869,6 +872,7 @@ extension ListEventsRequest: @unsafe Carried {
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     self.omitPayloads = unsafe c.pointee.omit_payloads != 0
+    if unsafe c.pointee.source.len > 0 { self.source = try unsafe Reading.text(c.pointee.source, "source") }
   }
 
   @inline(never)
@@ -888,6 +892,9 @@ extension ListEventsRequest: @unsafe Carried {
       unsafe c.pointee.name = Writing.bytes(name)
     }
     unsafe c.pointee.omit_payloads = omitPayloads ? 1 : 0
+    if !source.isEmpty {
+      unsafe c.pointee.source = Writing.bytes(source)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -898,6 +905,7 @@ extension ListEventsRequest: @unsafe Carried {
     writer.field("orderBy", orderBy)
     writer.field("name", name)
     writer.field("omitPayloads", omitPayloads)
+    writer.field("source", source)
     writer.endObject()
   }
 }

@@ -270,8 +270,10 @@ public struct Execution: WireMessage {
     set { timeoutsBox = newValue.map { Box($0) } }
   }
   private var timeoutsBox: Box<Timeouts>?
+  /// With `include_logs`: the newest attempt's log as one text, of a long one the end.
+  public var logs: String = ""
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "") {
     self.id = id
     self.state = state
     self.job = job
@@ -329,6 +331,7 @@ public struct Execution: WireMessage {
     self.payloadBytes = payloadBytes
     self.resultBytes = resultBytes
     self.warnings = warnings
+    self.logs = logs
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -852,10 +855,13 @@ public struct EnqueueBatchResponse: WireMessage {
 public struct GetExecutionRequest: WireMessage {
   public var execution: String = ""
   public var omitPayload: Bool = false
+  /// Fills `logs`.
+  public var includeLogs: Bool = false
 
-  public init(execution: String = "", omitPayload: Bool = false) {
+  public init(execution: String = "", omitPayload: Bool = false, includeLogs: Bool = false) {
     self.execution = execution
     self.omitPayload = omitPayload
+    self.includeLogs = includeLogs
   }
 
   public init() {}
@@ -1407,6 +1413,7 @@ extension Execution: @unsafe Carried {
     if unsafe c.pointee.timeouts != nil {
       self.timeouts = try unsafe Reading.message(c.pointee.timeouts, "timeouts")
     }
+    if unsafe c.pointee.logs.len > 0 { self.logs = try unsafe Reading.text(c.pointee.logs, "logs") }
   }
 
   @inline(never)
@@ -1573,6 +1580,9 @@ extension Execution: @unsafe Carried {
     if let timeouts {
       unsafe c.pointee.timeouts = Writing.message(timeouts)
     }
+    if !logs.isEmpty {
+      unsafe c.pointee.logs = Writing.bytes(logs)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1639,6 +1649,7 @@ extension Execution: @unsafe Carried {
     writer.field("warnings", warnings)
     writer.field("retry", retry)
     writer.field("timeouts", timeouts)
+    writer.field("logs", logs)
     writer.endObject()
   }
 }
@@ -2362,6 +2373,7 @@ extension GetExecutionRequest: @unsafe Carried {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.omitPayload = unsafe c.pointee.omit_payload != 0
+    self.includeLogs = unsafe c.pointee.include_logs != 0
   }
 
   @inline(never)
@@ -2371,12 +2383,14 @@ extension GetExecutionRequest: @unsafe Carried {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
     unsafe c.pointee.omit_payload = omitPayload ? 1 : 0
+    unsafe c.pointee.include_logs = includeLogs ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("execution", execution)
     writer.field("omitPayload", omitPayload)
+    writer.field("includeLogs", includeLogs)
     writer.endObject()
   }
 }

@@ -10,7 +10,10 @@ public struct Job: WireMessage {
   public var name: String = ""
   public var id: String = ""
   public var version: UInt64 = 0
+  /// The module whose files it runs, by name or id. The job follows that module: to each new version,
+  /// out of service while it is disabled, and into its deletion.
   public var module: String = ""
+  /// A file, or a function in one: `jobs/sync.py#run`.
   public var handler: String = ""
   public var enabled: Bool?
   public var description: String = ""
@@ -84,8 +87,10 @@ public struct Job: WireMessage {
   /// The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
   public var lastSuccess: EndedExecution?
   public var lastFailure: EndedExecution?
+  /// What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
+  public var runtime: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -126,6 +131,7 @@ public struct Job: WireMessage {
     self.warnings = warnings
     self.lastSuccess = lastSuccess
     self.lastFailure = lastFailure
+    self.runtime = runtime
     self.rateBox = rate.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.resourcesBox = resources.map { Box($0) }
@@ -190,12 +196,15 @@ public struct ListJobsRequest: WireMessage {
   public var pageToken: String = ""
   public var filter: String = ""
   public var orderBy: String = ""
+  /// Only the jobs of this module, by name or id.
+  public var module: String = ""
 
-  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "") {
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", module: String = "") {
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.filter = filter
     self.orderBy = orderBy
+    self.module = module
   }
 
   public init() {}
@@ -550,6 +559,7 @@ extension Job: @unsafe Carried {
     if unsafe c.pointee.last_failure != nil {
       self.lastFailure = try unsafe Reading.message(c.pointee.last_failure, "last_failure")
     }
+    if unsafe c.pointee.runtime.len > 0 { self.runtime = try unsafe Reading.text(c.pointee.runtime, "runtime") }
   }
 
   @inline(never)
@@ -691,6 +701,9 @@ extension Job: @unsafe Carried {
     if let lastFailure {
       unsafe c.pointee.last_failure = Writing.message(lastFailure)
     }
+    if !runtime.isEmpty {
+      unsafe c.pointee.runtime = Writing.bytes(runtime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -740,6 +753,7 @@ extension Job: @unsafe Carried {
     writer.field("disabled", disabled)
     writer.field("lastSuccess", lastSuccess)
     writer.field("lastFailure", lastFailure)
+    writer.field("runtime", runtime)
     writer.endObject()
   }
 }
@@ -940,6 +954,7 @@ extension ListJobsRequest: @unsafe Carried {
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
     if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
   }
 
   @inline(never)
@@ -955,6 +970,9 @@ extension ListJobsRequest: @unsafe Carried {
     if !orderBy.isEmpty {
       unsafe c.pointee.order_by = Writing.bytes(orderBy)
     }
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -963,6 +981,7 @@ extension ListJobsRequest: @unsafe Carried {
     writer.field("pageToken", pageToken)
     writer.field("filter", filter)
     writer.field("orderBy", orderBy)
+    writer.field("module", module)
     writer.endObject()
   }
 }

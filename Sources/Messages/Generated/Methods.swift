@@ -269,7 +269,7 @@ public enum Methods {
     public static let updateSchedule = Method(
       path: "/carillon.v1.ScheduleService/UpdateSchedule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
-      request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.put, "/api/v1/schedules/{schedule.name=**}", body: "schedule")],
+      request: "carillon.v1.UpdateScheduleRequest", response: "carillon.v1.Schedule", routes: [HTTPRoute(.put, "/api/v1/schedules/{schedule.name=**}", body: "schedule"), HTTPRoute(.patch, "/api/v1/schedules/{schedule.name=**}", body: "schedule")],
       since: 1, requestRules: MessageRules(100), responseRules: MessageRules(93))
     public static let deleteSchedule = Method(
       path: "/carillon.v1.ScheduleService/DeleteSchedule", role: .operator,
@@ -365,7 +365,7 @@ public enum Methods {
     public static let updateQueue = Method(
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
-      request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue")],
+      request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue"), HTTPRoute(.patch, "/api/v1/queues/{queue.name}", body: "queue")],
       since: 1, requestRules: MessageRules(130), responseRules: MessageRules(124))
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
@@ -672,7 +672,7 @@ public enum Methods {
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
-      request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job")],
+      request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
       since: 1, requestRules: MessageRules(231), responseRules: MessageRules(224))
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
@@ -759,43 +759,43 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(261), responseRules: MessageRules(262))
+      since: 1, requestRules: MessageRules(261), responseRules: MessageRules(263))
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(264), responseRules: MessageRules(255))
+      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(255))
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(266))
+      since: nil, requestRules: MessageRules(266), responseRules: MessageRules(267))
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(267), responseRules: MessageRules(255))
+      since: 1, requestRules: MessageRules(268), responseRules: MessageRules(255))
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(268), responseRules: MessageRules(255))
+      since: 1, requestRules: MessageRules(269), responseRules: MessageRules(255))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(269), responseRules: MessageRules(255))
+      since: 3, requestRules: MessageRules(270), responseRules: MessageRules(255))
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(270), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(271), responseRules: MessageRules(0))
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(271), responseRules: MessageRules(272))
+      since: nil, requestRules: MessageRules(272), responseRules: MessageRules(273))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, validateManifest]
   }
@@ -808,28 +808,28 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: nil, requestRules: MessageRules(275), responseRules: MessageRules(274))
+      since: nil, requestRules: MessageRules(276), responseRules: MessageRules(275))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(276), responseRules: MessageRules(277))
+      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(278))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name}", body: "secret")],
-      since: nil, requestRules: MessageRules(278), responseRules: MessageRules(274))
+      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(275))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret}", body: "")],
-      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(280), responseRules: MessageRules(0))
     /// For a held lease.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: nil, requestRules: MessageRules(280), responseRules: MessageRules(281))
+      since: nil, requestRules: MessageRules(281), responseRules: MessageRules(282))
 
     public static let all: [Method] = [createSecret, listSecrets, updateSecret, deleteSecret, resolveSecrets]
   }
@@ -842,17 +842,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(283))
+      since: nil, requestRules: MessageRules(285), responseRules: MessageRules(284))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(285), responseRules: MessageRules(283))
+      since: 1, requestRules: MessageRules(286), responseRules: MessageRules(284))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(286), responseRules: MessageRules(287))
+      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(288))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -865,68 +865,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(302), responseRules: MessageRules(306))
+      since: 1, requestRules: MessageRules(304), responseRules: MessageRules(308))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(313), responseRules: MessageRules(314))
+      since: 1, requestRules: MessageRules(315), responseRules: MessageRules(316))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(315), responseRules: MessageRules(316))
+      since: nil, requestRules: MessageRules(317), responseRules: MessageRules(318))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(317), responseRules: MessageRules(318))
+      since: nil, requestRules: MessageRules(319), responseRules: MessageRules(320))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(319), responseRules: MessageRules(320))
+      since: 1, requestRules: MessageRules(321), responseRules: MessageRules(322))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(321), responseRules: MessageRules(322))
+      since: 1, requestRules: MessageRules(323), responseRules: MessageRules(324))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(323), responseRules: MessageRules(324))
+      since: 1, requestRules: MessageRules(325), responseRules: MessageRules(326))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(325), responseRules: MessageRules(326))
+      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(328))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(328))
+      since: 1, requestRules: MessageRules(329), responseRules: MessageRules(330))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(329), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(331), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(331), responseRules: MessageRules(332))
+      since: nil, requestRules: MessageRules(333), responseRules: MessageRules(334))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(333), responseRules: MessageRules(330))
+      since: nil, requestRules: MessageRules(335), responseRules: MessageRules(332))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(334), responseRules: MessageRules(330))
+      since: 1, requestRules: MessageRules(336), responseRules: MessageRules(332))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }

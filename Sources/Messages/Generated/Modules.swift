@@ -273,6 +273,7 @@ public struct Module: WireMessage {
 }
 
 public struct ApplyModuleRequest: WireMessage {
+  /// JSON; comments and last commas are allowed.
   public var manifest: Bytes = []
   public var bundle: String = ""
   public var expectedVersion: UInt64 = 0
@@ -280,13 +281,31 @@ public struct ApplyModuleRequest: WireMessage {
   public var validateOnly: Bool = false
   /// Enable it in the same entry.
   public var enable: Bool = false
+  /// The module's name, if the manifest has none.
+  public var name: String = ""
+  /// The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
+  public var functions: BundleFunctions?
 
-  public init(manifest: Bytes = [], bundle: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false, enable: Bool = false) {
+  public init(manifest: Bytes = [], bundle: String = "", expectedVersion: UInt64 = 0, validateOnly: Bool = false, enable: Bool = false, name: String = "", functions: BundleFunctions? = nil) {
     self.manifest = manifest
     self.bundle = bundle
     self.expectedVersion = expectedVersion
     self.validateOnly = validateOnly
     self.enable = enable
+    self.name = name
+    self.functions = functions
+  }
+
+  public init() {}
+}
+
+/// Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
+public struct BundleFunctions: WireMessage {
+  /// The files with these endings that run as scripts instead: they are executable and begin with `#!`.
+  public var scripts: [String] = []
+
+  public init(scripts: [String] = []) {
+    self.scripts = scripts
   }
 
   public init() {}
@@ -435,9 +454,12 @@ public struct DeleteModuleRequest: WireMessage {
 
 public struct ValidateManifestRequest: WireMessage {
   public var manifest: Bytes = []
+  /// The module's name, if the manifest has none.
+  public var name: String = ""
 
-  public init(manifest: Bytes = []) {
+  public init(manifest: Bytes = [], name: String = "") {
     self.manifest = manifest
+    self.name = name
   }
 
   public init() {}
@@ -1222,6 +1244,10 @@ extension ApplyModuleRequest: @unsafe Carried {
     self.expectedVersion = unsafe c.pointee.expected_version
     self.validateOnly = unsafe c.pointee.validate_only != 0
     self.enable = unsafe c.pointee.enable != 0
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.functions != nil {
+      self.functions = try unsafe Reading.message(c.pointee.functions, "functions")
+    }
   }
 
   @inline(never)
@@ -1236,6 +1262,12 @@ extension ApplyModuleRequest: @unsafe Carried {
     unsafe c.pointee.expected_version = expectedVersion
     unsafe c.pointee.validate_only = validateOnly ? 1 : 0
     unsafe c.pointee.enable = enable ? 1 : 0
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if let functions {
+      unsafe c.pointee.functions = Writing.message(functions)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1245,6 +1277,50 @@ extension ApplyModuleRequest: @unsafe Carried {
     writer.field("expectedVersion", expectedVersion)
     writer.field("validateOnly", validateOnly)
     writer.field("enable", enable)
+    writer.field("name", name)
+    writer.field("functions", functions)
+    writer.endObject()
+  }
+}
+
+extension BundleFunctions: @unsafe Carried {
+  typealias Carrier = Carillon__V1__BundleFunctions
+  public static var typeName: String { "carillon.v1.BundleFunctions" }
+  public static var rules: MessageRules { MessageRules(262) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_scripts > 0 {
+      self.scripts = try unsafe Reading.texts(c.pointee.n_scripts, c.pointee.scripts, "scripts")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__bundle_functions__init(c)
+    if !scripts.isEmpty {
+      unsafe c.pointee.n_scripts = scripts.count
+      unsafe c.pointee.scripts = Writing.all(scripts)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("scripts", scripts)
     writer.endObject()
   }
 }
@@ -1252,7 +1328,7 @@ extension ApplyModuleRequest: @unsafe Carried {
 extension ApplyModuleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1309,7 +1385,7 @@ extension ApplyModuleResponse: @unsafe Carried {
 extension ApplyModuleResponse.Change: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1387,7 +1463,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
 extension GetModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1426,7 +1502,7 @@ extension GetModuleRequest: @unsafe Carried {
 extension ListModulesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1478,7 +1554,7 @@ extension ListModulesRequest: @unsafe Carried {
 extension ListModulesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1533,7 +1609,7 @@ extension ListModulesResponse: @unsafe Carried {
 extension EnableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1575,7 +1651,7 @@ extension EnableModuleRequest: @unsafe Carried {
 extension DisableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1622,7 +1698,7 @@ extension DisableModuleRequest: @unsafe Carried {
 extension RollbackModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -1672,7 +1748,7 @@ extension RollbackModuleRequest: @unsafe Carried {
 extension DeleteModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -1717,7 +1793,7 @@ extension DeleteModuleRequest: @unsafe Carried {
 extension ValidateManifestRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -1736,6 +1812,7 @@ extension ValidateManifestRequest: @unsafe Carried {
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     if unsafe c.pointee.manifest.len > 0 { self.manifest = unsafe Reading.bytes(c.pointee.manifest) }
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
   }
 
   @inline(never)
@@ -1744,11 +1821,15 @@ extension ValidateManifestRequest: @unsafe Carried {
     if !manifest.isEmpty {
       unsafe c.pointee.manifest = Writing.bytes(manifest)
     }
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("manifest", json: manifest, contentType: "")
+    writer.field("name", name)
     writer.endObject()
   }
 }
@@ -1756,7 +1837,7 @@ extension ValidateManifestRequest: @unsafe Carried {
 extension ValidateManifestResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -1805,7 +1886,7 @@ extension ValidateManifestResponse: @unsafe Carried {
 extension ValidateManifestResponse.Problem: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }

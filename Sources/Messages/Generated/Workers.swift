@@ -60,8 +60,9 @@ public struct Hello: WireMessage {
   public var anyHandler: Bool = false
   public var host: String = ""
   public var process: UInt32 = 0
+  public var capabilities: Capabilities?
 
-  public init(name: String = "", version: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, labels: [Label] = [], session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = [], unanswered: [UInt64] = [], isolation: [String] = [], ttl: Timeout? = nil, anyHandler: Bool = false, host: String = "", process: UInt32 = 0) {
+  public init(name: String = "", version: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, labels: [Label] = [], session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = [], unanswered: [UInt64] = [], isolation: [String] = [], ttl: Timeout? = nil, anyHandler: Bool = false, host: String = "", process: UInt32 = 0, capabilities: Capabilities? = nil) {
     self.name = name
     self.version = version
     self.queues = queues
@@ -77,6 +78,19 @@ public struct Hello: WireMessage {
     self.anyHandler = anyHandler
     self.host = host
     self.process = process
+    self.capabilities = capabilities
+  }
+
+  public init() {}
+}
+
+/// What a worker's host can run. It may change during a session.
+public struct Capabilities: WireMessage {
+  /// As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
+  public var runtimes: [String] = []
+
+  public init(runtimes: [String] = []) {
+    self.runtimes = runtimes
   }
 
   public init() {}
@@ -95,8 +109,10 @@ public struct Welcome: WireMessage {
   public var killGrace: Timeout?
   public var draining: Bool = false
   public var logBudgetBytes: UInt64 = 0
+  /// What the cluster knows of the session; absent while it takes none, during an upgrade.
+  public var capabilities: Capabilities?
 
-  public init(session: String = "", ttl: Timeout? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: Timeout? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0) {
+  public init(session: String = "", ttl: Timeout? = nil, node: String = "", leader: String = "", stillHeld: [HeldLease] = [], epoch: UInt64 = 0, lastAnswered: UInt64 = 0, killGrace: Timeout? = nil, draining: Bool = false, logBudgetBytes: UInt64 = 0, capabilities: Capabilities? = nil) {
     self.session = session
     self.ttl = ttl
     self.node = node
@@ -107,6 +123,7 @@ public struct Welcome: WireMessage {
     self.killGrace = killGrace
     self.draining = draining
     self.logBudgetBytes = logBudgetBytes
+    self.capabilities = capabilities
   }
 
   public init() {}
@@ -481,6 +498,8 @@ public struct WorkRequest: WireMessage {
     case extend(Extend)
     case hello(Hello)
     case goodbye(WorkRequest.Goodbye)
+    /// Replaces those of the session. It has no result: the answers to later beats show it.
+    case capabilities(Capabilities)
   }
 
   /// How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot
@@ -596,9 +615,12 @@ public struct WorkResponse: WireMessage {
   public struct Beat: WireMessage {
     /// The renewal that was sent last and is confirmed by a quorum.
     public var confirmedSequence: UInt64 = 0
+    /// As in `Welcome`.
+    public var capabilities: Capabilities?
 
-    public init(confirmedSequence: UInt64 = 0) {
+    public init(confirmedSequence: UInt64 = 0, capabilities: Capabilities? = nil) {
       self.confirmedSequence = confirmedSequence
+      self.capabilities = capabilities
     }
 
     public init() {}
@@ -943,8 +965,9 @@ public struct Worker: WireMessage {
   public var host: String = ""
   public var process: UInt32 = 0
   public var ttl: Timeout?
+  public var capabilities: Capabilities?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: Timeout? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: Timeout? = nil, capabilities: Capabilities? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -968,6 +991,7 @@ public struct Worker: WireMessage {
     self.host = host
     self.process = process
     self.ttl = ttl
+    self.capabilities = capabilities
   }
 
   public init() {}
@@ -1036,7 +1060,7 @@ public struct DrainWorkerRequest: WireMessage {
 extension HeldLease: @unsafe Carried {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1081,7 +1105,7 @@ extension HeldLease: @unsafe Carried {
 extension HandlerName: @unsafe Carried {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1135,7 +1159,7 @@ extension HandlerName: @unsafe Carried {
 extension Hello: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1180,6 +1204,9 @@ extension Hello: @unsafe Carried {
     self.anyHandler = unsafe c.pointee.any_handler != 0
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.process = unsafe c.pointee.process
+    if unsafe c.pointee.capabilities != nil {
+      self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
+    }
   }
 
   @inline(never)
@@ -1232,6 +1259,9 @@ extension Hello: @unsafe Carried {
       unsafe c.pointee.host = Writing.bytes(host)
     }
     unsafe c.pointee.process = process
+    if let capabilities {
+      unsafe c.pointee.capabilities = Writing.message(capabilities)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1251,6 +1281,49 @@ extension Hello: @unsafe Carried {
     writer.field("anyHandler", anyHandler)
     writer.field("host", host)
     writer.field("process", process)
+    writer.field("capabilities", capabilities)
+    writer.endObject()
+  }
+}
+
+extension Capabilities: @unsafe Carried {
+  typealias Carrier = Carillon__V1__Capabilities
+  public static var typeName: String { "carillon.v1.Capabilities" }
+  public static var rules: MessageRules { MessageRules(292) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__capabilities()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_runtimes > 0 {
+      self.runtimes = try unsafe Reading.texts(c.pointee.n_runtimes, c.pointee.runtimes, "runtimes")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__capabilities__init(c)
+    if !runtimes.isEmpty {
+      unsafe c.pointee.n_runtimes = runtimes.count
+      unsafe c.pointee.runtimes = Writing.all(runtimes)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("runtimes", runtimes)
     writer.endObject()
   }
 }
@@ -1258,7 +1331,7 @@ extension Hello: @unsafe Carried {
 extension Welcome: @unsafe Carried {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -1288,6 +1361,9 @@ extension Welcome: @unsafe Carried {
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
     self.draining = unsafe c.pointee.draining != 0
     self.logBudgetBytes = unsafe c.pointee.log_budget_bytes
+    if unsafe c.pointee.capabilities != nil {
+      self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
+    }
   }
 
   @inline(never)
@@ -1316,6 +1392,9 @@ extension Welcome: @unsafe Carried {
     }
     unsafe c.pointee.draining = draining ? 1 : 0
     unsafe c.pointee.log_budget_bytes = logBudgetBytes
+    if let capabilities {
+      unsafe c.pointee.capabilities = Writing.message(capabilities)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1330,6 +1409,7 @@ extension Welcome: @unsafe Carried {
     writer.field("killGrace", killGrace)
     writer.field("draining", draining)
     writer.field("logBudgetBytes", logBudgetBytes)
+    writer.field("capabilities", capabilities)
     writer.endObject()
   }
 }
@@ -1337,7 +1417,7 @@ extension Welcome: @unsafe Carried {
 extension Lease: @unsafe Carried {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -1553,7 +1633,7 @@ extension Lease: @unsafe Carried {
 extension ChildResult: @unsafe Carried {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -1608,7 +1688,7 @@ extension ChildResult: @unsafe Carried {
 extension Complete: @unsafe Carried {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(294) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -1684,7 +1764,7 @@ extension Complete: @unsafe Carried {
 extension Fail: @unsafe Carried {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -1812,7 +1892,7 @@ extension Fail: @unsafe Carried {
 extension Hold: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -1859,7 +1939,7 @@ extension Hold: @unsafe Carried {
 extension AttemptReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -1920,7 +2000,7 @@ extension AttemptReport: @unsafe Carried {
 extension LogChunk: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -1985,7 +2065,7 @@ extension LogChunk: @unsafe Carried {
 extension LogLines: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2027,7 +2107,7 @@ extension LogLines: @unsafe Carried {
 extension Extend: @unsafe Carried {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -2074,7 +2154,7 @@ extension Extend: @unsafe Carried {
 extension ProgressReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -2124,7 +2204,7 @@ extension ProgressReport: @unsafe Carried {
 extension WorkRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -2164,6 +2244,8 @@ extension WorkRequest: @unsafe Carried {
       self.message = .hello(try unsafe Reading.message(c.pointee.hello, "hello") ?? Hello())
     case 11:
       self.message = .goodbye(try unsafe Reading.message(c.pointee.goodbye, "goodbye") ?? WorkRequest.Goodbye())
+    case 12:
+      self.message = .capabilities(try unsafe Reading.message(c.pointee.capabilities, "capabilities") ?? Capabilities())
     default: break
     }
   }
@@ -2201,6 +2283,9 @@ extension WorkRequest: @unsafe Carried {
     case .goodbye(let value):
       unsafe c.pointee.message_case = .init(rawValue: 11)
       unsafe c.pointee.goodbye = Writing.message(value)
+    case .capabilities(let value):
+      unsafe c.pointee.message_case = .init(rawValue: 12)
+      unsafe c.pointee.capabilities = Writing.message(value)
     case nil: break
     }
   }
@@ -2228,6 +2313,8 @@ extension WorkRequest: @unsafe Carried {
       writer.present("hello", value)
     case .goodbye(let value):
       writer.present("goodbye", value)
+    case .capabilities(let value):
+      writer.present("capabilities", value)
     case nil: break
     }
     writer.endObject()
@@ -2237,7 +2324,7 @@ extension WorkRequest: @unsafe Carried {
 extension WorkRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -2274,7 +2361,7 @@ extension WorkRequest.Credit: @unsafe Carried {
 extension WorkRequest.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -2316,7 +2403,7 @@ extension WorkRequest.Beat: @unsafe Carried {
 extension WorkRequest.Goodbye: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -2363,7 +2450,7 @@ extension WorkRequest.Goodbye: @unsafe Carried {
 extension WorkResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(308) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -2455,7 +2542,7 @@ extension WorkResponse: @unsafe Carried {
 extension WorkResponse.Cancel: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(309) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -2510,7 +2597,7 @@ extension WorkResponse.Cancel: @unsafe Carried {
 extension WorkResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(310) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -2565,7 +2652,7 @@ extension WorkResponse.Result: @unsafe Carried {
 extension WorkResponse.Results: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(311) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -2607,7 +2694,7 @@ extension WorkResponse.Results: @unsafe Carried {
 extension WorkResponse.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -2626,17 +2713,24 @@ extension WorkResponse.Beat: @unsafe Carried {
   init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
     self.init()
     self.confirmedSequence = unsafe c.pointee.confirmed_sequence
+    if unsafe c.pointee.capabilities != nil {
+      self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
+    }
   }
 
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__work_response__beat__init(c)
     unsafe c.pointee.confirmed_sequence = confirmedSequence
+    if let capabilities {
+      unsafe c.pointee.capabilities = Writing.message(capabilities)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("confirmedSequence", confirmedSequence)
+    writer.field("capabilities", capabilities)
     writer.endObject()
   }
 }
@@ -2644,7 +2738,7 @@ extension WorkResponse.Beat: @unsafe Carried {
 extension WorkResponse.Drain: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -2688,7 +2782,7 @@ extension WorkResponse.Drain: @unsafe Carried {
 extension WorkResponse.Redirect: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -2737,7 +2831,7 @@ extension WorkResponse.Redirect: @unsafe Carried {
 extension OpenSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -2778,7 +2872,7 @@ extension OpenSessionRequest: @unsafe Carried {
 extension OpenSessionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -2819,7 +2913,7 @@ extension OpenSessionResponse: @unsafe Carried {
 extension KeepAliveRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(317) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -2869,7 +2963,7 @@ extension KeepAliveRequest: @unsafe Carried {
 extension KeepAliveResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(318) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -2923,7 +3017,7 @@ extension KeepAliveResponse: @unsafe Carried {
 extension LeaseExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(319) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -2981,7 +3075,7 @@ extension LeaseExecutionsRequest: @unsafe Carried {
 extension LeaseExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(318) }
+  public static var rules: MessageRules { MessageRules(320) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3038,7 +3132,7 @@ extension LeaseExecutionsResponse: @unsafe Carried {
 extension ExtendLeaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(319) }
+  public static var rules: MessageRules { MessageRules(321) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3087,7 +3181,7 @@ extension ExtendLeaseRequest: @unsafe Carried {
 extension ExtendLeaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(320) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -3126,7 +3220,7 @@ extension ExtendLeaseResponse: @unsafe Carried {
 extension CompleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(321) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -3176,7 +3270,7 @@ extension CompleteExecutionRequest: @unsafe Carried {
 extension CompleteExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(322) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -3221,7 +3315,7 @@ extension CompleteExecutionResponse: @unsafe Carried {
 extension FailExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(323) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -3270,7 +3364,7 @@ extension FailExecutionRequest: @unsafe Carried {
 extension FailExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(324) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -3312,7 +3406,7 @@ extension FailExecutionResponse: @unsafe Carried {
 extension AppendLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(325) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -3361,7 +3455,7 @@ extension AppendLogsRequest: @unsafe Carried {
 extension AppendLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -3401,7 +3495,7 @@ extension AppendLogsResponse: @unsafe Carried {
 extension ReportProgressRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -3450,7 +3544,7 @@ extension ReportProgressRequest: @unsafe Carried {
 extension ReportProgressResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -3487,7 +3581,7 @@ extension ReportProgressResponse: @unsafe Carried {
 extension CloseSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -3542,7 +3636,7 @@ extension CloseSessionRequest: @unsafe Carried {
 extension Worker: @unsafe Carried {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -3595,6 +3689,9 @@ extension Worker: @unsafe Carried {
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.process = unsafe c.pointee.process
     if unsafe c.pointee.ttl != nil { self.ttl = try unsafe Reading.timeout(c.pointee.ttl, "ttl") }
+    if unsafe c.pointee.capabilities != nil {
+      self.capabilities = try unsafe Reading.message(c.pointee.capabilities, "capabilities")
+    }
   }
 
   @inline(never)
@@ -3664,6 +3761,9 @@ extension Worker: @unsafe Carried {
     if let ttl {
       unsafe c.pointee.ttl = Writing.timeout(ttl)
     }
+    if let capabilities {
+      unsafe c.pointee.capabilities = Writing.message(capabilities)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3691,6 +3791,7 @@ extension Worker: @unsafe Carried {
     writer.field("host", host)
     writer.field("process", process)
     writer.field("ttl", ttl)
+    writer.field("capabilities", capabilities)
     writer.endObject()
   }
 }
@@ -3698,7 +3799,7 @@ extension Worker: @unsafe Carried {
 extension ListWorkersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -3750,7 +3851,7 @@ extension ListWorkersRequest: @unsafe Carried {
 extension ListWorkersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -3812,7 +3913,7 @@ extension ListWorkersResponse: @unsafe Carried {
 extension GetWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -3851,7 +3952,7 @@ extension GetWorkerRequest: @unsafe Carried {
 extension DrainWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

@@ -66,7 +66,7 @@ extension Checks {
   /// A schema does not suit the manifest's schedule unless it takes an empty payload. That is left to
   /// the apply, because an operator may have given the schedule a payload.
   private func schemaRefusal(of handler: JSON, at path: String) -> Failure? {
-    guard version >= StateMachine.listsVersion, let schema = handler["payloadSchema"] else {
+    guard version >= .lists, let schema = handler["payloadSchema"] else {
       return nil
     }
     return JobSchema(job: "", source: Bytes(schema.encoded.utf8))

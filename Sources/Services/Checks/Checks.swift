@@ -1,6 +1,7 @@
 internal import Cron
 internal import Messages
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// Checks JSON, cron expressions and zones before a write is proposed. Apply reads only its entry
@@ -109,11 +110,10 @@ struct Checks: Sendable {
   ) throws(Failure) -> Recurrence {
     do throws(CronError) {
       if isStored { return try Recurrence(parsing: text, anchor: anchor) }
-      // Below the first strict version a node of release 0.1.0 may lead, and must be able to read
-      // it.
+      // Before that version a node of release 0.1.0 may lead, and must be able to read it.
       return try Recurrence(
         checking: text, anchor: anchor,
-        allowsWraparound: version >= VersionCheck.firstStrictVersion)
+        allowsWraparound: version >= .decisions)
     } catch {
       throw Checks.failure(error, at: field)
     }

@@ -1,13 +1,11 @@
 internal import Messages
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// Runs before every command, and refuses by name what the machine version in force does not act
 /// on. In the log another build could act on it.
 enum VersionCheck {
-  /// Release 0.1.0 ignored unknown fields, so they are still ignored at the versions that it knows.
-  static let firstStrictVersion: UInt32 = 3
-
   /// Why a request is refused at `version`; nil if it is accepted.
   static func refusal(
     of request: Bytes, _ method: Messages.Method, at version: UInt32
@@ -19,8 +17,9 @@ enum VersionCheck {
       failure.metadata = [Failure.Entry("method", method.path)]
       return failure
     }
+    // Release 0.1.0 ignored unknown fields, so they are still ignored at the versions that it knows.
     let fields = method.requestRules.unsupportedFields(
-      in: request, at: version, countsUnknown: version >= firstStrictVersion)
+      in: request, at: version, countsUnknown: version >= .decisions)
     if fields.first?.cause == .malformed {
       return Failure(
         .invalidArgument, .messageMalformed,
@@ -54,7 +53,7 @@ enum VersionCheck {
       })
   }
 
-  private static func newer(_ since: UInt32, _ version: UInt32) -> String {
+  static func newer(_ since: UInt32, _ version: UInt32) -> String {
     "exists since machine version \(since), and the cluster is at \(version): it works once all nodes "
       + "run the newer release"
   }

@@ -106,7 +106,8 @@ extension Refusal {
     case .versionMismatch(let kind, let name, let has, let expected):
       "\(kind.name) \(quoted(name)) has version \(has), not \(expected): read it again and decide anew"
     case .foreignJob(let job):
-      "the job \(quoted(job)) is not this module's: name the handler otherwise"
+      "the job \(quoted(job)) exists, and is not from this module's manifest: job names are unique in "
+        + "the cluster, so name the handler otherwise, or delete that job"
 
     // The state of a resource.
     case .jobHasLiveExecutions(let job, let live):

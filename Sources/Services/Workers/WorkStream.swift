@@ -13,6 +13,7 @@ final class WorkStream {
   private var session: RecordID?
   /// A Hello is being answered; other messages are refused meanwhile.
   private var isAnsweringHello = false
+  private var isSettingCapabilities = false
   private var isOver = false
   /// Whether the worker was told to drain by a deadline.
   private var hasDeadline = false
@@ -106,8 +107,13 @@ final class WorkStream {
       ) { [self] isConfirmed in
         // An unconfirmed renewal gets no answer: the worker has its own deadline, and sees the
         // stream end.
-        if isConfirmed { send(.beat(WorkResponse.Beat(confirmedSequence: sequence))) }
+        guard isConfirmed else { return }
+        send(
+          .beat(
+            WorkResponse.Beat(confirmedSequence: sequence, capabilities: capabilities(of: session)))
+        )
       }
+    case .capabilities(let capabilities): set(capabilities, of: session)
     case .complete(let complete):
       try Checks.complete(complete, at: "complete")
       submit(
@@ -131,6 +137,25 @@ final class WorkStream {
       let command = Command(header, body: request.encoded())
       node.submit(command, for: nil) { [self] answer in
         if case .failure(let failure) = answer.result { finish(failure) } else { finish(.ok) }
+      }
+    }
+  }
+
+  /// Nil while the machine version in force has none.
+  private func capabilities(of session: RecordID) -> Capabilities? {
+    guard node.machineVersion >= .functions else { return nil }
+    return Capabilities(runtimes: node.readMachine { $0.session(session)?.runtimes } ?? [])
+  }
+
+  /// One at a time. The answer to the next beat shows the worker what was dropped or refused for now.
+  private func set(_ capabilities: Capabilities, of session: RecordID) {
+    guard !isSettingCapabilities, capabilities != self.capabilities(of: session) else { return }
+    isSettingCapabilities = true
+    let header = context.header(.setCapabilities, of: call, session: session)
+    node.submit(Command(header, body: capabilities.encoded()), for: nil) { [self] answer in
+      isSettingCapabilities = false
+      if case .failure(let failure) = answer.result, failure.code == .invalidArgument {
+        finish(failure)
       }
     }
   }
@@ -234,6 +259,7 @@ final class WorkStream {
     welcome.node = node.id.description
     welcome.leader = node.leaderAddress ?? ""
     welcome.stillHeld = held
+    welcome.capabilities = capabilities(of: id)
     welcome.draining = node.isDraining(session: id)
     send(.welcome(welcome))
     let heldTokens = Set(held.map(\.token))
@@ -360,7 +386,7 @@ extension WorkRequest.Message {
   fileprivate var hasResult: Bool {
     switch self {
     case .complete, .fail, .log, .progress, .extend: true
-    case .hello, .credit, .beat, .goodbye: false
+    case .hello, .credit, .beat, .goodbye, .capabilities: false
     }
   }
 }

@@ -3,8 +3,6 @@ public import Units
 
 /// Whether access control is on, who can prove to be whom, and what each may do.
 public struct AccessTable: Sendable {
-  /// The first machine version with access control.
-  public static let since: UInt32 = 5
 
   public internal(set) var isOn = false
   /// Grows with each change, so that a node notices one with a single comparison.

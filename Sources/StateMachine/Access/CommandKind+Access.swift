@@ -32,7 +32,7 @@ extension CommandKind {
     case .startReprioritize: ("ReprioritizeQueue", .operator)
     case .startBackfill: ("BackfillSchedule", .operator)
     case .cancelOperation: ("CancelOperation", .operator)
-    case .openSession, .claimSession: ("OpenSession", .worker)
+    case .openSession, .claimSession, .setCapabilities: ("OpenSession", .worker)
     case .closeSession: ("CloseSession", .worker)
     case .complete: ("CompleteExecution", .worker)
     case .fail: ("FailExecution", .worker)

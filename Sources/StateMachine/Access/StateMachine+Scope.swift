@@ -80,6 +80,7 @@ extension StateMachine {
     // The record of the attempt has its worker and its session.
     case .complete, .fail, .appendLogs, .reportProgress, .extendLease:
       return CommandScope([], subject: nil)
+    case .setCapabilities: return CommandScope([], subject: nil)
     case .drainWorker:
       let request = try read(DrainWorkerRequest.self)
       return .cluster(request.worker + (request.undo ? " undo=true" : ""))

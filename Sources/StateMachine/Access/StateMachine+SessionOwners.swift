@@ -14,7 +14,7 @@ public enum SessionStanding: Hashable, Sendable {
 extension StateMachine {
   /// A session that does not exist is `permitted`, because there is nothing to do in it.
   public func standing(of principal: String, in session: RecordID) -> SessionStanding {
-    guard version >= AccessTable.since, let place = sessions.place(of: session),
+    guard version >= .access, let place = sessions.place(of: session),
       sessions[place].principal != principal
     else { return .permitted }
     if sessions[place].principal == BuiltInPrincipal.anonymous, mayHoldLeases(principal, place) {

@@ -86,8 +86,15 @@ enum Admission {
     // Taking single fields avoids a copy of the session and one of the definition.
     let queues = machine.sessions[place].queues
     let handlers = machine.sessions[place].handlers
-    if queues.isEmpty && handlers.isEmpty { return true }
     let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
+    if let runtime = machine.jobs[version: version].runtime,
+      !machine.sessions[place].calls(
+        runtime, module: machine.jobs[version: version].definition.module,
+        handler: machine.jobs[version: version].definition.handler)
+    {
+      return false
+    }
+    if queues.isEmpty && handlers.isEmpty { return true }
     return SessionState.runs(
       queues, handlers, queue: machine.queues[machine.executions[slot].queue].name,
       module: machine.jobs[version: version].definition.module,
@@ -112,6 +119,8 @@ enum Admission {
     var draining: [SessionState] = []
     /// Their principals may not serve it.
     var forbidden: [SessionState] = []
+    /// They lack the runtime of its handler.
+    var unable: [SessionState] = []
 
     /// Why none of them takes the execution; nil if one may.
     var waitReason: WaitReason? {
@@ -125,10 +134,13 @@ enum Admission {
     let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
     let definition = machine.jobs[version: version].definition
     let queue = machine.queues[machine.executions[slot].queue].name
+    let runtime = machine.jobs[version: version].runtime
     var workers = Workers()
     for session in machine.sessions.sessions
     where session.runs(queue: queue, module: definition.module, handler: definition.handler) {
-      if machine.access.isOn,
+      if !session.calls(runtime, module: definition.module, handler: definition.handler) {
+        workers.unable.append(session)
+      } else if machine.access.isOn,
         !permits(machine.access.rights(of: session.principal), slot, in: machine)
       {
         workers.forbidden.append(session)
@@ -156,6 +168,20 @@ extension SessionState {
   /// does not cover a handler without a module, which is a file on the worker's own disk.
   public func runs(queue: String, module: String, handler: String) -> Bool {
     SessionState.runs(queues, handlers, queue: queue, module: module, handler: handler)
+  }
+
+  /// Whether it can call a handler that needs `runtime`. A worker that names the handler itself has
+  /// its own means.
+  func calls(_ runtime: HandlerRuntime?, module: String, handler: String) -> Bool {
+    SessionState.calls(runtimes, handlers, runtime, module: module, handler: handler)
+  }
+
+  static func calls(
+    _ runtimes: [String], _ handlers: [String], _ runtime: HandlerRuntime?, module: String,
+    handler: String
+  ) -> Bool {
+    guard let runtime, !runtimes.contains(runtime.rawValue) else { return true }
+    return handlers.contains(module.isEmpty ? handler : "\(module)/\(handler)")
   }
 
   static func runs(

@@ -56,6 +56,7 @@ private struct Dispatch {
   private struct SessionGroup {
     var queues: [String]
     var handlers: [String]
+    var runtimes: [String]
     /// Nil if they may serve everything.
     var rights: AccessRights?
     var sessions: [Free] = []
@@ -124,12 +125,15 @@ private struct Dispatch {
       if rights?.hasEverywhere(.worker) == true { rights = nil }
       var sessionGroup = sessionGroups.count
       if let known = sessionGroups.firstIndex(where: {
-        $0.queues == state.queues && $0.handlers == state.handlers && $0.rights == rights
+        $0.queues == state.queues && $0.handlers == state.handlers && $0.runtimes == state.runtimes
+          && $0.rights == rights
       }) {
         sessionGroup = known
       } else {
         sessionGroups.append(
-          SessionGroup(queues: state.queues, handlers: state.handlers, rights: rights))
+          SessionGroup(
+            queues: state.queues, handlers: state.handlers, runtimes: state.runtimes, rights: rights
+          ))
       }
       sessionGroups[sessionGroup].sessions.append(Free(id: session.session, credits: room))
       credits += room
@@ -138,6 +142,7 @@ private struct Dispatch {
 
   mutating func run(_ machine: StateMachine) {
     findMatches(machine)
+    if machine.jobs.ready.hasFunctions { removeSessionsWithoutRuntime(machine) }
     if sessionGroups.contains(where: { $0.rights != nil }) { removeForbiddenMatches(machine) }
     for priority in UInt8(1)...9 where !matches.isEmpty {
       var round = firstRound(machine, priority)
@@ -188,6 +193,20 @@ private struct Dispatch {
     }
   }
 
+  private mutating func removeSessionsWithoutRuntime(_ machine: StateMachine) {
+    let groups = sessionGroups
+    for index in matches.indices
+    where machine.jobs.ready[kind: matches[index].kind].name.runtime != nil {
+      let kind = machine.jobs.ready[kind: matches[index].kind].name
+      matches[index].sessionGroups.removeAll {
+        !SessionState.calls(
+          groups[$0].runtimes, groups[$0].handlers, kind.runtime, module: kind.module,
+          handler: kind.handler)
+      }
+    }
+    matches.removeAll { $0.sessionGroups.isEmpty }
+  }
+
   private mutating func removeForbiddenMatches(_ machine: StateMachine) {
     let rights = sessionGroups.map(\.rights)
     for place in matches.indices {
@@ -206,6 +225,14 @@ private struct Dispatch {
     for handlers: [String], in queue: Int32, _ ready: ReadyIndex
   ) -> Set<Int32> {
     var found: Set<Int32> = []
+    func insertKinds(module: String, handler: String) {
+      var name = ReadyIndex.KindName(queue: queue, module: module, handler: handler)
+      if let kind = ready.kind(named: name) { found.insert(kind) }
+      guard ready.hasFunctions else { return }
+      name.runtime =
+        (HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler))?.runtime
+      if name.runtime != nil, let kind = ready.kind(named: name) { found.insert(kind) }
+    }
     for named in handlers {
       if named == "*" || named.hasSuffix("/*") {
         let module = named == "*" ? nil : String(named.dropLast(2))
@@ -215,15 +242,11 @@ private struct Dispatch {
         }
         continue
       }
-      if let kind = ready.kind(named: .init(queue: queue, module: "", handler: named)) {
-        found.insert(kind)
-      }
+      insertKinds(module: "", handler: named)
       // Module names have no slash.
-      guard let slash = named.firstIndex(of: "/") else { continue }
-      let name = ReadyIndex.KindName(
-        queue: queue, module: String(named[..<slash]),
-        handler: String(named[named.index(after: slash)...]))
-      if !name.module.isEmpty, let kind = ready.kind(named: name) { found.insert(kind) }
+      guard let slash = named.firstIndex(of: "/"), slash > named.startIndex else { continue }
+      insertKinds(
+        module: String(named[..<slash]), handler: String(named[named.index(after: slash)...]))
     }
     return found
   }

@@ -2,7 +2,7 @@ import DequeModule
 import Units
 
 /// Ready executions, indexed by the properties that decide which sessions may run them: queue,
-/// module and handler. A grant never visits work that no session may run.
+/// module, handler and runtime. A grant never visits work that no session may run.
 ///
 /// The index is derived from jobs and executions. It is not stored and not part of the digest.
 struct ReadyIndex: Sendable {
@@ -11,6 +11,7 @@ struct ReadyIndex: Sendable {
     var queue: Int32
     var module: String
     var handler: String
+    var runtime: HandlerRuntime?
   }
 
   /// The values that all groups of a job share.
@@ -82,6 +83,11 @@ struct ReadyIndex: Sendable {
   private var byQueue: [QueueKinds] = []
   /// Queues with executions that may start, in no order.
   private(set) var queues: [Int32] = []
+
+  private var functionKinds = 0
+
+  /// Whether any kind needs a runtime. Without one, matching skips that comparison.
+  var hasFunctions: Bool { functionKinds > 0 }
 
   subscript(group group: Int32) -> Group { _read { yield groups[Int(group)] } }
   subscript(kind kind: Int32) -> Kind { _read { yield kinds[Int(kind)] } }
@@ -209,6 +215,7 @@ struct ReadyIndex: Sendable {
         kinds.append(new)
       }
       names[name] = kind
+      if name.runtime != nil { functionKinds += 1 }
     }
     kinds[Int(kind)].groupCount += 1
     groups[Int(group)].kind = kind
@@ -219,6 +226,7 @@ struct ReadyIndex: Sendable {
     kinds[Int(kind)].groupCount -= 1
     guard kinds[Int(kind)].groupCount == 0 else { return }
     names[kinds[Int(kind)].name] = nil
+    if kinds[Int(kind)].name.runtime != nil { functionKinds -= 1 }
     freeKinds.append(kind)
   }
 

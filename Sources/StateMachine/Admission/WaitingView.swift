@@ -102,8 +102,17 @@ extension Rendering {
     if machine.sessions.sessions.isEmpty {
       return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"
     }
-    let definition = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
-      .definition
+    let version = machine.jobs[version: machine.jobs.startingVersion(of: live.version)]
+    let definition = version.definition
+    if let runtime = version.runtime, !workers.unable.isEmpty {
+      let names = workers.unable.prefix(3).map {
+        $0.name + ($0.version.isEmpty ? "" : " (\($0.version))")
+      }
+      return
+        "'\(definition.handler)' is a \(runtime.rawValue) function, and needs a worker of release "
+        + "0.3.0 or later with \(runtime.programs) in its handlers' PATH; without that: "
+        + names.joined(separator: ", ") + (workers.unable.count > 3 ? " and others" : "")
+    }
     let queue = machine.queues[live.queue].name
     let all = "no worker serves the queue '\(queue)' and runs '\(definition.handler)'"
     return definition.module.isEmpty

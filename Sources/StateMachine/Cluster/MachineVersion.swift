@@ -11,23 +11,48 @@ public import Units
 ///
 /// What a released build applies never changes: versions 1 and 2 are `Version2`, which nobody
 /// edits. A later version may change until a build that knows it is released; from then on the next
-/// change takes the next number, and `version >= n` guards it where it is applied or encoded. A new
-/// command kind, record or field is proposed only once its version is in force.
-extension StateMachine {
-  /// The version that every build knows, and that a new cluster starts with.
-  public static let firstVersion: UInt32 = 1
-  /// The newest version that this build knows.
-  public static let newestVersion: UInt32 = 8
-  /// The version that brought indexes of ended executions, operations, figures, payload schemas and
-  /// skipped due times.
-  public static let listsVersion: UInt32 = 6
-  /// The version that brought freezes, sign-ins and the history of skipped due times.
-  public static let freezesVersion: UInt32 = 7
-  /// The version from which on the leader may ask for a small step of a large batch.
-  static let smallStepsVersion: UInt32 = 8
+/// change takes the next number, and `version >= .name` guards it where it is applied or encoded. A
+/// new command kind, record or field is proposed only once its version is in force.
+public enum MachineVersion: UInt32, Sendable, CaseIterable {
+  /// Every build knows it, and a new cluster starts with it.
+  case first = 1
+  /// Attempts record how they ended, so that a repeated report is answered. Release 0.1.0.
+  case attemptEnds = 2
+  /// What operators disabled outlasts a deploy, modules have a history, requeues have options, and
+  /// unknown fields are refused.
+  case decisions = 3
+  /// Large batches and removals are applied in steps; queues and schedules have limits.
+  case longWork = 4
+  /// Tokens, bindings and audit events.
+  case access = 5
+  /// Indexes of ended executions, operations, figures, payload schemas and skipped due times.
+  case lists = 6
+  /// Freezes, sign-ins and the history of skipped due times.
+  case freezes = 7
+  /// The leader may ask for a small step of a large batch. Release 0.2.0.
+  case smallSteps = 8
+  /// Handlers that are functions, the capabilities of workers, and jobs that follow their module.
+  /// Release 0.3.0.
+  case functions = 9
 
-  /// From version 4 on, large batches are created, and schedules removed, in steps.
-  var splitsLongWork: Bool { version >= 4 }
+  // The version in force is a number, since a log may name one that this build does not know.
+
+  @inlinable
+  public static func >= (version: UInt32, since: MachineVersion) -> Bool {
+    version >= since.rawValue
+  }
+
+  @inlinable
+  public static func < (version: UInt32, since: MachineVersion) -> Bool { version < since.rawValue }
+}
+
+extension StateMachine {
+  public static let firstVersion = MachineVersion.first.rawValue
+  /// The newest version that this build knows.
+  public static let newestVersion = MachineVersion.functions.rawValue
+
+  /// Whether large batches are created, and schedules removed, in steps.
+  var splitsLongWork: Bool { version >= .longWork }
 
   mutating func raiseVersion(
     _ command: RaiseVersionCommand, _ invocation: Invocation, _ output: inout ApplyOutput
@@ -37,7 +62,7 @@ extension StateMachine {
       output.unknown = .version(command.version, source: invocation.principal)
       return .success([])
     }
-    if version < StateMachine.listsVersion, command.version >= StateMachine.listsVersion {
+    if version < .lists, command.version >= .lists {
       searchIndex.since = RecordID(index: index.next(), position: 0)
     }
     version = command.version

@@ -37,7 +37,7 @@ enum SettingsReading {
       ("retention.failed.age", "keep_failed_ms", milliseconds(message.retention?.failed?.age)),
       ("event_retention.age", "keep_events_ms", milliseconds(message.eventRetention?.age)),
     ]
-    if version >= AccessTable.since {
+    if version >= .access {
       wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
     }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {

@@ -61,7 +61,7 @@ extension Rendering {
     settings.retention = retention
     settings.eventRetention = Retention.Rule(age: span(own.keepEvents))
     // A client that sends back what it has read must not be refused.
-    if version >= AccessTable.since { settings.auditAge = span(own.keepAudit) }
+    if version >= .access { settings.auditAge = span(own.keepAudit) }
     return settings
   }
 }

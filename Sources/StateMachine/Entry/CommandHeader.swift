@@ -11,7 +11,7 @@ public struct CommandHeader: Hashable, Sendable {
   /// A W3C `traceparent`, empty if none came; at most 255 bytes.
   public var trace: String
   /// The caller's host, for the audit event; at most 255 bytes. It has to be empty before
-  /// `AccessTable.since`, because older builds cannot read an entry that has one.
+  /// `MachineVersion.access`, because older builds cannot read an entry that has one.
   public var origin = ""
 
   /// Identifies one request of one principal, so that a repeat is recognized.

@@ -41,7 +41,7 @@ extension CommandKind {
     case .deleteJob, .deleteSchedule, .deleteExecution, .closeSession, .deleteModule, .fire,
       .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost, .setZones,
       .setMember, .recover, .check, .raiseVersion, .claimSession, .revokeToken, .deleteBinding,
-      .recordAudit, .operationStep, .signOut:
+      .recordAudit, .operationStep, .signOut, .setCapabilities:
       nil
     }
   }

@@ -62,6 +62,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case drainWorker = 88
   /// No body: a session that was opened without credentials becomes the principal's.
   case claimSession = 89
+  /// The message `Capabilities`, from a worker's stream.
+  case setCapabilities = 90
 
   // Events.
   case publishEvents = 100
@@ -140,7 +142,7 @@ extension CommandKind {
       .raiseVersion, .claimSession, .createToken, .rotateToken, .revokeToken, .createBinding,
       .deleteBinding, .enableAccess, .disableAccess, .recordAudit, .startCancel, .startDiscard,
       .startPurge, .startReprioritize, .cancelOperation, .operationStep, .freeze, .unfreeze,
-      .signIn, .signOut:
+      .signIn, .signOut, .setCapabilities:
       false
     }
   }

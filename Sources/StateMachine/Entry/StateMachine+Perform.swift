@@ -71,6 +71,7 @@ extension StateMachine {
     case .extendLease: try extendLease(command.request(), command, &output)
     case .drainWorker: try drainWorker(command.request(), &output)
     case .claimSession: try claimSession(command, &output)
+    case .setCapabilities: try setCapabilities(command.request(), command, &output)
 
     case .publishEvents: try publishEvents(command.request(), command, &output)
 

@@ -55,7 +55,7 @@ extension StateMachine {
       fields: [
         "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.",
         "labels.",
-      ], path: request.name)
+      ], path: request.name + (request.source.isEmpty ? "" : "\u{0}\(request.source)"))
     let list = EventList(
       request: request, page: page, visibility, first: events.first, last: events.next - 1)
     return list.step(from: page.after)
@@ -86,7 +86,8 @@ private struct EventList: Sendable {
   }
 
   private var isFiltered: Bool {
-    !page.filter.terms.isEmpty || !request.name.isEmpty || visibility.isLimited
+    !page.filter.terms.isEmpty || !request.name.isEmpty || !request.source.isEmpty
+      || visibility.isLimited
   }
   private var limit: Int { isFiltered ? 1_000 : page.size }
 
@@ -138,6 +139,7 @@ private struct EventList: Sendable {
 
   private mutating func isWanted(_ event: EventRecord) -> Bool {
     if !request.name.isEmpty && !EventPattern.matches(request.name, event.name) { return false }
+    if !request.source.isEmpty && request.source != event.source { return false }
     return page.filter.matches(work: &work) { field in
       switch field {
       case "name": return .text(event.name)

@@ -12,8 +12,6 @@ public import Units
 ///        | payload blob
 /// ```
 public struct EnqueueItemsCommand: Sendable {
-  /// The first machine version under which batches are proposed in this form.
-  public static let since: UInt32 = 4
 
   /// Fields that most items of a batch have in common.
   struct Shape: Hashable {

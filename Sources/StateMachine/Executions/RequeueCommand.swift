@@ -125,8 +125,6 @@ public struct RequeueCommand: Hashable, Sendable {
   }
 
   public struct Options: Hashable, Sendable {
-    /// The first machine version that acts on them.
-    public static let since: UInt32 = 3
 
     public var isDryRun: Bool
     /// Whether the command is refused unless each job is still at the version that its execution

@@ -85,7 +85,7 @@ extension StateMachine {
       live.dedup = dedupHash(new.job, new.dedupKey)
       dedup[live.dedup] = id
     }
-    if version >= StateMachine.listsVersion {
+    if version >= .lists {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
     write(live, new, job, &output)

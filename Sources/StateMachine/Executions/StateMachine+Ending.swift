@@ -51,7 +51,7 @@ extension StateMachine {
       deadLetters.insert(letter)
       output.put(Keys.key(.deadLetter, before.id), letter.encoded())
     }
-    if version >= StateMachine.listsVersion {
+    if version >= .lists {
       ended.priority = before.priority
       ended.labelHashes = before.labelHashes
       searchIndex.insert(before.id, ended, &output)

@@ -46,6 +46,10 @@ enum JobReading {
         try Bounds.check(span: timeouts.startWithin, "\(field).start_within", .hours(24 * 366))
         ?? .zero
     }
+    // A number of retries alone says nothing about the waits between them.
+    if version >= .functions, job.retry == RetryPolicy(retries: job.retry?.retries) {
+      definition.backoff = Backoff()
+    }
     definition.concurrency = job.concurrency?.limit ?? 0
     if let limits = job.resources {
       definition.limits.memory = limits.memoryBytes
@@ -56,7 +60,7 @@ enum JobReading {
       definition.limits.fileSize = limits.fileBytes
     }
     var resource = stored(job)
-    if version >= StateMachine.listsVersion {
+    if version >= .lists {
       try checkPayloadFields(of: job, path)
     } else {
       // Builds of these versions do not know the field, and drop it.
@@ -139,6 +143,7 @@ enum JobReading {
     plain.warnings = []
     plain.lastSuccess = nil
     plain.lastFailure = nil
+    plain.runtime = ""
     return plain
   }
 
@@ -150,7 +155,7 @@ enum JobReading {
     case indexedLabels = "indexed_labels"
 
     func exists(at version: UInt32) -> Bool {
-      version >= StateMachine.listsVersion || self != .payloadSchema && self != .indexedLabels
+      version >= .lists || self != .payloadSchema && self != .indexedLabels
     }
   }
 
@@ -181,20 +186,6 @@ enum JobReading {
     }
   }
 
-  /// Copies the part of a field that the REST API calls `timeout` or `retries`; false for other paths.
-  private static func copyPart(_ path: String, of new: Job, to job: inout Job) -> Bool {
-    switch path {
-    case "timeouts.attempt":
-      job.timeouts = job.timeouts ?? Timeouts()
-      job.timeouts?.attempt = new.timeouts?.attempt
-    case "retry.retries":
-      job.retry = job.retry ?? RetryPolicy()
-      job.retry?.retries = new.retry?.retries
-    default: return false
-    }
-    return true
-  }
-
   /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
   static func merge(
     _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
@@ -202,7 +193,10 @@ enum JobReading {
     if mask.isEmpty { return new }
     var job = base
     for path in mask where path != "name" {
-      if version >= StateMachine.listsVersion, copyPart(path, of: new, to: &job) { continue }
+      if let part = JobPart(rawValue: path), version >= part.since {
+        part.copy(from: new, to: &job)
+        continue
+      }
       guard let field = Field(rawValue: path), field.exists(at: version) else {
         throw .notUpdatable(.job, path: path)
       }

@@ -11,8 +11,11 @@ struct JobState: Sendable {
   var created = Instant.epoch
   var updated = Instant.epoch
   var creator = ""
-  /// Set if a module registered it: waiting executions then follow the newest definition.
+  /// Set if it belongs to a module: waiting executions then follow the newest definition.
   var module = RecordID.none
+  /// Set if a request put it into `module`, and not the manifest. No deploy could create it again,
+  /// so it keeps its name and can be changed while the module is disabled.
+  var isAttached = false
   /// Set by clients that apply many jobs at once; empty for others.
   var owner = ""
   var deletion = Deletion.none
@@ -73,7 +76,18 @@ struct JobState: Sendable {
   var isRemovable: Bool { isDeleting && !isSuspended && live == 0 }
 
   /// Suspended without live executions: only its module knows of it, and its name is free.
-  var isHidden: Bool { isSuspended && live == 0 }
+  var isHidden: Bool { isSuspended && live == 0 && !isAttached }
+
+  /// In service, or attached to a disabled module.
+  var isEditable: Bool { deletion == .none || isAttached && deletion == .moduleDisabled }
+
+  /// Whether a manifest of this module created it.
+  func isDeclared(by module: RecordID) -> Bool {
+    module != .none && self.module == module && !isAttached
+  }
+
+  /// The bit for `isAttached` in the stored byte of `deletion`.
+  private static let attachedBit: UInt8 = 0x80
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
@@ -105,7 +119,7 @@ struct JobState: Sendable {
     record.text(creator)
     record.id(module)
     record.text(owner)
-    record.byte(deletion.rawValue)
+    record.byte(deletion.rawValue | (isAttached ? JobState.attachedBit : 0))
     definition.write(to: &record)
     // Up to machine version 2 a record ends here.
     if disableRecord == nil && lastDeclaration == nil { return record.bytes }
@@ -131,7 +145,9 @@ struct JobState: Sendable {
     job.creator = record.text()
     job.module = record.id()
     job.owner = record.text()
-    job.deletion = Deletion(rawValue: record.byte()) ?? .none
+    let service = record.byte()
+    job.deletion = Deletion(rawValue: service & ~attachedBit) ?? .none
+    job.isAttached = service & attachedBit != 0
     let definition = JobDefinition(from: &record)
     job.name = definition.name
     if !record.isAtEnd {

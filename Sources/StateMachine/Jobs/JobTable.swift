@@ -4,7 +4,14 @@ import Units
 struct JobVersion: Sendable {
   var job: Int32 = -1
   var number: UInt64 = 0
-  var definition = JobDefinition() { didSet { labels = nil } }
+  var definition = JobDefinition() {
+    didSet {
+      labels = nil
+      runtime = definition.runtime
+    }
+  }
+  /// Caches `definition.runtime`, which every grant reads.
+  private(set) var runtime: HandlerRuntime?
   /// Decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
@@ -61,7 +68,10 @@ struct JobTable: Sendable {
       defer {
         let after = ReadyInputs(jobs[Int(slot)])
         if after.deletion != .none, jobs[Int(slot)].isHidden { hiddenCount += 1 }
-        if after != before { updateReady(slot, isRenamed: after.current != before.current) }
+        if after != before {
+          let isRenamed = after.current != before.current || after.module != before.module
+          updateReady(slot, isRenamed: isRenamed)
+        }
         if after.current != before.current { updateDirectory(slot) }
       }
       yield &jobs[Int(slot)]
@@ -76,12 +86,14 @@ struct JobTable: Sendable {
   /// The parts of a job that determine where its ready executions are in the index.
   private struct ReadyInputs: Hashable {
     var current: Int32
+    var module: RecordID
     var deletion: JobState.Deletion
     var running: Int
     var started: ReadyIndex.LastStart
 
     init(_ job: borrowing JobState) {
       current = job.current
+      module = job.module
       deletion = job.deletion
       running = job.running
       started = job.lastStart
@@ -224,9 +236,10 @@ struct JobTable: Sendable {
   }
 
   private func kindName(_ version: Int32, _ queue: Int32) -> ReadyIndex.KindName {
-    let definition = versions[Int(startingVersion(of: version))].definition
+    let starting = Int(startingVersion(of: version))
     return ReadyIndex.KindName(
-      queue: queue, module: definition.module, handler: definition.handler)
+      queue: queue, module: versions[starting].definition.module,
+      handler: versions[starting].definition.handler, runtime: versions[starting].runtime)
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {

@@ -53,7 +53,9 @@ extension Rendering {
     job.lastSuccess = state.counts.figures.lastSuccess.message
     job.lastFailure = state.counts.figures.lastFailure.message
     job.disabled = state.disableRecord?.message
-    if state.deletion == .moduleDisabled {
+    if state.deletion == .moduleDisabled, state.live == 0 {
+      job.warnings.append("its module is disabled: it runs again when that is enabled")
+    } else if state.deletion == .moduleDisabled {
       job.warnings.append(
         "its module is disabled; \(state.live) of its executions live, and what waits starts when "
           + "it is enabled")

@@ -8,10 +8,16 @@ extension StateMachine {
       fields: [
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
         "labels.",
-      ])
+      ], path: request.module)
+    let module =
+      modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
+    func isShown(_ slot: Int32) -> Bool {
+      !jobs[job: slot].isHidden && visibility.shows(job: jobs[job: slot].id)
+        && (module.isEmpty || jobs[version: jobs[job: slot].current].definition.module == module)
+    }
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
-      isShown: { !self.jobs[job: $0].isHidden && visibility.shows(job: self.jobs[job: $0].id) },
+      isShown: isShown,
       storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
       { Rendering.job(self, $0) },
       { slot, field in
@@ -26,7 +32,8 @@ extension StateMachine {
         default: return label(field, Rendering.jobSource(self, slot).labels)
         }
       })
-    let count = Count(name: "JOBS", count: UInt64(jobs.count - jobs.hiddenCount))
+    let total = module.isEmpty ? jobs.count - jobs.hiddenCount : jobs.order.count(where: isShown)
+    let count = Count(name: "JOBS", count: UInt64(total))
     return .answer(
       ListJobsResponse(
         jobs: selected.messages, nextPageToken: selected.token,

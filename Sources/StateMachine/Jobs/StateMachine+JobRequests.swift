@@ -5,7 +5,7 @@ extension StateMachine {
   mutating func createJob(
     _ request: CreateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard let job = request.job else { throw .required("job") }
+    guard let job = request.job.map(namingModule) else { throw .required("job") }
     var definition = try JobReading.definition(job, at: version)
     let schedule = try ScheduleReading.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }
@@ -13,32 +13,53 @@ extension StateMachine {
     try checkLimits(queues: [definition.queue], schedules: schedule == nil ? 0 : 1)
     if request.validateOnly { return answer(output) { job.encoded() } }
     let slot = create(definition, principal: command.principal, &output)
+    attachToModule(slot, &output)
     setDefaultSchedule(slot, schedule, principal: command.principal, &output)
     return answer(output) { Rendering.job(self, slot).encoded() }
   }
 
+  /// The job with its module's name, if it has the module's id.
+  func namingModule(_ job: Job) -> Job {
+    guard version >= .functions, let place = modules.place(nameOrID: job.module) else { return job }
+    var job = job
+    job.module = modules.modules[place].name
+    return job
+  }
+
   /// A job may only name a module that exists, because its handler is in that module's bundle.
   func resolveModule(of definition: inout JobDefinition, _ field: String) throws(Refusal) {
-    guard !definition.module.isEmpty else { return }
+    guard !definition.module.isEmpty else {
+      if version >= .functions { definition.useFiles(of: nil) }
+      return
+    }
     guard let place = modules.place(nameOrID: definition.module) else {
       throw .unknownReference(field, kind: .module, name: definition.module)
     }
     // Workers list the handlers that they run under the module's name.
     definition.module = modules.modules[place].name
-    if definition.bundle == .zero { definition.bundle = modules.modules[place].bundle }
+    if version >= .functions {
+      definition.useFiles(of: modules.modules[place])
+    } else if definition.bundle == .zero {
+      definition.bundle = modules.modules[place].bundle
+    }
   }
 
   mutating func updateJob(
     _ request: UpdateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard let new = request.job else { throw .required("job") }
-    let slot = try job(new.name.isEmpty ? new.id : new.name, "job.name")
+    guard let new = request.job.map(namingModule) else { throw .required("job") }
+    let slot = try editableJob(new.name.isEmpty ? new.id : new.name, "job.name")
     try expect(request.expectedVersion, of: slot)
     let before = Rendering.jobSource(self, slot)
-    var merged = try JobReading.merge(before, new, request.updateMask, at: version)
+    let old = jobs[version: jobs[job: slot].current].definition
+    var base = before
+    // The message of a module's job lacks its limits, which a change of one of them must keep.
+    if base.resources == nil, request.updateMask.contains(where: JobPart.isOfResources) {
+      base.resources = Rendering.limits(old.limits)
+    }
+    var merged = try JobReading.merge(base, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
     var definition = try JobReading.definition(merged, at: version)
-    let old = jobs[version: jobs[job: slot].current].definition
     definition.bundle = old.bundle
     // The message of a module's job lacks these fields, so they only change if the request changes
     // them.
@@ -51,6 +72,7 @@ extension StateMachine {
     if request.validateOnly { return answer(output) { merged.encoded() } }
     recordEnabledChange(slot, to: definition, principal: command.principal)
     update(slot, to: definition, principal: command.principal, &output)
+    attachToModule(slot, &output)
     if merged.schedule != before.schedule || merged.zone != before.zone {
       setDefaultSchedule(slot, schedule, principal: command.principal, &output)
     }

@@ -22,7 +22,7 @@ extension StateMachine {
       guard named.updateValue(place, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
-      plans.append(try plan(job, path))
+      plans.append(try plan(namingModule(job), path))
     }
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 {
@@ -65,7 +65,7 @@ extension StateMachine {
     guard request.prune, !request.owner.isEmpty else { return [] }
     let named = Set(request.jobs.map(\.name))
     return jobs.order.filter {
-      jobs[job: $0].owner == request.owner && !jobs[job: $0].isDeleting
+      jobs[job: $0].owner == request.owner && jobs[job: $0].isEditable
         && !named.contains(jobs[job: $0].name)
     }
   }
@@ -86,9 +86,9 @@ extension StateMachine {
       if let refusal = refuse(new: definition) { throw refusal }
       return JobPlan(message: job, definition: definition, schedule: schedule, slot: nil)
     }
-    if jobs[job: slot].isDeleting, let refusal = refuse(new: definition) { throw refusal }
+    if !jobs[job: slot].isEditable, let refusal = refuse(new: definition) { throw refusal }
     let old = jobs[version: jobs[job: slot].current].definition
-    definition.bundle = old.bundle
+    if version < .functions { definition.bundle = old.bundle }
     var message = job
     if job.enabled == nil && !old.isEnabled {
       // A job that was disabled by hand stays disabled if the set does not say whether it is
@@ -111,6 +111,7 @@ extension StateMachine {
       }
       let slot = create(
         plan.definition, owner: request.owner, principal: principal, &output)
+      attachToModule(slot, &output)
       setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
       item.after = Rendering.job(self, slot)
       return item
@@ -125,6 +126,7 @@ extension StateMachine {
       let owner = request.owner.isEmpty ? jobs[job: slot].owner : request.owner
       recordEnabledChange(slot, to: plan.definition, principal: principal)
       update(slot, to: plan.definition, owner: owner, principal: principal, &output)
+      attachToModule(slot, &output)
       if item.changedFields.contains("schedule") || item.changedFields.contains("zone") {
         setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
       }

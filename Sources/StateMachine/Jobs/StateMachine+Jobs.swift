@@ -18,14 +18,20 @@ extension StateMachine {
     }
   }
 
-  /// Like `job`, but also finds a job out of service as long as it has live executions: they can be
-  /// held back or cancelled.
-  func liveJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
-    if let slot = jobs.slot(nameOrID: text), jobs[job: slot].live > 0 { return slot }
+  /// Like `job`, but also finds a job that is attached to a disabled module.
+  func editableJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
+    if let slot = jobs.slot(nameOrID: text), jobs[job: slot].isEditable { return slot }
     return try job(text, field)
   }
 
-  /// Empty if no module registered the job.
+  /// Like `editableJob`, but also finds a job out of service as long as it has live executions: they
+  /// can be held back or cancelled.
+  func liveJob(_ text: String, _ field: String) throws(Refusal) -> Int32 {
+    if let slot = jobs.slot(nameOrID: text), jobs[job: slot].live > 0 { return slot }
+    return try editableJob(text, field)
+  }
+
+  /// Empty if the job belongs to no module.
   func moduleName(of job: Int32) -> String {
     let id = jobs[job: job].module
     return modules.modules.first { id != .none && $0.id == id }?.name ?? ""
@@ -44,8 +50,8 @@ extension StateMachine {
   func refuse(new definition: JobDefinition) -> Refusal? {
     if let known = jobs.slot(named: definition.name), !jobs[job: known].isHidden {
       let job = jobs[job: known]
-      return job.isDeleting
-        ? .keptWhileLive(job: job.name, id: job.id) : .exists(.job, name: job.name, id: job.id)
+      return job.isEditable
+        ? .exists(.job, name: job.name, id: job.id) : .keptWhileLive(job: job.name, id: job.id)
     }
     guard UInt64(jobs.count) < settings.jobs else {
       return .quota(.job, count: jobs.count)
@@ -85,10 +91,12 @@ extension StateMachine {
 
   /// Makes `definition` the newest one if it differs. Live executions keep the one that they were
   /// created with.
+  ///
+  /// - Parameter event: nil publishes none.
   @discardableResult
   mutating func update(
     _ slot: Int32, to definition: JobDefinition, owner: String? = nil, principal: String,
-    event: String = "job.updated", _ output: inout ApplyOutput
+    event: String? = "job.updated", _ output: inout ApplyOutput
   ) -> Bool {
     let old = jobs[job: slot].current
     guard
@@ -115,7 +123,7 @@ extension StateMachine {
         Keys.key(.jobVersion, jobs[job: slot].id.rawValue, jobs[version: old].number), record.bytes)
     }
     put(job: slot, &output)
-    announceJob(event, slot, principal, &output)
+    if let event { announceJob(event, slot, principal, &output) }
     return true
   }
 
@@ -182,7 +190,7 @@ extension StateMachine {
     let id = jobs[job: slot].id
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
-    if version >= StateMachine.listsVersion, jobs[job: slot].counts.created > 0 {
+    if version >= .lists, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }
     for version in jobs[job: slot].versions where version != jobs[job: slot].current {

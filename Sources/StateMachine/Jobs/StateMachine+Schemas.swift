@@ -142,7 +142,7 @@ extension StateMachine {
 
   /// The changes that a command would make now. Empty also if apply will refuse its form.
   public func schemaChanges(of command: Command) -> [SchemaChange] {
-    guard version >= StateMachine.listsVersion else { return [] }
+    guard version >= .lists else { return [] }
     switch command.header.kind {
     case .createJob:
       let job = (try? CreateJobRequest(decoding: command.body))?.job

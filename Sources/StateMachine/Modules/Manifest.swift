@@ -178,7 +178,7 @@ private struct ManifestObject {
     guard case .object(let members) = json else {
       throw .wrongType("manifest\(path)", expected: .object)
     }
-    let allowed = part.keys.filter { $0.since <= version }.map(\.name)
+    let allowed = part.keys.filter { version >= $0.since }.map(\.name)
     for member in members where !allowed.contains(member.key) {
       throw .unknownMember("manifest\(path)/\(member.key)", allowed: allowed)
     }
@@ -190,8 +190,16 @@ private struct ManifestObject {
 
   func field(_ name: String) -> String { "manifest\(path)/\(name)" }
 
+  private func member(_ name: String) -> JSON? { members.first { $0.key == name }?.value }
+
+  /// Programs that write manifests put `null` for what is absent, and `300000.0` for a whole number.
   private func value(_ name: String) -> JSON? {
-    members.first { $0.key == name }.map(\.value)
+    let value = member(name)
+    guard version >= .functions else { return value }
+    guard case .number(let text) = value else { return value == .null ? nil : value }
+    let parts = text.utf8.split(separator: UInt8(ascii: "."))
+    guard parts.count == 2, parts[1].allSatisfy({ $0 == UInt8(ascii: "0") }) else { return value }
+    return .number(String(decoding: parts[0], as: UTF8.self))
   }
 
   func text(_ name: String) throws(Refusal) -> String? {
@@ -231,7 +239,7 @@ private struct ManifestObject {
   }
 
   func json(_ name: String) throws(Refusal) -> Bytes {
-    guard case .json(let most) = part.value(of: name), let value = value(name) else { return [] }
+    guard case .json(let most) = part.value(of: name), let value = member(name) else { return [] }
     var writer = JSONWriter()
     value.write(to: &writer)
     guard writer.bytes.count <= most else {

@@ -8,6 +8,8 @@ public struct ManifestCheck: Sendable {
   public private(set) var refusals: [Refusal] = []
   /// The module that the manifest describes; nil if it has mistakes.
   public private(set) var module: Module?
+  /// The definitions of its jobs and listeners.
+  public private(set) var definitions: [JobDefinition] = []
 
   /// The most mistakes that are reported.
   public static let most = 100
@@ -34,6 +36,7 @@ public struct ManifestCheck: Sendable {
           var state = ModuleState()
           state.apply(parsed, bundle: .zero, bytes: manifest)
           module = Rendering.module(state)
+          definitions = state.definitions
         }
         return
       } catch {

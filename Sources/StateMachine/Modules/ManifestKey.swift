@@ -21,11 +21,11 @@ public struct ManifestKey: Sendable {
   public var defaultValue: String
   public var meaning: String
   /// The machine version from which the key is allowed.
-  public var since: UInt32
+  public var since: MachineVersion
 
   fileprivate init(
     _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
-    since: UInt32 = StateMachine.firstVersion
+    since: MachineVersion = .first
   ) {
     self.since = since
     self.name = name
@@ -50,7 +50,9 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
 
   private static let table: [ManifestPart: [ManifestKey]] = [
     .module: [
-      name("of the module; a later apply of this name changes it"),
+      ManifestKey(
+        "name", .text(most: 255), "the folder's",
+        "of the module; a later apply of this name changes it"),
       ManifestKey(
         "version", .text(most: 64), "none", "what people see; two applies may have the same"),
       description,
@@ -66,7 +68,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey("emitters", .list(.emitter), "none", "events that its handlers publish"),
     ],
     .handler: [
-      name("of the job"), program,
+      ManifestKey("name", .text(most: 255), "", "of the job"), program,
       ManifestKey(
         "schedule", .text(most: ScheduleReading.mostExpression), "none",
         "when it runs by itself: cron, `@every 10m`, `@daily`"),
@@ -78,7 +80,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey(
         "payloadSchema", .json(most: JobReading.mostSchemaBytes), "none",
         "the [JSON Schema](schemas.md) that each payload has to satisfy",
-        since: StateMachine.listsVersion)
+        since: .lists)
     ],
     .listener: [
       ManifestKey(
@@ -106,13 +108,11 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     ],
   ]
 
-  private static func name(_ meaning: String) -> ManifestKey {
-    ManifestKey("name", .text(most: 255), "", meaning)
-  }
   private static let description = ManifestKey(
     "description", .text(most: Bounds.text), "none", "for people")
   private static let program = ManifestKey(
-    "handler", .text(most: 1_024), "", "the file to run, as a path in the module's folder")
+    "handler", .text(most: 1_024), "",
+    "a file in the module's folder, or a function in one: `jobs/sync.py#run`")
 
   /// Keys that every job may have.
   private static var job: [ManifestKey] {
@@ -135,7 +135,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey(
         "indexedLabels", .list(.indexedLabel), "none",
         "up to four labels by which lists find its executions through an index",
-        since: StateMachine.listsVersion),
+        since: .lists),
     ]
   }
 }

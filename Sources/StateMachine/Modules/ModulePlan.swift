@@ -94,9 +94,9 @@ extension StateMachine {
   ) -> ModulePlan.Item {
     var definition = definition
     definition.bundle = module.bundle
+    if version >= .functions { definition.useFiles(of: module) }
     var change = ModulePlan.Change(kind: "job", name: definition.name, change: "created")
-    guard let slot = jobs.slot(named: definition.name), module.id != .none,
-      jobs[job: slot].module == module.id
+    guard let slot = jobs.slot(named: definition.name), jobs[job: slot].isDeclared(by: module.id)
     else {
       changes.append(change)
       return ModulePlan.Item(definition: definition)
@@ -106,6 +106,8 @@ extension StateMachine {
     let declared = lastDeclaration(of: slot, in: old)?.definition
     var item = ModulePlan.Item(definition: definition, slot: slot)
     if let declared { item.definition = definition.deployed(over: current, since: declared) }
+    // The merge may have kept an operator's handler.
+    if version >= .functions { item.definition.useFiles(of: module) }
     item.disableRecord = disableRecord(of: slot, declared: declared)
     if item.disableRecord != nil {
       item.definition.isEnabled = false
@@ -182,7 +184,7 @@ extension StateMachine {
     guard module.id != .none else { return }
     let named = Set(plan.items.compactMap(\.slot))
     for slot in jobs.order
-    where jobs[job: slot].module == module.id && !named.contains(slot) {
+    where jobs[job: slot].isDeclared(by: module.id) && !named.contains(slot) {
       let job = jobs[job: slot]
       guard job.deletion == .none || job.deletion == .moduleDisabled else { continue }
       let declaration = lastDeclaration(of: slot, in: old)

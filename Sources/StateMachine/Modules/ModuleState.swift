@@ -33,6 +33,9 @@ public struct ModuleState: Sendable, Hashable {
   public internal(set) var appliedBy = ""
   /// Past versions, newest first.
   public internal(set) var history: [PastModule] = []
+  /// The files of the bundle that run as scripts although their endings are those of functions. Nil
+  /// if all such files do, as in every module of an earlier machine version.
+  public internal(set) var scripts: [String]?
 
   /// A job of the manifest.
   public struct Handler: Sendable, Hashable {
@@ -106,13 +109,16 @@ public struct ModuleState: Sendable, Hashable {
     }
     record.blob(manifest)
     // Up to machine version 2 a record ends here.
-    if applied == .epoch && disableRecord == nil && history.isEmpty { return record.bytes }
+    if applied == .epoch && disableRecord == nil && history.isEmpty && scripts == nil {
+      return record.bytes
+    }
     record.flag(disableRecord != nil)
     if let disableRecord { disableRecord.write(to: &record) }
     record.time(applied)
     record.text(appliedBy)
     record.number(history.count)
     for past in history { past.write(to: &record) }
+    if let scripts { record.texts(scripts) }
     return record.bytes
   }
 
@@ -147,6 +153,7 @@ public struct ModuleState: Sendable, Hashable {
       applied = record.time()
       appliedBy = record.text()
       for _ in 0..<record.items() { history.append(PastModule(from: &record)) }
+      if !record.isAtEnd { scripts = record.texts() }
     }
     if record.isDamaged { return nil }
   }

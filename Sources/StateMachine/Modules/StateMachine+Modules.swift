@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 extension StateMachine {
@@ -36,17 +36,20 @@ extension StateMachine {
     var module = known.map { modules.modules[$0] } ?? ModuleState()
     let old = module
     module.apply(manifest, bundle: hash, bytes: request.manifest)
+    if version >= .functions { module.scripts = try StateMachine.scripts(of: request) }
     let enables = request.enable || module.isEnabled
     if enables { try checkRegistration(of: module) }
     let isSame =
       known != nil && old.manifest == module.manifest && old.bundle == module.bundle
-      && enables == old.isEnabled && (!enables || hasJobs(of: module))
+      && old.scripts == module.scripts && enables == old.isEnabled
+      && (!enables || hasJobs(of: module))
     module.isEnabled = enables
     var response = ApplyModuleResponse()
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
     try checkLimits(of: plan, isEnabled: enables)
     // A disabled module has nothing in the registry, so nothing changes there.
     if enables { response.changes = plan.changes }
+    response.changes += changesOfAttachedJobs(of: module)
     if request.validateOnly {
       response.module = Rendering.module(module)
       return answer(output) { response.encoded() }
@@ -74,8 +77,32 @@ extension StateMachine {
         dropBundle(bundle, &output)
       }
     }
+    updateAttachedJobs(of: module, &output)
     response.module = Rendering.module(module)
     return answer(output) { response.encoded() }
+  }
+
+  /// The most scripts with the endings of functions in one bundle.
+  public static let maxScripts = 1_000
+
+  private static func scripts(of request: ApplyModuleRequest) throws(Refusal) -> [String]? {
+    guard let scripts = request.functions?.scripts else { return nil }
+    guard scripts.count <= maxScripts else {
+      throw .tooMany("functions.scripts", count: scripts.count, most: maxScripts)
+    }
+    for (index, path) in scripts.enumerated() {
+      try Bounds.check(text: path, "functions.scripts[\(index)]", 1_024)
+    }
+    return scripts
+  }
+
+  /// The module that a request names, and the jobs of its manifest; nil if that has a mistake.
+  public func handlers(
+    declaredBy request: ApplyModuleRequest
+  ) -> (module: String, handlers: [(job: String, handler: String)])? {
+    guard let manifest = try? manifest(of: request) else { return nil }
+    let definitions = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
+    return (manifest.name, definitions.map { ($0.name, $0.handler) })
   }
 
   func manifest(of request: ApplyModuleRequest) throws(Refusal) -> Manifest {
@@ -116,7 +143,7 @@ extension StateMachine {
       guard let slot = jobs.slot(named: definition.name), !jobs[job: slot].isHidden else {
         continue
       }
-      guard module.id != .none && jobs[job: slot].module == module.id else {
+      guard jobs[job: slot].isDeclared(by: module.id) else {
         throw .foreignJob(definition.name)
       }
       guard jobs[job: slot].deletion.allowsRetries else {
@@ -178,6 +205,8 @@ extension StateMachine {
       announceModule(
         isEnabled ? "module.enabled" : "module.disabled", module, command.principal, &output)
     }
+    changes += changesOfAttachedJobs(of: module)
+    updateAttachedJobs(of: module, &output)
     return answer(output) {
       var answered = Rendering.module(module)
       answered.changes = changes

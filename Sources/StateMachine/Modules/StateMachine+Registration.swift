@@ -73,7 +73,7 @@ extension StateMachine {
     of module: inout ModuleState, _ output: inout ApplyOutput
   ) -> [ApplyModuleResponse.Change] {
     var changes: [ApplyModuleResponse.Change] = []
-    for slot in jobs.order where jobs[job: slot].module == module.id {
+    for slot in jobs.order where jobs[job: slot].isDeclared(by: module.id) {
       let job = jobs[job: slot]
       guard job.deletion == .none || job.deletion.allowsStarts && job.live > 0 else { continue }
       suspendJob(slot, .moduleDisabled, &output)
@@ -86,14 +86,13 @@ extension StateMachine {
     return changes
   }
 
-  /// Deletes the suspended jobs of a deleted module. Waiting executions are cancelled, running ones
-  /// finish.
+  /// Deletes the jobs of a deleted module. Waiting executions are cancelled, running ones finish.
   mutating func deleteJobs(
     of module: ModuleState, principal: String, _ output: inout ApplyOutput
   ) throws(Refusal) {
-    let own = jobs.order.filter {
-      jobs[job: $0].module == module.id && jobs[job: $0].isSuspended
-    }
+    let own =
+      jobs.order.filter { jobs[job: $0].isDeclared(by: module.id) && jobs[job: $0].isSuspended }
+      + attachedJobs(of: module.name)
     let records = own.reduce(0) { $0 + 1 + removedAtOnce(with: $1) }
     guard
       entry.room >= StateMachine.margin + records

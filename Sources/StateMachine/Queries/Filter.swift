@@ -64,13 +64,13 @@ struct Filter: Sendable, Hashable {
   init() {}
 
   /// Reads a filter over the `fields` of a list.
-  init(parsing text: String, fields: [Field]) throws(Failure) {
+  init(parsing text: String, fields: [Field], readsShortNames: Bool = false) throws(Failure) {
     guard text.utf8.count <= Filter.mostBytes else {
       throw .field(
         "filter", .filterSyntax,
         "it has \(text.utf8.count) bytes, at most \(Filter.mostBytes) are read")
     }
-    var parser = FilterParser(text, fields: fields)
+    var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames)
     expression = try parser.parse()
     terms = parser.terms
   }

@@ -5,10 +5,20 @@ import Units
 struct FilterParser {
   private let bytes: Bytes
   private let fields: [Filter.Field]
+  private let readsShortNames: Bool
   private var position = 0
   private(set) var terms: [Filter.Term] = []
 
-  init(_ text: String, fields: [Filter.Field]) {
+  /// The names that the REST API's answers have besides, each with the fields that it may stand for.
+  private static let shortNames = [
+    "status": ["state"], "moduleId": ["module"], "jobId": ["job"], "completedAt": ["end_time"],
+    "createdAt": ["create_time", "time"],
+  ]
+
+  /// - Parameter readsShortNames: true for lists. Apply reads the filters of operations, and builds
+  ///   that do not know these names would read them differently.
+  init(_ text: String, fields: [Filter.Field], readsShortNames: Bool) {
+    self.readsShortNames = readsShortNames
     bytes = Bytes(text.utf8)
     self.fields = fields
   }
@@ -52,7 +62,10 @@ struct FilterParser {
 
   private mutating func term(isNegated: Bool) throws(Failure) -> Filter.Term {
     let start = position
-    let name = plain()
+    var name = plain()
+    if readsShortNames, let meant = FilterParser.shortNames[name] {
+      name = fields.first { meant.contains($0.name) }?.name ?? name
+    }
     guard let place = fields.firstIndex(where: { $0.covers(name) }) else {
       position = start
       let all = fields.map { $0.name.hasSuffix(".") ? $0.name + "KEY" : $0.name }

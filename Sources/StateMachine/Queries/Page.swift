@@ -30,8 +30,10 @@ struct Page: Sendable {
         "page_size", .fieldInvalid, "at most \(Page.most) records are in a page, not \(size)")
     }
     self.size = size == 0 ? Page.defaultSize : Int(size)
-    self.filter = try Filter(parsing: filter, fields: fields)
-    switch order {
+    self.filter = try Filter(parsing: filter, fields: fields, readsShortNames: true)
+    // The requirements' `startedAt` is the time at which an execution's record is created.
+    let alias = ["createdAt", "startedAt"].first { order.hasPrefix($0) }
+    switch alias.map({ "create_time" + order.dropFirst($0.count) }) ?? order {
     case "", "create_time desc": isDescending = true
     case "create_time", "create_time asc": isDescending = false
     default:
@@ -118,5 +120,5 @@ struct Page: Sendable {
 extension StateMachine {
   /// What tells a list's tokens from those of other lists. Before machine version 6 there may be nodes
   /// that know only tokens without it, and these stay valid afterwards.
-  func listName(_ name: String) -> String { version >= StateMachine.listsVersion ? name : "" }
+  func listName(_ name: String) -> String { version >= .lists ? name : "" }
 }

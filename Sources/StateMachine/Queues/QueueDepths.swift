@@ -68,11 +68,17 @@ struct QueueDepths {
     if workers.isEmpty { return add(all, as: .noWorker) }
     // The usual workers run everything, or everything of modules, which needs no comparison.
     let general = workers.filter { machine.access.rights(of: $0.principal).hasEverywhere(.worker) }
-    if general.contains(where: { $0.handlers.isEmpty }) { return add(all, as: .noCapacity) }
+    let ready = machine.jobs.ready
+    let ofAll = QueueDepths.runtimes(of: general.filter { $0.handlers.isEmpty })
+    if !ofAll.isEmpty, !ready.hasFunctions { return add(all, as: .noCapacity) }
+    let ofModules = ofAll.union(
+      QueueDepths.runtimes(of: general.filter { $0.handlers.contains("*") }))
     var open = tallies.startable
-    if general.contains(where: { $0.handlers.contains("*") }) {
-      let ready = machine.jobs.ready
-      let start = open.partition { !ready[kind: $0.kind].name.module.isEmpty }
+    if !ofModules.isEmpty {
+      let start = open.partition {
+        (ready[kind: $0.kind].name.module.isEmpty ? ofAll : ofModules)
+          .contains(ready[kind: $0.kind].name.runtime)
+      }
       if let served = ReadyIndex.Tally.sum(open[start...]) { add(served, as: .noCapacity) }
       open.removeSubrange(start...)
     }
@@ -82,6 +88,11 @@ struct QueueDepths {
       add(tally, as: reason(for: tally, among: workers, in: machine))
     }
     if let rest = ReadyIndex.Tally.sum(open[...]) { add(rest, as: nil) }
+  }
+
+  /// The runtimes that any of the workers has. Nil stands for programs, which every worker runs.
+  private static func runtimes(of workers: [SessionState]) -> Set<HandlerRuntime?> {
+    Set(workers.flatMap { [nil] + $0.runtimes.map(HandlerRuntime.init) })
   }
 
   /// The reason that the executions show, if they would not start even with every worker free.
@@ -105,6 +116,7 @@ struct QueueDepths {
       guard comparisonsLeft > 0 else { return nil }
       comparisonsLeft -= min(comparisonsLeft, 1 + worker.handlers.count)
       if worker.runs(queue: queue, module: kind.module, handler: kind.handler),
+        worker.calls(kind.runtime, module: kind.module, handler: kind.handler),
         !machine.access.isOn
           || Admission.permits(machine.access.rights(of: worker.principal), slot, in: machine)
       {

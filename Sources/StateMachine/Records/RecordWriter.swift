@@ -56,6 +56,11 @@ struct RecordWriter {
     for value in values { number(value) }
   }
 
+  mutating func texts(_ values: [String]) {
+    number(values.count)
+    for value in values { text(value) }
+  }
+
   mutating func labels(_ labels: [Label]) {
     number(labels.count)
     for label in labels {

@@ -97,7 +97,7 @@ extension Refusal {
     case .unknownMember(let field, let allowed):
       record.number(23)
       record.shortText(field)
-      record.texts(allowed)
+      record.shortTexts(allowed)
     case .meaningless(let field):
       record.number(24)
       record.shortText(field)
@@ -109,7 +109,7 @@ extension Refusal {
     case .unsupportedHere(let field, let instead):
       record.number(27)
       record.shortText(field)
-      record.texts(instead)
+      record.shortTexts(instead)
     case .noTiming(let field):
       record.number(26)
       record.shortText(field)
@@ -380,7 +380,7 @@ extension Refusal {
 }
 
 extension RecordWriter {
-  fileprivate mutating func texts(_ values: [String]) {
+  fileprivate mutating func shortTexts(_ values: [String]) {
     number(values.count)
     for value in values { shortText(value) }
   }

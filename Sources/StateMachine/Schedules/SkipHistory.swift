@@ -96,7 +96,7 @@ extension StateMachine {
     _ times: DueTimes, _ reason: SkipReason, on: RecordID = .none, madeUpBy: RecordID = .none,
     of place: Int, _ output: inout ApplyOutput
   ) {
-    guard version >= StateMachine.freezesVersion else { return }
+    guard version >= .freezes else { return }
     var range = SkipRange(
       first: times.first, last: times.last, count: times.count, reason: reason, on: on,
       madeUpBy: madeUpBy, recorded: time)

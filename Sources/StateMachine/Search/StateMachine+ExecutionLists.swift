@@ -27,8 +27,12 @@ extension StateMachine {
     if request.state != .unspecified { filter.keepStates { Rendering.state($0) == request.state } }
 
     var list = ExecutionList(page, withPayloads: request.includePayloads, time: time)
-    // The counts are those of the whole cluster.
-    if !visibility.isLimited { list.counts = executionCounts }
+    if let job = filter.job {
+      list.counts = jobs.slot(of: job).map { executionCounts(ofJob: $0) } ?? []
+    } else if !visibility.isLimited {
+      list.counts = executionCounts(
+        ended: counts.ended, running: counts.running, waiting: counts.waiting)
+    }
     let ids =
       page.after == 0
       ? 0..<UInt64.max
@@ -39,12 +43,18 @@ extension StateMachine {
     return plan(filter, among: ids, isDescending: page.isDescending, most: page.size).begin(goal)
   }
 
-  private var executionCounts: [Count] {
-    ExecutionState.allCases.filter { $0.isTerminal && counts.ended($0) > 0 }
-      .map { Count(name: $0.name, count: counts.ended($0)) }
-      + [
-        Count(name: "RUNNING", count: counts.running),
-        Count(name: "WAITING", count: counts.waiting),
-      ]
+  private func executionCounts(ofJob slot: Int32) -> [Count] {
+    let job = jobs[job: slot]
+    return executionCounts(
+      ended: { job.counts.ended[Int($0.rawValue)] }, running: UInt64(max(0, job.running)),
+      waiting: UInt64(max(0, job.live - job.running)))
+  }
+
+  private func executionCounts(
+    ended: (ExecutionState) -> UInt64, running: UInt64, waiting: UInt64
+  ) -> [Count] {
+    ExecutionState.allCases.filter { $0.isTerminal && ended($0) > 0 }
+      .map { Count(name: $0.name, count: ended($0)) }
+      + [Count(name: "RUNNING", count: running), Count(name: "WAITING", count: waiting)]
   }
 }

@@ -19,6 +19,8 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var labels: [Label] = []
   /// The kinds of isolation that its host enforces.
   public internal(set) var isolation: [String] = []
+  /// The runtimes whose functions it can call, as the worker names them.
+  public internal(set) var runtimes: [String] = []
   public internal(set) var host = ""
   public internal(set) var process: UInt32 = 0
   /// Executions that it holds, in the order of their grants; rebuilt from them.
@@ -52,6 +54,7 @@ public struct SessionState: Sendable, Hashable {
     for kind in isolation { record.text(kind) }
     record.text(host)
     record.number(UInt64(process))
+    if !runtimes.isEmpty { record.texts(runtimes) }
     return record.bytes
   }
 
@@ -73,6 +76,7 @@ public struct SessionState: Sendable, Hashable {
     for _ in 0..<record.items() { isolation.append(record.text()) }
     host = record.text()
     process = UInt32(truncatingIfNeeded: record.number())
+    if !record.isAtEnd { runtimes = record.texts() }
     if record.isDamaged { return nil }
   }
 }

@@ -77,7 +77,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.error =
-      version >= 4
+      version >= .longWork
       ? message.error.prefix(bytes: FailureReport.mostError) : FailureReport.truncate(message.error)
     // There is no separate field for a signal's number, so it becomes an exit code as in shells.
     report.exitCode =

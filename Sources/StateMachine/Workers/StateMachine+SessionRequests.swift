@@ -32,6 +32,9 @@ extension StateMachine {
     session.queues = hello.queues
     session.labels = hello.labels
     session.isolation = hello.isolation
+    if version >= .functions, let capabilities = hello.capabilities {
+      session.runtimes = try StateMachine.runtimes(of: capabilities, "hello.capabilities")
+    }
     session.host = hello.host
     session.process = hello.process
     guard !hello.handlers.isEmpty || hello.anyHandler else {
@@ -53,6 +56,31 @@ extension StateMachine {
       welcome.epoch = 1
       return OpenSessionResponse(welcome: welcome).encoded()
     }
+  }
+
+  /// Replaces the capabilities of a session: a runtime was installed or removed, or the cluster has
+  /// begun to take them.
+  mutating func setCapabilities(
+    _ capabilities: Capabilities, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let place: Int = try session(try sessionID(command, ""))
+    sessions[place].runtimes = try StateMachine.runtimes(of: capabilities, "capabilities")
+    output.put(Keys.key(.session, sessions[place].id), sessions[place].encoded())
+    return .success([])
+  }
+
+  /// Keeps names that this build does not know, since a worker may be newer than its cluster.
+  private static func runtimes(
+    of capabilities: Capabilities, _ path: String
+  ) throws(Refusal) -> [String] {
+    let (runtimes, maxCount) = (capabilities.runtimes, 32)
+    guard runtimes.count <= maxCount else {
+      throw .tooMany("\(path).runtimes", count: runtimes.count, most: maxCount)
+    }
+    for (index, runtime) in runtimes.enumerated() {
+      try Bounds.check(text: runtime, "\(path).runtimes[\(index)]", 64)
+    }
+    return runtimes
   }
 
   mutating func closeSession(

@@ -87,6 +87,7 @@ extension Rendering {
       HeldLease(execution: $0.execution.text, token: $0.token.rawValue)
     }
     worker.isolation = session.isolation
+    if !session.runtimes.isEmpty { worker.capabilities = Capabilities(runtimes: session.runtimes) }
     worker.createTime = session.opened
     worker.labels = session.labels
     worker.creator = session.principal

@@ -1,10 +1,12 @@
 import Archives
+import Functions
 import Sandbox
 import Synchronization
 import Units
 
 /// The bundles that this worker has unpacked, each in a read-only directory named after its hash. A
-/// directory is complete or does not exist. The functions block on the disk.
+/// directory is complete or does not exist. Compiled handlers are kept alike, beside their bundles.
+/// The functions block on the disk.
 ///
 /// A file beside each directory has the hash of its contents. If they do not match (the disk lost
 /// something, or somebody wrote there), the bundle counts as missing and is fetched again.
@@ -42,8 +44,11 @@ final class BundleStore: Sendable {
   private static func hashFile(of directory: String) -> String { directory + ".seal" }
 
   /// Whether the bundle exists and is unchanged since it was unpacked.
-  func contains(_ hash: String) -> Bool {
-    guard let directory = directory(of: hash), isUnpacked(directory),
+  func contains(_ hash: String) -> Bool { directory(of: hash).map(isIntact) ?? false }
+
+  /// Whether a directory of this store exists and is unchanged since it was written.
+  func isIntact(_ directory: String) -> Bool {
+    guard isUnpacked(directory),
       let stored = HostFiles.contents(BundleStore.hashFile(of: directory), limit: 64),
       let tree = FileTree(directory)
     else { return false }
@@ -62,22 +67,47 @@ final class BundleStore: Sendable {
     guard found.description == hash.lowercased() else {
       throw Failure(description: "its bytes have the hash \(found)")
     }
+    do {
+      try install(target, number: number) { try unpack(bytes, into: $0) }
+    } catch let failure as BundleReader.Failure {
+      throw Failure(description: failure.description)
+    }
+  }
+
+  /// The directory for the compiled form of a file, whether it exists or not. That form has the
+  /// bundle's path in it.
+  func compiledDirectory(of file: String, inBundleAt bundle: String) -> String {
+    let key = Hash128(of: Bytes("\(bundle)\0\(file)\0\(Launcher.compilerVersion)".utf8))
+    return "\(bundle).\(key)"
+  }
+
+  /// Copies what the compiler has written in `folder`, which may be on another disk.
+  func addCompiled(_ directory: String, from folder: String, number: UInt64) throws {
+    try install(directory, number: number) { top in
+      for name in Launcher.compiledFiles {
+        let path = "\(folder)/\(name)"
+        guard !HostFiles.isLink(path), let bytes = HostFiles.contents(path, limit: 1 << 30) else {
+          throw Unreadable(description: "the compiler has not written \(name)")
+        }
+        try HostFiles.write(bytes, to: "\(top)/\(name)", mode: 0o444)
+      }
+    }
+  }
+
+  /// Makes `target` a sealed directory with what `fill` writes.
+  private func install(_ target: String, number: UInt64, fill: (String) throws -> Void) throws {
     let scratch = try incoming.make(number)
     defer { try? incoming.remove(number) }
     let top = scratch + "/bundle"
     try HostFiles.makeDirectories(top)
-    do {
-      try unpack(bytes, into: top)
-    } catch let failure as BundleReader.Failure {
-      throw Failure(description: failure.description)
-    }
+    try fill(top)
     // Everything is on the disk before the directory gets its name.
     guard let tree = FileTree(top), let treeHash = tree.hash() else {
       throw Unreadable(description: "what was written to \(top) cannot be read")
     }
     try tree.sync()
     // Another call may have unpacked the same bundle meanwhile.
-    if contains(hash) { return }
+    if isIntact(target) { return }
     if isUnpacked(target) {
       try HostFiles.setMode(target, 0o755)
       try HostFiles.rename(target, to: scratch + "/old")

@@ -1,14 +1,10 @@
+import Functions
 import Messages
 import Sandbox
 import Units
 
 /// Turns a lease into what the supervisor starts: program, environment, files (`docs/handlers.md`).
 struct HandlerPlan: Sendable {
-  /// Why a handler cannot be started, in one sentence.
-  struct Refusal: Error, CustomStringConvertible {
-    let description: String
-  }
-
   var lease: Lease
   var grant: Grant
   /// The unpacked bundle; nil if the handler belongs to no module.
@@ -17,9 +13,54 @@ struct HandlerPlan: Sendable {
   var path: String
   var deadline: Monotonic
 
+  enum Step: Sendable {
+    case start(HandlerStart, warning: String?)
+    /// `prepare` follows when the function is compiled.
+    case compile(HandlerFunction, Compilations.Request)
+  }
+
+  /// Prepares the attempt unless it has to wait for the compiler. Blocks on the disk.
+  func firstStep(_ scratch: ScratchSpace, _ store: BundleStore) throws -> Step {
+    let program = try program()
+    // The worker's own handlers may change at any time, so their launcher compiles them.
+    if case .function(let function) = program, function.runtime == .typescript, let bundle {
+      let directory = store.compiledDirectory(of: function.file, inBundleAt: bundle)
+      return .compile(
+        function, Compilations.Request(file: function.file, bundle: bundle, directory: directory))
+    }
+    return .start(try prepare(program, in: scratch.make(grant.token)), warning: program.warning)
+  }
+
+  /// Blocks on the disk.
+  func program() throws(HandlerProgram.Refusal) -> HandlerProgram {
+    guard lease.secrets.isEmpty else {
+      throw HandlerProgram.Refusal(
+        description: "the job wants secrets (\(lease.secrets[0].name)), and this worker cannot "
+          + "resolve any yet")
+    }
+    guard let root = bundle ?? handlers else {
+      throw HandlerProgram.Refusal(
+        description: "the handler '\(name)' belongs to no module, and this worker was given no "
+          + "directory of handlers")
+    }
+    return try HandlerProgram(name, in: root, named: bundle == nil ? root : "the bundle")
+  }
+
+  private var name: String { lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath }
+
   /// Writes payload and config into `scratch` and returns what to start. Blocks on the disk.
-  func prepare(_ scratch: String) throws -> HandlerStart {
-    let arguments = try program()
+  ///
+  /// - Parameter compiled: the folder with a TypeScript function's JavaScript, if there is one.
+  func prepare(
+    _ program: HandlerProgram, compiled: String? = nil, in scratch: String
+  ) throws -> HandlerStart {
+    let arguments =
+      switch program {
+      case .command(let arguments, _): arguments
+      case .function(let function):
+        try Launcher.call(
+          function, in: bundle ?? handlers ?? "", compiled: compiled, from: scratch + "/launcher")
+      }
     let payload = scratch + "/payload"
     let config = scratch + "/config"
     let work = scratch + "/work"
@@ -31,46 +72,6 @@ struct HandlerPlan: Sendable {
       environment: environment(payload: payload, config: config, work: work), directory: work,
       scratch: scratch, payload: lease.payload, limits: limits, deadline: deadline,
       grace: grant.killGrace)
-  }
-
-  // MARK: Program
-
-  private func program() throws -> [String] {
-    guard lease.secrets.isEmpty else {
-      throw Refusal(
-        description: "the job wants secrets (\(lease.secrets[0].name)), and this worker cannot "
-          + "resolve any yet")
-    }
-    let name = lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath
-    let parts = name.split(separator: "/", omittingEmptySubsequences: false)
-    guard !name.isEmpty, !parts.contains(where: { $0.isEmpty || $0 == "." || $0 == ".." }) else {
-      throw Refusal(
-        description: "the handler '\(name)' is no path within its module, as jobs/sync.py is")
-    }
-    guard let root = bundle ?? handlers else {
-      throw Refusal(
-        description: "the handler '\(name)' belongs to no module, and this worker was given no "
-          + "directory of handlers")
-    }
-    let file = "\(root)/\(name)"
-    guard HostFiles.isFile(file) else {
-      throw Refusal(
-        description: "there is no file '\(name)' in \(bundle == nil ? root : "the bundle")")
-    }
-    if HostFiles.isExecutable(file) {
-      let head = HostFiles.contents(file, limit: ScriptStart.length) ?? []
-      if let problem = ScriptStart.problem(of: head) {
-        throw Refusal(description: "'\(name)' \(problem.what); \(problem.hint)")
-      }
-      return [file]
-    }
-    guard let interpreter = ScriptStart.interpreter(of: name) else {
-      throw Refusal(
-        description: "'\(name)' is not executable (chmod +x it before the push), and its ending "
-          + "names no interpreter (\(ScriptStart.interpreters.keys.sorted().joined(separator: ", ")))"
-      )
-    }
-    return ["/usr/bin/env", interpreter, file]
   }
 
   // MARK: Environment
@@ -99,6 +100,7 @@ struct HandlerPlan: Sendable {
     set("CARILLON_ORIGIN", lease.origin.protoName ?? "")
     set("CARILLON_BUNDLE", bundle ?? "")
     set("CARILLON_PAYLOAD", payload)
+    set("CARILLON_CONTENT_TYPE", lease.contentType)
     set("CARILLON_CONFIG", config)
     set("CARILLON_RESULT_FD", "3")
     set("CARILLON_EVENTS_FD", "4")
@@ -138,6 +140,9 @@ struct HandlerPlan: Sendable {
     limits.endsAtOutputLimit = lease.logs?.overflow == .fail
     guard let wanted = lease.resources else { return limits }
     limits.memory = ByteCount(wanted.memoryBytes)
+    // Newer versions of Node reserve hundreds of megabytes at their start, and die if they cannot.
+    let runtime = HandlerFunction.runtime(ofFile: HandlerFunction(named: name)?.file ?? name)
+    limits.isMemoryOnlySampled = runtime == .javascript || runtime == .typescript
     // Rounded up: a limit below a second is one second.
     if let time = wanted.cpuTime {
       limits.cpuSeconds = UInt64(max(0, time.milliseconds + 999) / 1_000)

@@ -30,7 +30,7 @@ extension WorkerMessage {
 }
 
 extension EndReport {
-  fileprivate func message(_ unenforced: [String]) -> WorkRequest.Message {
+  func message(_ unenforced: [String]) -> WorkRequest.Message {
     let report = AttemptReport(
       duration: usage.wall, cpuTime: usage.cpu, peakMemoryBytes: usage.peakMemory.rawValue,
       unenforced: unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped)
@@ -71,20 +71,23 @@ extension Outcome {
   }
 }
 
+extension OutputLine {
+  func message(attempt: UInt32) -> LogLine {
+    let stream: LogLine.Stream =
+      switch stream {
+      case .output: .stdout
+      case .error: .stderr
+      case .system: .system
+      }
+    return LogLine(
+      offset: offset, time: time, stream: stream, text: text, attempt: attempt,
+      droppedBytes: dropped)
+  }
+}
+
 extension LogPart {
   fileprivate var chunk: LogChunk {
-    let lines = LogLines(
-      lines: lines.map { line in
-        let stream: LogLine.Stream =
-          switch line.stream {
-          case .output: .stdout
-          case .error: .stderr
-          case .system: .system
-          }
-        return LogLine(
-          offset: line.offset, time: line.time, stream: stream, text: line.text, attempt: attempt,
-          droppedBytes: line.dropped)
-      })
+    let lines = LogLines(lines: lines.map { $0.message(attempt: attempt) })
     let data = lines.encoded()
     return LogChunk(
       execution: execution, attempt: attempt, offset: offset, data: data,

@@ -17,6 +17,8 @@ public final class WorkerLoop {
   private let server: ServerLink
   private let supervisor: SupervisorLink
   private let bundles: BundleStore
+  private let compilations: Compilations
+  private let capabilities: CapabilityWatch
   private var scratch: ScratchSpace?
   private var state: WorkerState
   private var hello: Hello
@@ -50,6 +52,9 @@ public final class WorkerLoop {
     traces = AttemptTraces(options.tracer, logger)
     supervisor = SupervisorLink(eventLoop: eventLoop)
     bundles = try BundleStore(root: options.directory + "/bundles")
+    compilations = Compilations(
+      supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
+    capabilities = CapabilityWatch(path: options.path, eventLoop: eventLoop)
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
     var settings = WorkerState.Settings()
     settings.capacity = max(1, options.capacity)
@@ -66,10 +71,8 @@ public final class WorkerLoop {
       self?.feed(.closed(reason: $0, isExpired: $1, refusal: $2))
     }
     supervisor.onReport = { [weak self] in self?.reported($0) }
-    supervisor.onEnd = { [weak self] in
-      self?.supervisorGeneration += 1
-      self?.feed(.supervisorEnded)
-    }
+    supervisor.onEnd = { [weak self] in self?.supervisorEnded() }
+    capabilities.onDifference = { [weak self] in self?.announce($0) }
   }
 
   /// Starts the supervisor; the session follows when it is ready.
@@ -99,9 +102,25 @@ public final class WorkerLoop {
     }
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     if let input { feed(input) }
+    capabilities.received(message)
+  }
+
+  private func announce(_ found: Capabilities) {
+    guard state.link == .open else { return }
+    let runtimes = found.runtimes.isEmpty ? "none" : found.runtimes.joined(separator: ", ")
+    logger.debug("runtimes for handler functions: \(runtimes)")
+    server.send(WorkRequest(lastGrant: state.lastGrant, message: .capabilities(found)))
+  }
+
+  private func supervisorEnded() {
+    supervisorGeneration += 1
+    // The state ends these attempts like all others that the supervisor had.
+    for token in compilations.abandon() { preparing[token] = nil }
+    feed(.supervisorEnded)
   }
 
   private func reported(_ report: SupervisorReport) {
+    if compilations.receive(report) { return }
     guard case .ready(let enforced, let unenforced) = report else { return feed(.report(report)) }
     hello.isolation = enforced
     for text in WorkerLoop.warnings(about: unenforced, isRoot: HostFiles.isRoot) {
@@ -179,7 +198,9 @@ public final class WorkerLoop {
 
   private func perform(_ action: WorkerAction) {
     switch action {
-    case .connect: server.open()
+    case .connect:
+      capabilities.streamChanged()
+      server.open()
     case .disconnect: server.abandon()
     case .prefer(let address): server.prefer(address)
     case .send(let message):
@@ -204,7 +225,7 @@ public final class WorkerLoop {
   private func command(_ command: SupervisorCommand) {
     if case .terminate(let token, _) = command, preparing[token] != nil {
       preparing[token] = true
-      return
+      return compilations.stopWaiting(token)
     }
     supervisor.send(command)
   }
@@ -232,9 +253,33 @@ public final class WorkerLoop {
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       handlers: options.handlers, path: options.path, deadline: deadline)
     preparing[grant.token] = false
-    pool.runIfActive(eventLoop: eventLoop) { try plan.prepare(scratch.make(grant.token)) }
+    let (token, store) = (grant.token, bundles)
+    pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(scratch, store) }
       .assumeIsolated()
-      .whenComplete { [weak self] result in self?.prepared(grant.token, result) }
+      .whenComplete { [weak self] result in
+        switch result {
+        case .success(.start(let start, let warning)):
+          if let warning { self?.feed(.warning(token: token, warning)) }
+          self?.prepared(token, .success(start))
+        case .success(.compile(let function, let request)):
+          self?.compile(function, request, plan, scratch)
+        case .failure(let error): self?.prepared(token, .failure(error))
+        }
+      }
+  }
+
+  private func compile(
+    _ function: HandlerFunction, _ request: Compilations.Request, _ plan: HandlerPlan,
+    _ scratch: ScratchSpace
+  ) {
+    let token = plan.grant.token
+    compilations.compile(request, in: scratch, for: token) { [weak self] compiled in
+      guard let self else { return }
+      pool.runIfActive(eventLoop: eventLoop) {
+        try plan.prepare(.function(function), compiled: compiled.get(), in: scratch.make(token))
+      }.assumeIsolated().whenComplete { [weak self] result in self?.prepared(token, result) }
+    }
+    if preparing[token] != false { compilations.stopWaiting(token) }
   }
 
   private func prepared(_ token: UInt64, _ result: Result<HandlerStart, any Error>) {

@@ -22,11 +22,22 @@ public struct WorkerOptions: Sendable {
   /// `directory` stays visible within them.
   public var hidden: [String] = []
   /// The `PATH` of handlers. Nothing else of the worker's environment reaches them.
-  public var path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+  public var path = WorkerOptions.defaultPath
   /// The binary that is started as the supervisor. It must call `SupervisorMain.run` first.
   public var supervisor = "/proc/self/exe"
   /// Makes the spans of attempts; nil if traces are off.
   public var tracer: Tracer?
+
+  public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
+  /// Why a text cannot be the `PATH` of handlers; nil if it can.
+  public static func refusal(ofPath path: String) -> String? {
+    let parts = path.split(separator: ":", omittingEmptySubsequences: false)
+    return parts.first { !$0.hasPrefix("/") }.map {
+      "'\($0)' is no absolute path: write directories with colons between them, as in "
+        + "/opt/node/bin:/usr/bin:/bin"
+    }
+  }
 
   public init(name: String, directory: String) {
     self.name = name

@@ -26,6 +26,8 @@ struct AttemptLog: Hashable, Sendable {
   private(set) var dropped: UInt64 = 0
   /// The last line of standard error that is not blank. It most likely says what went wrong.
   private(set) var lastError = ""
+  /// The last such line that begins like `TypeError:`.
+  private var lastException = ""
 
   private var totalRefused: UInt64 = 0
 
@@ -164,8 +166,19 @@ struct AttemptLog: Hashable, Sendable {
     put(stream, text, UInt64(bytes.count) + (isEnded ? 1 : 0), 0, time, now)
     if stream == .error {
       let plain = PlainText.line(text)
-      if plain.contains(where: { !$0.isWhitespace }) { lastError = plain }
+      if plain.contains(where: { !$0.isWhitespace }) { noteError(plain) }
     }
+  }
+
+  private mutating func noteError(_ line: String) {
+    // Node ends the report of an uncaught exception with its own version.
+    if line.hasPrefix("Node.js v"), !lastException.isEmpty {
+      lastError = lastException
+      return
+    }
+    lastError = line
+    let name = line.prefix { $0 != ":" && $0 != " " }
+    if name.hasSuffix("Error") || name.hasSuffix("Exception") { lastException = line }
   }
 
   private mutating func put(

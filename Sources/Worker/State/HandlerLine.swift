@@ -7,6 +7,8 @@ enum HandlerLine: Hashable, Sendable {
   case progress(Progress)
   /// Nil withdraws what an earlier line asked for.
   case retryRequest(RetryRequest?)
+  /// The attempt's error, if it fails.
+  case error(String)
 
   /// What is wrong with a line, in one sentence.
   struct Problem: Error, Hashable, CustomStringConvertible {
@@ -18,7 +20,7 @@ enum HandlerLine: Hashable, Sendable {
   /// The member that identifies the kind of a line, and the members that may accompany it.
   private static let kinds: [(String, [String])] = [
     ("name", ["key", "payload"]), ("progress", ["message"]), ("retry_after", []), ("final", []),
-    ("snooze", []), ("hold", []),
+    ("snooze", []), ("error", []), ("hold", []),
   ]
 
   /// - Parameter number: number of the line, to name it if the cluster refuses what it says.
@@ -46,6 +48,8 @@ enum HandlerLine: Hashable, Sendable {
     case "snooze":
       self = .retryRequest(
         .snooze(max(ReportRules.shortestSnooze, try HandlerLine.readSpan(value, kind))))
+    case "error":
+      self = .error(try HandlerLine.readText(value, kind, most: .max).prefix(bytes: 4_000))
     case "final":
       guard case .bool(let isFinal) = value else { throw Problem("final is true or false") }
       self = .retryRequest(isFinal ? .final : nil)

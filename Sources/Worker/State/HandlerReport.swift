@@ -7,6 +7,8 @@ struct HandlerReport: Hashable, Sendable {
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
   private(set) var retryRequest: RetryRequest?
+  /// The error that the handler has named itself.
+  private(set) var error: String?
   /// The newest progress that is not sent yet.
   var progress: Progress?
   /// The first error in the handler's output.
@@ -71,6 +73,7 @@ struct HandlerReport: Hashable, Sendable {
           throw HandlerLine.Problem("an attempt emits at most \(ReportRules.mostEvents) events")
         }
         events.append(event)
+      case .error(let text): self.error = text
       case .progress(let progress): self.progress = progress
       case .retryRequest(let retryRequest): self.retryRequest = retryRequest
       }

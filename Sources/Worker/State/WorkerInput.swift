@@ -22,6 +22,8 @@ enum WorkerInput: Hashable, Sendable {
   // From this host.
   case report(SupervisorReport)
   case supervisorEnded
+  /// A line for the log of an attempt that is about to start.
+  case warning(token: UInt64, String)
   case bundleReady(String)
   /// `isFinal`: trying again would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

@@ -160,44 +160,13 @@ extension WorkerState {
         &actions)
     case .output(let token, let stream, _, let time, let bytes):
       guard let place = place(token), attempts[place].phase == .running else { return }
-      attempts[place].lastActivity = now
-      switch stream {
-      case .output: attempts[place].log.append(.output, bytes[...], at: time, now: now)
-      case .error: attempts[place].log.append(.error, bytes[...], at: time, now: now)
-      case .result: attempts[place].handlerReport.addResult(bytes)
-      case .events:
-        attempts[place].handlerReport.addLines(bytes)
-        sendProgress(place, &actions)
-      }
+      attempts[place].receive(bytes, on: stream, at: time, now: now)
+      if stream == .events { sendProgress(place, &actions) }
     case .ended(let ended):
       guard let place = place(ended.attempt), attempts[place].phase == .running else { return }
       actions.append(.clear(token: ended.attempt))
-      attempts[place].log.close(now: now)
-      logLosses(place, ended, now, wall)
-      attempts[place].handlerReport.close(
-        droppedResult: ended.droppedResult, droppedLines: ended.droppedEvents)
-      if let problem = attempts[place].handlerReport.problem {
-        // The reported error may have another cause, so the log always has this one.
-        attempts[place].log.addSystemLine(problem, at: wall, now: now)
-      }
+      attempts[place].close(ended, at: wall, now: now)
       conclude(place, attempts[place].failure(ended), now, &actions, ended)
-    }
-  }
-
-  /// Notes in the log which processes were killed and how much output was left out.
-  private mutating func logLosses(
-    _ place: Int, _ ended: HandlerExit, _ now: Monotonic, _ wall: Instant
-  ) {
-    let killed = ended.survivorsKilled
-    if killed > 0, ended.reason == .exited {
-      let what = killed == 1 ? "1 process that was" : "\(killed) processes that were"
-      let were = killed == 1 ? "was" : "were"
-      attempts[place].log.addSystemLine("\(what) left running \(were) killed", at: wall, now: now)
-    }
-    if ended.droppedOutput > 0 {
-      attempts[place].log.addSystemLine(
-        "\(ended.droppedOutput) bytes of output are over the limit and left out",
-        dropped: ended.droppedOutput, at: wall, now: now)
     }
   }
 
@@ -243,67 +212,5 @@ extension WorkerState {
     }
     attempts[place].phase = .closing
     attempts[place].endReport = endReport
-  }
-}
-
-extension WorkerState.Attempt {
-  func isFetching(_ bundle: String) -> Bool {
-    if case .fetching = phase { grant.bundle == bundle } else { false }
-  }
-
-  /// Why the attempt did not complete; nil if it did.
-  func failure(_ ended: HandlerExit) -> EndReport.Failure? {
-    var failure = EndReport.Failure(outcome: .failed, error: "")
-    failure.exitCode = ended.signal == 0 ? ended.exitCode : nil
-    failure.signal = ended.signal
-    let lastLine = HostHint.explain(log.lastError, ended)
-    func fail(_ outcome: Outcome, _ error: String, _ reason: String) -> EndReport.Failure {
-      failure.outcome = outcome
-      failure.error = error
-      failure.reason = reason
-      return failure
-    }
-    // Adds the error in the handler's output, which may be why a retry that it asked for is
-    // ignored.
-    func withProblem(_ error: String) -> String {
-      handlerReport.problem.map { "\(error); \($0)" } ?? error
-    }
-    switch ended.reason {
-    case .exited:
-      failure.retryRequest = handlerReport.retryRequest
-      if case .snooze = handlerReport.retryRequest {
-        guard handlerReport.problem != nil else {
-          return fail(.snoozed, "the handler asked to be run later", "SNOOZED")
-        }
-        failure.retryRequest = nil
-      }
-      if ended.signal != 0 {
-        return fail(
-          .failed, withProblem(lastLine ?? "the handler was ended by signal \(ended.signal)"), "")
-      }
-      if ended.exitCode != 0 {
-        return fail(
-          .failed, withProblem(lastLine ?? "the handler exited with \(ended.exitCode)"), "")
-      }
-      guard let problem = handlerReport.problem else { return nil }
-      return fail(
-        .failed, problem, ended.droppedResult > 0 ? "RESULT_TOO_LARGE" : "HANDLER_OUTPUT")
-    case .timedOut: return fail(.timeout, "it ran longer than \(grant.timeout)", "")
-    case .terminated:
-      switch stop {
-      case .cancelled("timeout"): return fail(.timeout, "it ran longer than allowed", "")
-      case .cancelled(let reason): return fail(.cancelled, reason, "CANCELLED")
-      case .noProgress:
-        return fail(.timeout, "it showed no progress for \(grant.progressTimeout)", "NO_PROGRESS")
-      case .drained, .void, nil: return fail(.interrupted, "the worker drains", "DRAIN")
-      }
-    case .leaseLost:
-      return fail(.interrupted, "the lease was not renewed in time", "LEASE_LOST")
-    case .memory:
-      return fail(.memory, "it took more memory than allowed, and a process of it was killed", "")
-    case .cpu: return fail(.failed, "it took more processor time than allowed", "CPU_LIMIT")
-    case .output: return fail(.failed, "it wrote more output than allowed", "OUTPUT_LIMIT")
-    case .processes: return fail(.failed, "it had more processes than allowed", "PROCESS_LIMIT")
-    }
   }
 }

@@ -181,6 +181,10 @@ struct WorkerState: Sendable {
       unenforced = nil
       actions.append(.note("the supervisor is gone; another one is started"))
       actions.append(.restartSupervisor)
+    case .warning(let token, let text):
+      if let place = place(token), attempts[place].phase == .running {
+        attempts[place].log.addSystemLine("warning: \(text)", at: wall, now: now)
+      }
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)

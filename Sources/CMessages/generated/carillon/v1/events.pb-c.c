@@ -761,7 +761,7 @@ const ProtobufCMessageDescriptor carillon__v1__event_filter__descriptor =
   (ProtobufCMessageInit) carillon__v1__event_filter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_descriptors[7] =
 {
   {
     "page_size",
@@ -835,6 +835,18 @@ static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "source",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListEventsRequest, source),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_events_request__field_indices_by_name[] = {
   2,   /* field[2] = filter */
@@ -843,11 +855,12 @@ static const unsigned carillon__v1__list_events_request__field_indices_by_name[]
   3,   /* field[3] = order_by */
   0,   /* field[0] = page_size */
   1,   /* field[1] = page_token */
+  6,   /* field[6] = source */
 };
 static const ProtobufCIntRange carillon__v1__list_events_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_events_request__descriptor =
 {
@@ -857,7 +870,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_events_request__descriptor =
   "Carillon__V1__ListEventsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListEventsRequest),
-  6,
+  7,
   carillon__v1__list_events_request__field_descriptors,
   carillon__v1__list_events_request__field_indices_by_name,
   1,  carillon__v1__list_events_request__number_ranges,

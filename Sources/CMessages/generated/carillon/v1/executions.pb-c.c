@@ -394,7 +394,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[62] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[63] =
 {
   {
     "id",
@@ -1140,6 +1140,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "logs",
+    63,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, logs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1174,6 +1186,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   17,   /* field[17] = labels */
   49,   /* field[49] = log_bytes */
   50,   /* field[50] = log_dropped_bytes */
+  62,   /* field[62] = logs */
   7,   /* field[7] = max_attempts */
   33,   /* field[33] = module */
   48,   /* field[48] = not_before_time */
@@ -1208,7 +1221,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__execution__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 62 }
+  { 0, 63 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1218,7 +1231,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  62,
+  63,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   1,  carillon__v1__execution__number_ranges,
@@ -2662,7 +2675,7 @@ const ProtobufCMessageDescriptor carillon__v1__enqueue_batch_response__descripto
   (ProtobufCMessageInit) carillon__v1__enqueue_batch_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__get_execution_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__get_execution_request__field_descriptors[3] =
 {
   {
     "execution",
@@ -2688,15 +2701,28 @@ static const ProtobufCFieldDescriptor carillon__v1__get_execution_request__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "include_logs",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetExecutionRequest, include_logs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__get_execution_request__field_indices_by_name[] = {
   0,   /* field[0] = execution */
+  2,   /* field[2] = include_logs */
   1,   /* field[1] = omit_payload */
 };
 static const ProtobufCIntRange carillon__v1__get_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__get_execution_request__descriptor =
 {
@@ -2706,7 +2732,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_execution_request__descriptor
   "Carillon__V1__GetExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__GetExecutionRequest),
-  2,
+  3,
   carillon__v1__get_execution_request__field_descriptors,
   carillon__v1__get_execution_request__field_indices_by_name,
   1,  carillon__v1__get_execution_request__number_ranges,

@@ -160,7 +160,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__job__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[45] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[46] =
 {
   {
     "name",
@@ -702,6 +702,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[45] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "runtime",
+    51,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, runtime),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -740,6 +752,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
   10,   /* field[10] = retry */
+  45,   /* field[45] = runtime */
   13,   /* field[13] = schedule */
   27,   /* field[27] = secrets */
   22,   /* field[22] = target */
@@ -754,7 +767,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 45 }
+  { 0, 46 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -764,7 +777,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  45,
+  46,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   2,  carillon__v1__job__number_ranges,
@@ -962,7 +975,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_job_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_job_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_descriptors[5] =
 {
   {
     "page_size",
@@ -1012,9 +1025,22 @@ static const ProtobufCFieldDescriptor carillon__v1__list_jobs_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "module",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobsRequest, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_jobs_request__field_indices_by_name[] = {
   2,   /* field[2] = filter */
+  4,   /* field[4] = module */
   3,   /* field[3] = order_by */
   0,   /* field[0] = page_size */
   1,   /* field[1] = page_token */
@@ -1022,7 +1048,7 @@ static const unsigned carillon__v1__list_jobs_request__field_indices_by_name[] =
 static const ProtobufCIntRange carillon__v1__list_jobs_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor =
 {
@@ -1032,7 +1058,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor =
   "Carillon__V1__ListJobsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListJobsRequest),
-  4,
+  5,
   carillon__v1__list_jobs_request__field_descriptors,
   carillon__v1__list_jobs_request__field_indices_by_name,
   1,  carillon__v1__list_jobs_request__number_ranges,

@@ -91,6 +91,12 @@ void   carillon__v1__apply_module_request__init
   static const Carillon__V1__ApplyModuleRequest init_value = CARILLON__V1__APPLY_MODULE_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__bundle_functions__init
+                     (Carillon__V1__BundleFunctions         *message)
+{
+  static const Carillon__V1__BundleFunctions init_value = CARILLON__V1__BUNDLE_FUNCTIONS__INIT;
+  *message = init_value;
+}
 void   carillon__v1__apply_module_response__change__init
                      (Carillon__V1__ApplyModuleResponse__Change         *message)
 {
@@ -1338,7 +1344,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__apply_module_request__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__apply_module_request__field_descriptors[7] =
 {
   {
     "manifest",
@@ -1400,18 +1406,44 @@ static const ProtobufCFieldDescriptor carillon__v1__apply_module_request__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "name",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyModuleRequest, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "functions",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApplyModuleRequest, functions),
+    &carillon__v1__bundle_functions__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__apply_module_request__field_indices_by_name[] = {
   1,   /* field[1] = bundle */
   4,   /* field[4] = enable */
   2,   /* field[2] = expected_version */
+  6,   /* field[6] = functions */
   0,   /* field[0] = manifest */
+  5,   /* field[5] = name */
   3,   /* field[3] = validate_only */
 };
 static const ProtobufCIntRange carillon__v1__apply_module_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__apply_module_request__descriptor =
 {
@@ -1421,11 +1453,49 @@ const ProtobufCMessageDescriptor carillon__v1__apply_module_request__descriptor 
   "Carillon__V1__ApplyModuleRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApplyModuleRequest),
-  5,
+  7,
   carillon__v1__apply_module_request__field_descriptors,
   carillon__v1__apply_module_request__field_indices_by_name,
   1,  carillon__v1__apply_module_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__apply_module_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__bundle_functions__field_descriptors[1] =
+{
+  {
+    "scripts",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__BundleFunctions, n_scripts),
+    offsetof(Carillon__V1__BundleFunctions, scripts),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__bundle_functions__field_indices_by_name[] = {
+  0,   /* field[0] = scripts */
+};
+static const ProtobufCIntRange carillon__v1__bundle_functions__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__bundle_functions__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.BundleFunctions",
+  "BundleFunctions",
+  "Carillon__V1__BundleFunctions",
+  "carillon.v1",
+  sizeof(Carillon__V1__BundleFunctions),
+  1,
+  carillon__v1__bundle_functions__field_descriptors,
+  carillon__v1__bundle_functions__field_indices_by_name,
+  1,  carillon__v1__bundle_functions__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__bundle_functions__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__apply_module_response__change__field_descriptors[8] =
@@ -2056,7 +2126,7 @@ const ProtobufCMessageDescriptor carillon__v1__delete_module_request__descriptor
   (ProtobufCMessageInit) carillon__v1__delete_module_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__validate_manifest_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__validate_manifest_request__field_descriptors[2] =
 {
   {
     "manifest",
@@ -2070,14 +2140,27 @@ static const ProtobufCFieldDescriptor carillon__v1__validate_manifest_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ValidateManifestRequest, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__validate_manifest_request__field_indices_by_name[] = {
   0,   /* field[0] = manifest */
+  1,   /* field[1] = name */
 };
 static const ProtobufCIntRange carillon__v1__validate_manifest_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__validate_manifest_request__descriptor =
 {
@@ -2087,7 +2170,7 @@ const ProtobufCMessageDescriptor carillon__v1__validate_manifest_request__descri
   "Carillon__V1__ValidateManifestRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ValidateManifestRequest),
-  1,
+  2,
   carillon__v1__validate_manifest_request__field_descriptors,
   carillon__v1__validate_manifest_request__field_indices_by_name,
   1,  carillon__v1__validate_manifest_request__number_ranges,

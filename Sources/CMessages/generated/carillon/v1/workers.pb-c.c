@@ -31,6 +31,12 @@ void   carillon__v1__hello__init
   static const Carillon__V1__Hello init_value = CARILLON__V1__HELLO__INIT;
   *message = init_value;
 }
+void   carillon__v1__capabilities__init
+                     (Carillon__V1__Capabilities         *message)
+{
+  static const Carillon__V1__Capabilities init_value = CARILLON__V1__CAPABILITIES__INIT;
+  *message = init_value;
+}
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message)
 {
@@ -499,7 +505,7 @@ const ProtobufCMessageDescriptor carillon__v1__hello__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__hello__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__hello__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__hello__field_descriptors[16] =
 {
   {
     "name",
@@ -681,9 +687,22 @@ static const ProtobufCFieldDescriptor carillon__v1__hello__field_descriptors[15]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "capabilities",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Hello, capabilities),
+    &carillon__v1__capabilities__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__hello__field_indices_by_name[] = {
   12,   /* field[12] = any_handler */
+  15,   /* field[15] = capabilities */
   4,   /* field[4] = capacity */
   3,   /* field[3] = handlers */
   8,   /* field[8] = held */
@@ -702,7 +721,7 @@ static const unsigned carillon__v1__hello__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__hello__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 15 }
+  { 0, 16 }
 };
 const ProtobufCMessageDescriptor carillon__v1__hello__descriptor =
 {
@@ -712,14 +731,52 @@ const ProtobufCMessageDescriptor carillon__v1__hello__descriptor =
   "Carillon__V1__Hello",
   "carillon.v1",
   sizeof(Carillon__V1__Hello),
-  15,
+  16,
   carillon__v1__hello__field_descriptors,
   carillon__v1__hello__field_indices_by_name,
   1,  carillon__v1__hello__number_ranges,
   (ProtobufCMessageInit) carillon__v1__hello__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[10] =
+static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descriptors[1] =
+{
+  {
+    "runtimes",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Capabilities, n_runtimes),
+    offsetof(Carillon__V1__Capabilities, runtimes),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__capabilities__field_indices_by_name[] = {
+  0,   /* field[0] = runtimes */
+};
+static const ProtobufCIntRange carillon__v1__capabilities__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Capabilities",
+  "Capabilities",
+  "Carillon__V1__Capabilities",
+  "carillon.v1",
+  sizeof(Carillon__V1__Capabilities),
+  1,
+  carillon__v1__capabilities__field_descriptors,
+  carillon__v1__capabilities__field_indices_by_name,
+  1,  carillon__v1__capabilities__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__capabilities__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[11] =
 {
   {
     "session",
@@ -841,8 +898,21 @@ static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "capabilities",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Welcome, capabilities),
+    &carillon__v1__capabilities__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__welcome__field_indices_by_name[] = {
+  10,   /* field[10] = capabilities */
   8,   /* field[8] = draining */
   5,   /* field[5] = epoch */
   7,   /* field[7] = kill_grace */
@@ -857,7 +927,7 @@ static const unsigned carillon__v1__welcome__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__welcome__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 10 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
 {
@@ -867,7 +937,7 @@ const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
   "Carillon__V1__Welcome",
   "carillon.v1",
   sizeof(Carillon__V1__Welcome),
-  10,
+  11,
   carillon__v1__welcome__field_descriptors,
   carillon__v1__welcome__field_indices_by_name,
   1,  carillon__v1__welcome__number_ranges,
@@ -2510,7 +2580,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_request__goodbye__descriptor
   (ProtobufCMessageInit) carillon__v1__work_request__goodbye__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_request__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__work_request__field_descriptors[12] =
 {
   {
     "sequence",
@@ -2644,9 +2714,22 @@ static const ProtobufCFieldDescriptor carillon__v1__work_request__field_descript
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "capabilities",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__WorkRequest, message_case),
+    offsetof(Carillon__V1__WorkRequest, capabilities),
+    &carillon__v1__capabilities__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__work_request__field_indices_by_name[] = {
   5,   /* field[5] = beat */
+  11,   /* field[11] = capabilities */
   2,   /* field[2] = complete */
   4,   /* field[4] = credit */
   8,   /* field[8] = extend */
@@ -2661,7 +2744,7 @@ static const unsigned carillon__v1__work_request__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__work_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_request__descriptor =
 {
@@ -2671,7 +2754,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_request__descriptor =
   "Carillon__V1__WorkRequest",
   "carillon.v1",
   sizeof(Carillon__V1__WorkRequest),
-  11,
+  12,
   carillon__v1__work_request__field_descriptors,
   carillon__v1__work_request__field_indices_by_name,
   1,  carillon__v1__work_request__number_ranges,
@@ -2883,7 +2966,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__results__descripto
   (ProtobufCMessageInit) carillon__v1__work_response__results__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_descriptors[2] =
 {
   {
     "confirmed_sequence",
@@ -2897,14 +2980,27 @@ static const ProtobufCFieldDescriptor carillon__v1__work_response__beat__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "capabilities",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__WorkResponse__Beat, capabilities),
+    &carillon__v1__capabilities__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__work_response__beat__field_indices_by_name[] = {
+  1,   /* field[1] = capabilities */
   0,   /* field[0] = confirmed_sequence */
 };
 static const ProtobufCIntRange carillon__v1__work_response__beat__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 2 }
 };
 const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
 {
@@ -2914,7 +3010,7 @@ const ProtobufCMessageDescriptor carillon__v1__work_response__beat__descriptor =
   "Carillon__V1__WorkResponse__Beat",
   "carillon.v1",
   sizeof(Carillon__V1__WorkResponse__Beat),
-  1,
+  2,
   carillon__v1__work_response__beat__field_descriptors,
   carillon__v1__work_response__beat__field_indices_by_name,
   1,  carillon__v1__work_response__beat__number_ranges,
@@ -4223,7 +4319,7 @@ const ProtobufCEnumDescriptor carillon__v1__worker__state__descriptor =
   carillon__v1__worker__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[24] =
 {
   {
     "name",
@@ -4501,9 +4597,22 @@ static const ProtobufCFieldDescriptor carillon__v1__worker__field_descriptors[23
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "capabilities",
+    24,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Worker, capabilities),
+    &carillon__v1__capabilities__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__worker__field_indices_by_name[] = {
   8,   /* field[8] = busy */
+  23,   /* field[23] = capabilities */
   7,   /* field[7] = capacity */
   14,   /* field[14] = completed */
   15,   /* field[15] = create_time */
@@ -4530,7 +4639,7 @@ static const unsigned carillon__v1__worker__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__worker__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 23 }
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
 {
@@ -4540,7 +4649,7 @@ const ProtobufCMessageDescriptor carillon__v1__worker__descriptor =
   "Carillon__V1__Worker",
   "carillon.v1",
   sizeof(Carillon__V1__Worker),
-  23,
+  24,
   carillon__v1__worker__field_descriptors,
   carillon__v1__worker__field_indices_by_name,
   1,  carillon__v1__worker__number_ranges,

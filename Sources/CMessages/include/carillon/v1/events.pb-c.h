@@ -168,10 +168,11 @@ struct  Carillon__V1__ListEventsRequest
   ProtobufCBinaryData order_by;
   ProtobufCBinaryData name;
   protobuf_c_boolean omit_payloads;
+  ProtobufCBinaryData source;
 };
 #define CARILLON__V1__LIST_EVENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_events_request__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0 }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL} }
 
 
 struct  Carillon__V1__ListEventsResponse

@@ -235,10 +235,11 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData *warnings;
   Carillon__V1__RetryPolicy *retry;
   Carillon__V1__Timeouts *timeouts;
+  ProtobufCBinaryData logs;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__Waiting
@@ -432,10 +433,11 @@ struct  Carillon__V1__GetExecutionRequest
   ProtobufCMessage base;
   ProtobufCBinaryData execution;
   protobuf_c_boolean omit_payload;
+  protobuf_c_boolean include_logs;
 };
 #define CARILLON__V1__GET_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_execution_request__descriptor) \
-    , {0,NULL}, 0 }
+    , {0,NULL}, 0, 0 }
 
 
 struct  Carillon__V1__ListExecutionsRequest

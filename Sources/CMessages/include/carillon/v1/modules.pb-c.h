@@ -35,6 +35,7 @@ typedef struct Carillon__V1__Module__Route Carillon__V1__Module__Route;
 typedef struct Carillon__V1__Module__Version Carillon__V1__Module__Version;
 typedef struct Carillon__V1__Module__LabelsEntry Carillon__V1__Module__LabelsEntry;
 typedef struct Carillon__V1__ApplyModuleRequest Carillon__V1__ApplyModuleRequest;
+typedef struct Carillon__V1__BundleFunctions Carillon__V1__BundleFunctions;
 typedef struct Carillon__V1__ApplyModuleResponse Carillon__V1__ApplyModuleResponse;
 typedef struct Carillon__V1__ApplyModuleResponse__Change Carillon__V1__ApplyModuleResponse__Change;
 typedef struct Carillon__V1__GetModuleRequest Carillon__V1__GetModuleRequest;
@@ -265,10 +266,23 @@ struct  Carillon__V1__ApplyModuleRequest
   uint64_t expected_version;
   protobuf_c_boolean validate_only;
   protobuf_c_boolean enable;
+  ProtobufCBinaryData name;
+  Carillon__V1__BundleFunctions *functions;
 };
 #define CARILLON__V1__APPLY_MODULE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__apply_module_request__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, 0, 0, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__BundleFunctions
+{
+  ProtobufCMessage base;
+  size_t n_scripts;
+  ProtobufCBinaryData *scripts;
+};
+#define CARILLON__V1__BUNDLE_FUNCTIONS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__bundle_functions__descriptor) \
+    , 0,NULL }
 
 
 struct  Carillon__V1__ApplyModuleResponse__Change
@@ -393,10 +407,11 @@ struct  Carillon__V1__ValidateManifestRequest
 {
   ProtobufCMessage base;
   ProtobufCBinaryData manifest;
+  ProtobufCBinaryData name;
 };
 #define CARILLON__V1__VALIDATE_MANIFEST_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__validate_manifest_request__descriptor) \
-    , {0,NULL} }
+    , {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__ValidateManifestResponse__Problem
@@ -468,6 +483,9 @@ void   carillon__v1__module__init
 /* Carillon__V1__ApplyModuleRequest methods */
 void   carillon__v1__apply_module_request__init
                      (Carillon__V1__ApplyModuleRequest         *message);
+/* Carillon__V1__BundleFunctions methods */
+void   carillon__v1__bundle_functions__init
+                     (Carillon__V1__BundleFunctions         *message);
 /* Carillon__V1__ApplyModuleResponse__Change methods */
 void   carillon__v1__apply_module_response__change__init
                      (Carillon__V1__ApplyModuleResponse__Change         *message);
@@ -548,6 +566,9 @@ typedef void (*Carillon__V1__Module_Closure)
 typedef void (*Carillon__V1__ApplyModuleRequest_Closure)
                  (const Carillon__V1__ApplyModuleRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__BundleFunctions_Closure)
+                 (const Carillon__V1__BundleFunctions *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__ApplyModuleResponse__Change_Closure)
                  (const Carillon__V1__ApplyModuleResponse__Change *message,
                   void *closure_data);
@@ -605,6 +626,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__module__version__descripto
 extern const ProtobufCMessageDescriptor carillon__v1__module__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__module__state__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__apply_module_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__bundle_functions__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__apply_module_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__apply_module_response__change__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_module_request__descriptor;

@@ -25,6 +25,7 @@ typedef struct Carillon__V1__HeldLease Carillon__V1__HeldLease;
 typedef struct Carillon__V1__HandlerName Carillon__V1__HandlerName;
 typedef struct Carillon__V1__Hello Carillon__V1__Hello;
 typedef struct Carillon__V1__Hello__LabelsEntry Carillon__V1__Hello__LabelsEntry;
+typedef struct Carillon__V1__Capabilities Carillon__V1__Capabilities;
 typedef struct Carillon__V1__Welcome Carillon__V1__Welcome;
 typedef struct Carillon__V1__Lease Carillon__V1__Lease;
 typedef struct Carillon__V1__Lease__LabelsEntry Carillon__V1__Lease__LabelsEntry;
@@ -161,10 +162,22 @@ struct  Carillon__V1__Hello
   protobuf_c_boolean any_handler;
   ProtobufCBinaryData host;
   uint32_t process;
+  Carillon__V1__Capabilities *capabilities;
 };
 #define CARILLON__V1__HELLO__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__hello__descriptor) \
-    , {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, 0,NULL, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0, {0,NULL}, 0 }
+    , {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, 0, 0,NULL, {0,NULL}, 0, 0,NULL, 0,NULL, 0,NULL, NULL, 0, {0,NULL}, 0, NULL }
+
+
+struct  Carillon__V1__Capabilities
+{
+  ProtobufCMessage base;
+  size_t n_runtimes;
+  ProtobufCBinaryData *runtimes;
+};
+#define CARILLON__V1__CAPABILITIES__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__capabilities__descriptor) \
+    , 0,NULL }
 
 
 struct  Carillon__V1__Welcome
@@ -181,10 +194,11 @@ struct  Carillon__V1__Welcome
   Google__Protobuf__Duration *kill_grace;
   protobuf_c_boolean draining;
   uint64_t log_budget_bytes;
+  Carillon__V1__Capabilities *capabilities;
 };
 #define CARILLON__V1__WELCOME__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__welcome__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, 0, 0 }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, 0, 0, NULL }
 
 
 struct  Carillon__V1__Lease__LabelsEntry
@@ -448,7 +462,8 @@ typedef enum {
   CARILLON__V1__WORK_REQUEST__MESSAGE_PROGRESS = 8,
   CARILLON__V1__WORK_REQUEST__MESSAGE_EXTEND = 9,
   CARILLON__V1__WORK_REQUEST__MESSAGE_HELLO = 10,
-  CARILLON__V1__WORK_REQUEST__MESSAGE_GOODBYE = 11
+  CARILLON__V1__WORK_REQUEST__MESSAGE_GOODBYE = 11,
+  CARILLON__V1__WORK_REQUEST__MESSAGE_CAPABILITIES = 12
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WORK_REQUEST__MESSAGE__CASE)
 } Carillon__V1__WorkRequest__MessageCase;
 
@@ -468,6 +483,7 @@ struct  Carillon__V1__WorkRequest
     Carillon__V1__Extend *extend;
     Carillon__V1__Hello *hello;
     Carillon__V1__WorkRequest__Goodbye *goodbye;
+    Carillon__V1__Capabilities *capabilities;
   };
 };
 #define CARILLON__V1__WORK_REQUEST__INIT \
@@ -518,10 +534,11 @@ struct  Carillon__V1__WorkResponse__Beat
 {
   ProtobufCMessage base;
   uint64_t confirmed_sequence;
+  Carillon__V1__Capabilities *capabilities;
 };
 #define CARILLON__V1__WORK_RESPONSE__BEAT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__work_response__beat__descriptor) \
-    , 0 }
+    , 0, NULL }
 
 
 struct  Carillon__V1__WorkResponse__Drain
@@ -823,10 +840,11 @@ struct  Carillon__V1__Worker
   ProtobufCBinaryData host;
   uint32_t process;
   Google__Protobuf__Duration *ttl;
+  Carillon__V1__Capabilities *capabilities;
 };
 #define CARILLON__V1__WORKER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__worker__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, {0,NULL}, NULL, 0,NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, {0,NULL}, 0, NULL }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED, {0,NULL}, 0,NULL, 0,NULL, 0, 0, 0,NULL, {0,NULL}, NULL, 0,NULL, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL }
 
 
 struct  Carillon__V1__ListWorkersRequest
@@ -892,6 +910,9 @@ void   carillon__v1__hello__labels_entry__init
 /* Carillon__V1__Hello methods */
 void   carillon__v1__hello__init
                      (Carillon__V1__Hello         *message);
+/* Carillon__V1__Capabilities methods */
+void   carillon__v1__capabilities__init
+                     (Carillon__V1__Capabilities         *message);
 /* Carillon__V1__Welcome methods */
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message);
@@ -1044,6 +1065,9 @@ typedef void (*Carillon__V1__Hello__LabelsEntry_Closure)
 typedef void (*Carillon__V1__Hello_Closure)
                  (const Carillon__V1__Hello *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Capabilities_Closure)
+                 (const Carillon__V1__Capabilities *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Welcome_Closure)
                  (const Carillon__V1__Welcome *message,
                   void *closure_data);
@@ -1192,6 +1216,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__held_lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__handler_name__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hello__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hello__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor;

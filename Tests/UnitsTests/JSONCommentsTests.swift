@@ -1,5 +1,3 @@
-import Telemetry
-import TestKit
 import Testing
 import Units
 
@@ -17,7 +15,7 @@ import Units
 
   /// Writes each text twice: with comments, and with spaces in their place.
   @Test func onlyCommentsChange() {
-    let seed = Seed.chosen ?? 22
+    let seed: UInt64 = 22
     var random = SeededGenerator(seed: seed)
     func some(_ pieces: [String]) -> String {
       (0..<random.below(5)).map { _ in pieces[Int(random.below(UInt64(pieces.count)))] }.joined()

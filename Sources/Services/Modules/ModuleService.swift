@@ -25,22 +25,20 @@ struct ModuleService {
       }
     }
     context.registerRead(&router, Method.getBundle, .getBundle)
-    context.registerWrite(&router, Method.applyModule, .applyModule) {
-      (body, checks) throws(Failure) in
-      try checks.manifest(try ApplyModuleRequest(decoding: body).manifest)
-    }
+    let deploys = ModuleDeploys(context: context, inspector: BundleInspector(node: node))
+    apply(&router, Method.applyModule, deploys)
     context.registerRead(&router, Method.getModule, .getModule)
     context.registerRead(&router, Method.listModules, .listModules)
     context.registerWrite(&router, Method.enableModule, .enableModule)
     context.registerWrite(&router, Method.disableModule, .disableModule)
     context.registerWrite(&router, Method.deleteModule, .deleteModule)
-    rollback(&router, Method.rollbackModule)
+    rollback(&router, Method.rollbackModule, deploys)
     node.serve(into: &router, Method.validateManifest, .read) { call in
       do throws(Failure) {
         let request = try ValidateManifestRequest(decoding: call.request)
         let checks = Checks(node)
         let isAccepted = node.runOffLoop(bytes: max(call.request.count, 16 << 10)) {
-          checks.problems(of: request.manifest).encoded()
+          checks.problems(of: ManifestText.strict(request.manifest, name: request.name)).encoded()
         } then: {
           call.respond($0, at: node.appliedPosition)
         }
@@ -51,9 +49,27 @@ struct ModuleService {
     }
   }
 
+  /// The log gets the manifest as strict JSON with a name, which every machine version reads.
+  private func apply(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let checks = Checks(context.node)
+      context.handle(call, method, .applyModule) { command in
+        deploys.submit(command, for: call) { call.finish($0) }
+      } _: { (body, _) throws(Failure) in
+        var request = try ApplyModuleRequest(decoding: body)
+        if let refusal = ManifestCheck.sizeRefusal(request.manifest) { throw refusal.clientFailure }
+        request.manifest = ManifestText.strict(request.manifest, name: request.name)
+        request.name = ""
+        try checks.manifest(request.manifest)
+        return ServiceContext.ConvertedRequest(kind: .applyModule, body: request.encoded())
+      }
+    }
+  }
+
   /// Apply does not read the store, so the earlier manifest is read first, and applied like a new
   /// one. Apply refuses it if the module has changed since.
-  private func rollback(_ router: inout Router, _ method: Messages.Method) {
+  private func rollback(_ router: inout Router, _ method: Messages.Method, _ deploys: ModuleDeploys)
+  {
     let node = context.node
     node.serve(into: &router, method, .write) { call in
       do throws(Failure) {
@@ -62,8 +78,7 @@ struct ModuleService {
           guard case .success(let body) = answer.result else {
             return context.finish(call, answer, header) { ModuleService.module(of: $0) }
           }
-          let command = Command(header, body: body)
-          context.submit(command, after: context.stateCheck(of: command), for: call) {
+          deploys.submit(Command(header, body: body), for: call) {
             call.finish(ModuleService.module(of: $0))
           }
         }
@@ -98,11 +113,14 @@ extension Checks {
     if let place = Checks.pointersToNUL(in: manifest, most: 1).first {
       throw Failure.field("manifest\(place)", .fieldInvalid, Checks.nulMessage)
     }
+    if case .object = manifest, manifest["name"] == nil {
+      throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
+    }
     guard let list = manifest["capabilities"]?["jobs"]?["handlers"],
       case .array(let handlers) = list
     else { return }
     for (place, handler) in handlers.enumerated() {
-      if handler["timeout"]?.text != nil, version < VersionCheck.firstStrictVersion {
+      if handler["timeout"]?.text != nil, version < .decisions {
         throw Failure.field(
           "manifest.capabilities.jobs.handlers[\(place)].timeout", .fieldInvalid,
           "a unit is understood once all nodes run the newer release: write a whole number of "
@@ -115,6 +133,8 @@ extension Checks {
     }
   }
 
+  static let missingName =
+    "the module has no name: write one into the manifest, or send it beside the manifest as 'name'"
   static let nulMessage = "holds a NUL character; text must not"
 
   /// Finds texts with a NUL character, as JSON pointers. A manifest's texts become fields of

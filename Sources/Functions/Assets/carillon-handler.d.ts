@@ -1,0 +1,57 @@
+// The types of Carillon's handler functions:
+//
+//   import type { Context } from "carillon-handler";
+//   export default async function (context: Context<{ host: string }>) { … }
+declare module "carillon-handler" {
+  /** The event that started a listener. */
+  export interface Event<Payload = any> {
+    name: string;
+    id: string;
+    offset: number;
+    time: Date;
+    source: string;
+    /** Empty if it has none. */
+    key: string;
+    payload: Payload;
+  }
+
+  /** Formats its arguments like `console.log`, and writes one line to the attempt's log. */
+  export type Printer = (...values: unknown[]) => void;
+
+  export interface Context<Payload = any, Config = any> {
+    /** `{}` if there is none; a `Buffer` if it is not JSON. For a listener: its event's payload. */
+    payload: Payload;
+    /** The job's config; `{}` if there is none. */
+    config: Config;
+    /** Only a listener has one. */
+    event: Event<Payload> | undefined;
+    execution: string;
+    job: string;
+    /** From 1. */
+    attempt: number;
+    maxAttempts: number;
+    /** The fencing token: 64 bits, in decimal. */
+    token: string;
+    /** When the schedule was due; without one, when the execution was requested. */
+    due: Date;
+    /** When the attempt times out. */
+    deadline: Date;
+    /** Aborted at a cancellation, a timeout or a drain. The process is killed after the grace period. */
+    signal: AbortSignal;
+    /** `log` and `log.info` write to standard output, the others to standard error. */
+    log: Printer & { info: Printer; warn: Printer; error: Printer };
+    /** `percent` is from 0 to 100. */
+    progress(percent: number, message?: string): void;
+    /** Publishes an event when the attempt completes. A failed attempt publishes none. */
+    emit(name: string, payload?: unknown, options?: { key?: string }): void;
+    /** If this attempt fails, the next one starts after so many seconds at the earliest. */
+    retryAfter(seconds: number): void;
+    /** If this attempt fails, there is no further one. */
+    noRetry(): void;
+    /** Runs the execution again after so many seconds. This attempt uses up no try. */
+    snooze(seconds: number): void;
+  }
+
+  /** The returned value is the execution's result, and has to be JSON. An exception fails the attempt. */
+  export type Handler<Payload = any, Config = any> = (context: Context<Payload, Config>) => unknown;
+}

@@ -1,0 +1,102 @@
+"""Checks a Python handler without running it.
+
+python3 check.py ROOT FILE NAME
+
+A mistake is printed as `file:line: text`, with exit status 65. What only this machine may lack is
+printed alike, with exit status 0.
+"""
+
+from __future__ import annotations
+
+import ast
+import importlib.machinery
+import sys
+from pathlib import Path
+
+
+class SourceError(Exception):
+    pass
+
+
+def parse(path: Path, root: Path) -> ast.Module:
+    try:
+        # Unlike `ast.parse`, this also finds a `return` outside of a function and the like.
+        compile(path.read_bytes(), str(path), "exec", dont_inherit=True)
+        return ast.parse(path.read_bytes())
+    except (SyntaxError, ValueError) as error:
+        line, text = getattr(error, "lineno", None) or 1, getattr(error, "msg", error)
+        raise SourceError(f"{path.relative_to(root)}:{line}: {text}") from None
+
+
+def check_name(tree: ast.Module, file: str, name: str) -> None:
+    """Any binding of the name will do: only running the file could tell what it holds."""
+    bound = set()
+    for node in ast.walk(tree):
+        if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)):
+            bound.add(node.name)
+        elif isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
+            bound.add(node.id)
+        elif isinstance(node, ast.alias):
+            bound.add(node.asname or node.name)
+    if bound & {name, "*", "__getattr__"}:
+        return
+    own = [n.name for n in tree.body if isinstance(n, (ast.FunctionDef, ast.AsyncFunctionDef))]
+    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
+    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+
+
+def find(module: str, folders: list[Path]) -> Path | None:
+    """The file of a module, or the folder of a package without one."""
+    for folder in folders:
+        base = folder.joinpath(*module.split("."))
+        suffixes = importlib.machinery.all_suffixes()
+        for path in (base / "__init__.py", *(Path(f"{base}{end}") for end in suffixes), base):
+            if path.exists():
+                return path
+    return None
+
+
+def is_installed(name: str) -> bool:
+    return name == "carillon_handler" or any(
+        finder.find_spec(name, None) for finder in sys.meta_path
+    )
+
+
+def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) -> None:
+    """Follows the imports at the top level: those within `try` or `if` may be optional."""
+    if path in seen or path.suffix != ".py":
+        return
+    seen.add(path)
+    for node in parse(path, root).body:
+        if not isinstance(node, (ast.Import, ast.ImportFrom)):
+            continue
+        place, level = f"{path.relative_to(root)}:{node.lineno}", getattr(node, "level", 0)
+        if level > len(path.relative_to(root).parts):
+            raise SourceError(f"{place}: the import leads out of the module's folder")
+        within = [path.parents[level - 1]] if level else folders
+        names = [alias.name for alias in node.names]
+        for name in names if isinstance(node, ast.Import) else [node.module or ""]:
+            found, top = find(name, within), name.split(".")[0]
+            if found:
+                for inner in [found, *(find(f"{name}.{one}", within) for one in names)]:
+                    if inner:
+                        check_imports(inner, root, folders, seen)
+            elif level:
+                raise SourceError(f"{place}: there is no module '{name}'")
+            elif not is_installed(top):
+                print(f"{place}: '{name}' is neither in the module nor installed here")
+
+
+def main() -> int:
+    root, file, name = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
+    try:
+        check_name(parse(root / file, root), file, name)
+        check_imports(root / file, root, [(root / file).parent, root], set())
+    except SourceError as error:
+        print(error)
+        return 65
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,148 @@
+// Compiles a TypeScript handler with all that it imports into one file, with esbuild.
+//
+//   node compile.mjs build ROOT FILE OUT   writes handler.mjs and its source map into OUT
+//   node compile.mjs check ROOT FILE NAME  the same without output, and checks that NAME is exported
+//
+// Neither runs the handler. A mistake is printed as `file:line:column: text`, with exit status 65.
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
+import { SourceMap } from "node:module";
+import os from "node:os";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+
+/** A mistake in the handler's source. Its message has the file and the line. */
+export class SourceError extends Error {}
+
+// In one file, all code would share one location. So whatever depends on it is compiled to this name,
+// and `relocate` gives each source file its own. The names are equally long, which keeps the map valid.
+const PLACE = "__carillon_00000";
+const DEFINES = [`import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`];
+const MAX_MISTAKES = 5;
+const MAX_OPTIONAL_PACKAGES = 200;
+
+function esbuild(root, file, out, externals) {
+  const flags = [
+    `./${file}`, "--bundle", "--platform=node", "--format=esm", `--target=node${process.versions.node}`,
+    "--keep-names", "--sourcemap", "--sources-content=false", "--log-level=error", "--log-limit=0",
+    "--color=false", `--outfile=${out}/handler.mjs`, `--metafile=${out}/meta.json`,
+    ...["*.node", ...externals].map((name) => `--external:${name}`),
+    ...DEFINES.map((define) => `--define:${define}`),
+  ];
+  const run = spawnSync("esbuild", flags, { cwd: root, encoding: "utf8", maxBuffer: 64 << 20 });
+  if (run.error) throw new Error(`esbuild cannot be run: ${run.error.message}`);
+  if (run.status === 0) return [];
+  const found = [...run.stderr.matchAll(/\[ERROR\] (.*)\n(?:\n {4}(.+):(\d+):(\d+):\n)?/g)];
+  if (found.length === 0) throw new Error(`esbuild failed: ${run.stderr.trim() || run.signal}`);
+  return found.map(([, text, where, line, column]) => ({
+    text,
+    file: where ?? file,
+    place: where ? `${where}:${line}:${Number(column) + 1}` : file,
+    missing: /^Could not resolve "(.*)"$/.exec(text)?.[1],
+  }));
+}
+
+/** Packages often name others that they load only when asked to, such as database drivers. */
+function isOptional(mistake) {
+  return mistake.missing !== undefined && /(^|\/)node_modules\//.test(mistake.file);
+}
+
+function bundle(root, file, out) {
+  let mistakes = esbuild(root, file, out, []);
+  if (mistakes.length > 0 && mistakes.every(isOptional)) {
+    const optional = [...new Set(mistakes.map((mistake) => mistake.missing))];
+    mistakes = esbuild(root, file, out, optional.slice(0, MAX_OPTIONAL_PACKAGES));
+  }
+  if (mistakes.length === 0) return;
+  const own = mistakes.filter((mistake) => !isOptional(mistake));
+  const lines = (own.length > 0 ? own : mistakes).map((mistake) => `${mistake.place}: ${mistake.text}`);
+  const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
+  throw new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"));
+}
+
+/** Gives `import.meta`, `__dirname` and `require` the values that they have in their source files. */
+function relocate(code, map, entry) {
+  const decoded = new SourceMap(map);
+  const numbers = new Map([[entry, 0]]);
+  const lines = code.split("\n").map((line, row) =>
+    line.replace(/\b(__carillon_00000|__require)\b/g, (name, _, column) => {
+      const { originalSource: source, generatedLine } = decoded.findEntry(row, column);
+      // esbuild's own helpers have no source.
+      if (generatedLine !== row) return name;
+      if (!numbers.has(source)) numbers.set(source, numbers.size);
+      return names(numbers.get(source))[name === PLACE ? 0 : 1];
+    }),
+  );
+  const declarations = [...numbers].map(([source, number]) => {
+    const [place, require] = names(number);
+    return `var ${place} = __carillon_place(${JSON.stringify(source)}), ${require} = ${place}.require;`;
+  });
+  // One line, before which the map gets an empty one.
+  const prelude =
+    'import { createRequire as __carillon_require } from "node:module";' +
+    'import { fileURLToPath as __carillon_path } from "node:url";' +
+    "function __carillon_place(url) { const filename = __carillon_path(url); return { url, filename," +
+    ' dirname: filename.slice(0, filename.lastIndexOf("/")), require: __carillon_require(url) }; }' +
+    declarations.join("");
+  if (lines[0].startsWith("#!")) lines[0] = "";
+  map.mappings = `;${map.mappings}`;
+  return [prelude, ...lines].join("\n");
+}
+
+function names(number) {
+  const digits = String(number).padStart(5, "0");
+  return [`__carillon_${digits}`, `__rq${digits}`];
+}
+
+/** Returns the names that the file exports, or null if only running it can tell. */
+export function compile(root, file, out) {
+  // esbuild reports paths without links.
+  [root, out] = [fs.realpathSync(root), fs.realpathSync(out)];
+  bundle(root, file, out);
+  const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
+  const map = JSON.parse(read("handler.mjs.map"));
+  map.sources = map.sources.map((source) => sourceURL(out, source));
+  const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
+  fs.writeFileSync(`${out}/handler.mjs`, code);
+  fs.writeFileSync(`${out}/handler.mjs.map`, JSON.stringify(map));
+  const meta = JSON.parse(read("meta.json"));
+  const output = Object.values(meta.outputs).find((one) => one.entryPoint);
+  const isCommonJS = /^export default require_\w*\(\);$/m.test(code);
+  return isCommonJS ? null : output.exports;
+}
+
+/** Newer versions of esbuild write relative URLs, older ones relative paths. */
+function sourceURL(out, source) {
+  const plain = path.resolve(out, source);
+  return fs.existsSync(plain) ? pathToFileURL(plain).href : new URL(source, pathToFileURL(`${out}/`)).href;
+}
+
+/** What to say if a file has no function `name`. */
+export function missingExport(file, name, exported) {
+  const what = name === "default" ? "has no default export" : `does not export a function '${name}'`;
+  const hint =
+    exported.length === 0
+      ? `write: export ${name === "default" ? "default async function " : `async function ${name}`}(context) {…}`
+      : `it exports ${exported.slice(0, 20).join(", ")}: name one as in "${file}#${exported[0]}"`;
+  return new SourceError(`${file}:1: it ${what}; ${hint}`);
+}
+
+function check(root, file, name) {
+  const out = fs.mkdtempSync(path.join(os.tmpdir(), "carillon-check-"));
+  try {
+    const exported = compile(root, file, out);
+    if (exported && !exported.includes(name)) throw missingExport(file, name, exported);
+  } finally {
+    fs.rmSync(out, { recursive: true });
+  }
+}
+
+if (import.meta.url === pathToFileURL(fs.realpathSync(process.argv[1])).href) {
+  const [verb, ...rest] = process.argv.slice(2);
+  try {
+    (verb === "check" ? check : compile)(...rest);
+  } catch (error) {
+    console.error(error.message);
+    process.exitCode = error instanceof SourceError ? 65 : 70;
+  }
+}

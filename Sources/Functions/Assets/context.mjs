@@ -1,0 +1,104 @@
+// The argument of a JavaScript or TypeScript handler, on top of the contract of all handlers.
+// carillon-handler.d.ts describes it.
+import fs from "node:fs";
+import { format } from "node:util";
+
+const { env } = process;
+const EVENT_NAME = /^[\w-]+(\.[\w-]+)*$/;
+
+/** Writes all of it, also to a pipe that is full at the moment. */
+export function write(descriptor, text) {
+  const bytes = Buffer.from(text);
+  for (let done = 0; done < bytes.length; ) {
+    try {
+      done += fs.writeSync(descriptor, bytes, done);
+    } catch (error) {
+      if (error.code !== "EAGAIN") throw error;
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
+    }
+  }
+}
+
+/** Sends one line on descriptor 4. */
+export function report(line) {
+  write(4, `${JSON.stringify(line)}\n`);
+}
+
+/** Like JSON.stringify, but refuses what that would drop, or turn into `null` or `{}`. */
+export function toJSON(value, what) {
+  const paths = new Map();
+  return JSON.stringify(value, function (key, item) {
+    const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
+    const kind = unfitKind(item);
+    if (kind) throw new TypeError(`${what} is no JSON: ${path ? `${path} is` : "it is"} ${kind}`);
+    if (typeof item === "object") paths.set(item, path);
+    return item;
+  });
+}
+
+function unfitKind(item) {
+  if (typeof item === "number") return Number.isFinite(item) ? null : String(item);
+  if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
+  if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
+  if (item instanceof Promise) return "a promise: await it";
+  // Map, Set, Error, RegExp, generators and the like keep their contents where JSON does not look.
+  const tag = Object.prototype.toString.call(item).slice(8, -1);
+  return tag !== "Object" && Object.keys(item).length === 0 ? `of the type ${tag}` : null;
+}
+
+function readInput() {
+  const bytes = fs.readFileSync(env.CARILLON_PAYLOAD);
+  if ((env.CARILLON_CONTENT_TYPE ?? "application/json") !== "application/json") return { payload: bytes };
+  const payload = bytes.length > 0 ? JSON.parse(bytes) : {};
+  // A requeue of a listener's execution has the event in its payload, and nowhere else.
+  const isEvent =
+    ["EVENT", "REQUEUE", "REPLAY"].includes(env.CARILLON_ORIGIN) &&
+    ["event", "id", "offset", "time", "source"].every((key) => payload?.[key] !== undefined);
+  if (!isEvent) return { payload };
+  const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
+  const inner = base64 === undefined ? (payload.payload ?? {}) : Buffer.from(base64, "base64");
+  return { payload: inner, event: { name, id, offset, time: new Date(time), source, key, payload: inner } };
+}
+
+function seconds(value, method) {
+  if (Number.isFinite(value) && value >= 0) return value;
+  throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
+}
+
+export function makeContext(signal) {
+  const config = fs.readFileSync(env.CARILLON_CONFIG, "utf8");
+  const date = (text) => (text ? new Date(text) : undefined);
+  const printer = (descriptor) => (...values) => write(descriptor, `${format(...values)}\n`);
+  return {
+    event: undefined,
+    ...readInput(),
+    config: config ? JSON.parse(config) : {},
+    execution: env.CARILLON_EXECUTION,
+    job: env.CARILLON_JOB,
+    attempt: Number(env.CARILLON_ATTEMPT),
+    maxAttempts: Number(env.CARILLON_MAX_ATTEMPTS),
+    token: env.CARILLON_TOKEN,
+    due: date(env.CARILLON_DUE),
+    deadline: date(env.CARILLON_DEADLINE),
+    signal,
+    log: Object.assign(printer(1), { info: printer(1), warn: printer(2), error: printer(2) }),
+    progress(percent, message = "") {
+      if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
+        throw new RangeError(`progress is a number from 0 to 100, not ${format("%o", percent)}`);
+      }
+      report({ progress: percent, message: String(message) });
+    },
+    emit(name, payload, { key = "" } = {}) {
+      if (typeof name !== "string" || !EVENT_NAME.test(name)) {
+        throw new TypeError(
+          `${format("%o", name)} is no event name: dotted parts of letters, digits, '_' and '-'`,
+        );
+      }
+      const json = toJSON(payload, `the payload of ${name}`);
+      report({ name, key: String(key), payload: json && JSON.parse(json) });
+    },
+    retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
+    noRetry: () => report({ final: true }),
+    snooze: (span) => report({ snooze: seconds(span, "snooze") }),
+  };
+}

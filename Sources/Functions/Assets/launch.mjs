@@ -1,0 +1,143 @@
+// Calls the function of a JavaScript or TypeScript handler, and reports how that ended.
+//
+//   node launch.mjs ROOT FILE NAME [COMPILED]
+//
+// COMPILED is the folder that compile.mjs wrote. Without it a TypeScript file is compiled here.
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
+import path from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { format, inspect } from "node:util";
+import { SourceError, compile, missingExport } from "./compile.mjs";
+import { makeContext, report, toJSON, write } from "./context.mjs";
+
+const [given, file, name, compiled] = process.argv.splice(2);
+const root = fs.realpathSync(given);
+const here = path.dirname(fileURLToPath(import.meta.url));
+const cancellation = new AbortController();
+const exit = process.exit.bind(process);
+let isOver = false;
+
+function end(status) {
+  isOver = true;
+  exit(status);
+}
+
+function reportFailure(message, details = message) {
+  write(2, `${details.replaceAll(`${pathToFileURL(root).href}/`, "").replaceAll(`${root}/`, "")}\n`);
+  // Half of a surrogate pair is no JSON to the worker.
+  report({ error: Buffer.from(message.slice(0, 4000)).toString().replaceAll("\0", "") });
+}
+
+function fail(error) {
+  if (error instanceof SourceError) {
+    reportFailure(error.message);
+  } else {
+    const details = inspect(error).split("\n").filter((line) => !isOwnFrame(line));
+    reportFailure(messageOf(error), details.join("\n"));
+  }
+  end(1);
+}
+
+function isOwnFrame(line) {
+  return /^\s+at /.test(line) && !line.endsWith("{") && (line.includes(`${here}/`) || line.includes("node:internal"));
+}
+
+function messageOf(error) {
+  if (typeof error?.message === "string" && error.message) return error.message;
+  // A connection that fails at several addresses has a message only in each of its errors.
+  if (error?.errors?.length) return error.errors.map(messageOf).join("; ");
+  return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty text";
+}
+
+/** `file:line` of the first line that matches. */
+function placeOf(source, isMatch) {
+  const line = fs.readFileSync(source, "utf8").split("\n").findIndex(isMatch) + 1;
+  return `${path.relative(root, source)}:${Math.max(line, 1)}`;
+}
+
+/** A mistake of the function as a whole, at the line of its declaration. */
+function mistake(text) {
+  const word = name.replace(/\W/g, "\\$&");
+  const declaration = new RegExp(
+    name === "default"
+      ? "export\\s+default|as\\s+default|module\\.exports\\s*="
+      : `(function[\\s*]+|(const|let|var)\\s+|exports\\.|^\\s*(async\\s+)?)${word}\\s*[(=:<]`,
+  );
+  return new SourceError(`${placeOf(path.join(root, file), (line) => declaration.test(line))}: ${text}`);
+}
+
+/** Gives an error of loading the place that Node's message lacks. */
+function locate(error, url) {
+  if (!(error instanceof Error)) return error;
+  const message = error.message.split("\n")[0];
+  const importer = /imported from (.*)$/.exec(message)?.[1] ?? error.requireStack?.[0];
+  if (importer?.startsWith(`${root}/`)) {
+    const wanted = /'(.*?)'/.exec(message)?.[1] ?? "";
+    const last = wanted.startsWith("/") ? path.basename(wanted) : wanted;
+    const place = placeOf(importer, (line) => /["'`]/.test(line) && /import|from|require/.test(line) && line.includes(last));
+    return new SourceError(`${place}: ${message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "")}`);
+  }
+  if (!(error instanceof SyntaxError)) return error;
+  const marked = /^(?:file:\/\/)?(\/.*):(\d+)$/m;
+  let found = marked.exec(error.stack);
+  if (!found && !error.stack.includes(`${root}/`)) {
+    // Node prints the place in an ES module only if nothing catches the error. No code runs before it.
+    const probe = ["--input-type=module", "-e", `import ${JSON.stringify(url)}`];
+    found = marked.exec(spawnSync(process.execPath, probe, { encoding: "utf8", timeout: 30_000 }).stderr);
+  }
+  if (!found) return error;
+  const source = fs.existsSync(found[1]) ? found[1] : decodeURIComponent(found[1]);
+  return new SourceError(`${path.relative(root, source)}:${found[2]}: ${message}`);
+}
+
+async function load() {
+  let source = path.join(root, file);
+  if (/\.[mc]?ts$/.test(file)) {
+    if (!compiled) compile(root, file, here);
+    source = `${compiled ?? here}/handler.mjs`;
+  }
+  const url = pathToFileURL(source).href;
+  const exported = await import(url).catch((error) => Promise.reject(locate(error, url)));
+  // `module.exports` is the default export, also where it has a default of its own.
+  const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
+  if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;
+  if (name in exported && name !== "default") throw mistake(`the export '${name}' is no function`);
+  const all = { ...(typeof exported.default === "object" ? exported.default : {}), ...exported };
+  const functions = Object.keys(all).filter((key) => typeof all[key] === "function");
+  if (functions.length === 0 && name in exported) throw mistake("the default export is no function");
+  throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
+}
+
+async function run() {
+  const context = makeContext(cancellation.signal);
+  const handler = await load();
+  const value = await handler(context);
+  // A rejection that nobody handles is noticed only after the present turn.
+  await new Promise((resolve) => setImmediate(resolve));
+  // What was cut short is no result, whoever sent the signal.
+  cancellation.signal.throwIfAborted();
+  let result;
+  try {
+    result = toJSON(value, "the result");
+  } catch (error) {
+    const text = messageOf(error).split("\n")[0];
+    throw mistake(text.startsWith("the result") ? text : `the result is no JSON: ${text}`);
+  }
+  if (result !== undefined) write(3, result);
+  // Open connections and timers must not keep the attempt alive.
+  end(0);
+}
+
+// Otherwise the exit would drop the output that is still queued.
+for (const stream of [process.stdout, process.stderr]) stream._handle?.setBlocking?.(true);
+process.on("SIGTERM", () => cancellation.abort(new Error("the attempt was asked to end")));
+process.on("uncaughtException", fail);
+process.on("unhandledRejection", fail);
+process.on("beforeExit", () => fail(mistake("a promise never settles: nothing is left that could settle it")));
+process.on("exit", (status) => {
+  if (isOver) return;
+  reportFailure(mistake(`the process exited with ${status} before the function returned`).message);
+  process.exitCode = status || 1;
+});
+run().catch(fail);

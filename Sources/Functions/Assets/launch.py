@@ -1,0 +1,160 @@
+"""Calls the function of a Python handler, and reports how that ended.
+
+python3 launch.py ROOT FILE NAME
+"""
+
+from __future__ import annotations
+
+import atexit
+import importlib.machinery
+import importlib.util
+import inspect
+import os
+import signal
+import sys
+import threading
+import traceback
+from pathlib import Path
+from types import ModuleType
+from typing import Any, NoReturn
+
+from carillon_handler import Context, _encode, _report, _write
+
+# The module's folder is imported under this name. So relative imports work, and a handler in
+# `email.py` does not replace the library's module.
+PACKAGE = "_carillon_module"
+
+
+class SourceError(Exception):
+    """A mistake in the handler's source. Its message has the file and the line."""
+
+
+def load(root: Path, file: str) -> ModuleType:
+    sys.path[:1] = dict.fromkeys([str((root / file).parent), str(root)])
+    spec = importlib.machinery.ModuleSpec(PACKAGE, None, is_package=True)
+    spec.submodule_search_locations = [str(root)]
+    sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
+    name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
+    found = importlib.util.spec_from_file_location(name, root / file)
+    assert found and found.loader
+    module = sys.modules[name] = importlib.util.module_from_spec(found)
+    found.loader.exec_module(module)
+    return module
+
+
+def find(module: ModuleType, file: str, name: str) -> Any:
+    function = getattr(module, name, None)
+    if callable(function):
+        return function
+    own = [
+        key
+        for key, value in vars(module).items()
+        if inspect.isfunction(value) and value.__module__ == module.__name__
+    ]
+    hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
+    raise SourceError(f"{file}:1: it has no function '{name}'; {hint}")
+
+
+def place_of(function: Any, file: str) -> str:
+    code = getattr(inspect.unwrap(function), "__code__", None)
+    return f"{file}:{code.co_firstlineno if code else 1}"
+
+
+def wait(awaitable: Any, context: Context) -> Any:
+    """Runs a coroutine. SIGTERM cancels it, as `asyncio` programs expect."""
+    import asyncio  # It takes longer to import than all else here.
+
+    async def main() -> Any:
+        task = asyncio.ensure_future(awaitable)
+
+        def cancel() -> None:
+            context.signal.set()
+            task.cancel()
+
+        asyncio.get_running_loop().add_signal_handler(signal.SIGTERM, cancel)
+        return await task
+
+    return asyncio.run(main())
+
+
+def call(root: Path, file: str, name: str) -> None:
+    context = Context()
+    # The interrupted code may hold the event's lock, so another thread sets it.
+    signal.signal(signal.SIGTERM, lambda *_: threading.Thread(target=context.signal.set).start())
+    # Children get the usual SIGTERM, and cannot write into the result.
+    os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
+    os.set_inheritable(3, False)
+    os.set_inheritable(4, False)
+    function = find(load(root, file), file, name)
+    place = place_of(function, file)
+    try:
+        inspect.signature(function).bind(context)
+    except TypeError:
+        raise SourceError(f"{place}: '{name}' has to take one argument, the context") from None
+    except ValueError:
+        pass  # It has no signature to check.
+    try:
+        value = function(context)
+        if inspect.isawaitable(value):
+            value = wait(value, context)
+    except SystemExit as exit:
+        if isinstance(exit.code, str):
+            raise
+        raise SourceError(f"{place}: it exited with {exit.code or 0} before it returned") from None
+    if context.signal.is_set():
+        # What was cut short is no result, whoever sent the signal.
+        raise SourceError("the attempt was asked to end")
+    try:
+        result = b"" if value is None else _encode(value)
+    except (TypeError, ValueError, RecursionError) as error:
+        raise SourceError(f"{place}: the result is no JSON: {error}") from None
+    _write(3, result)
+
+
+def describe(error: BaseException, root: Path, file: str) -> str:
+    """The exception's message; for a mistake in the source, after its file and line."""
+    if isinstance(error, SyntaxError) and error.filename and error.lineno:
+        return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
+    if isinstance(error, (ImportError, SystemExit)) and not isinstance(
+        getattr(error, "code", 0), str
+    ):
+        frames = traceback.extract_tb(error.__traceback__)
+        own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
+        place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+        text = "it exited while it was imported" if isinstance(error, SystemExit) else error
+        return f"{place}: {text}".replace(f"{root}/", "")
+    # The message of a KeyError is only the key.
+    if isinstance(error, KeyError) or not str(error):
+        return "".join(traceback.format_exception_only(type(error), error)).strip()
+    return str(error)
+
+
+def end(status: int) -> NoReturn:
+    """Runs what `atexit` has, but waits for no thread: an idle pool must not keep the attempt alive."""
+    atexit._run_exitfuncs()
+    for stream in (sys.stdout, sys.stderr):
+        if not stream.closed:
+            stream.flush()
+    os._exit(status)
+
+
+def main() -> None:
+    root, file, name = Path(sys.argv[1]).resolve(), sys.argv[2], sys.argv[3]
+    sys.argv = [str(root / file)]
+    try:
+        call(root, file, name)
+    except BaseException as error:
+        trace = error.__traceback__
+        while trace and trace.tb_frame.f_code.co_filename == __file__:
+            trace = trace.tb_next
+        details = "".join(traceback.format_exception(type(error), error, trace))
+        text = f"{error}\n" if isinstance(error, SourceError) else details
+        sys.stderr.write(text.replace(f"{root}/", ""))
+        message = describe(error, root, file)[:4000].replace("\0", "")
+        _report({"error": message.encode(errors="replace").decode()})
+        end(1)
+    end(0)
+
+
+if __name__ == "__main__":
+    main()

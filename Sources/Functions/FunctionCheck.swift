@@ -1,0 +1,68 @@
+import Sandbox
+public import Units
+
+/// Finds the mistakes of functions that show without running them, with the runtimes of this machine.
+public struct FunctionCheck {
+  public struct Findings: Hashable, Sendable {
+    /// Each begins with file and line.
+    public var mistakes: [String] = []
+    /// What may be different on a worker, or could not be checked.
+    public var warnings: [String] = []
+  }
+
+  private let root: String
+  private let path: String
+  private var probe: RuntimeProbe
+
+  /// - Parameters:
+  ///   - root: the module's folder, as an absolute path.
+  ///   - path: the `PATH` with the runtimes.
+  public init(root: String, path: String) {
+    self.root = root
+    self.path = path
+    probe = RuntimeProbe(path: path)
+  }
+
+  /// Blocks while the checker runs.
+  public mutating func findings(of function: HandlerFunction) -> Findings {
+    func unchecked(_ why: String) -> Findings {
+      Findings(warnings: ["\(function.file) is not checked before it runs: \(why)"])
+    }
+    // esbuild checks JavaScript too.
+    let checker: HandlerRuntime = function.runtime == .python ? .python : .typescript
+    guard probe.has(checker) else { return unchecked("that needs \(checker.programs) here") }
+    let answer: HostProgram.Answer?
+    do {
+      answer = try PrivateDirectory.with { folder in
+        // Version managers need HOME to find their programs.
+        let home = HostFiles.variable("HOME").map { ["HOME=\($0)"] } ?? []
+        return HostProgram.run(
+          try Launcher.check(function, in: root, from: folder),
+          environment: ["PATH=\(path)", "TMPDIR=\(folder)", "LANG=C.UTF-8"] + home,
+          within: .seconds(120))
+      }
+    } catch {
+      return unchecked("\(error)")
+    }
+    guard let answer else { return unchecked("the check did not end within two minutes") }
+    let lines = answer.output.split(separator: "\n").map(String.init)
+    switch answer.status {
+    case 0: return Findings(warnings: lines)
+    case Launcher.mistakeStatus: return FunctionCheck.sorted(lines, of: function)
+    default: return unchecked(lines.last ?? "the checker ended with \(answer.status)")
+    }
+  }
+
+  private static func sorted(_ lines: [String], of function: HandlerFunction) -> Findings {
+    // The Python checker ends at its first mistake.
+    guard function.runtime != .python else {
+      return Findings(mistakes: lines.suffix(1), warnings: lines.dropLast())
+    }
+    // Node's own `require` also finds the packages that a worker's distribution has installed.
+    let isCommonJS = function.runtime == .javascript && !function.file.hasSuffix(".mjs")
+    let arePackages = lines.allSatisfy {
+      $0.contains(": Could not resolve \"") && !$0.contains(": Could not resolve \".")
+    }
+    return isCommonJS && arePackages ? Findings(warnings: lines) : Findings(mistakes: lines)
+  }
+}

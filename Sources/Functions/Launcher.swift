@@ -1,0 +1,77 @@
+public import Sandbox
+public import Units
+
+/// The programs in `Assets` that call, compile and check functions. They are written out for each use,
+/// so that a worker needs nothing installed but the runtime.
+public enum Launcher {
+  /// The files that `compile` writes.
+  public static let compiledFiles = ["handler.mjs", "handler.mjs.map"]
+  /// The exit status of `compile` and `check` for a mistake in the handler's source.
+  public static let mistakeStatus: Int32 = 65
+
+  /// Differs between builds whose compilers differ, so that neither uses the other's output.
+  public static let compilerVersion = Hash128(of: Bytes(asset("compile.mjs").utf8))
+
+  /// The file with the types of the context, and its text.
+  public static func types(of runtime: HandlerRuntime) -> (name: String, text: String) {
+    let name = runtime == .python ? "carillon_handler.py" : "carillon-handler.d.ts"
+    return (name, asset(name))
+  }
+
+  /// Writes the launcher into `folder`, and returns the command that calls the function.
+  ///
+  /// - Parameter compiled: the folder that `compile` wrote. Without it, TypeScript is compiled by the
+  ///   launcher.
+  public static func call(
+    _ function: HandlerFunction, in root: String, compiled: String?, from folder: String
+  ) throws(HostFiles.Failure) -> [String] {
+    let arguments = [root, function.file, function.name]
+    guard function.runtime != .python else {
+      try write(["launch.py", "carillon_handler.py"], into: folder)
+      return python("\(folder)/launch.py") + arguments
+    }
+    try write(["launch.mjs", "context.mjs", "compile.mjs"], into: folder)
+    return ["/usr/bin/env", "node", "--enable-source-maps", "\(folder)/launch.mjs"] + arguments
+      + (compiled.map { [$0] } ?? [])
+  }
+
+  /// Writes the compiler into `folder`, and returns the command that puts `compiledFiles` there too.
+  public static func compile(
+    _ file: String, in root: String, into folder: String
+  ) throws(HostFiles.Failure) -> [String] {
+    try write(["compile.mjs"], into: folder)
+    return ["/usr/bin/env", "node", "\(folder)/compile.mjs", "build", root, file, folder]
+  }
+
+  /// Writes the checker into `folder`, and returns the command that prints the function's mistakes.
+  static func check(
+    _ function: HandlerFunction, in root: String, from folder: String
+  ) throws(HostFiles.Failure) -> [String] {
+    let arguments = [root, function.file, function.name]
+    guard function.runtime != .python else {
+      try write(["check.py"], into: folder)
+      return python("\(folder)/check.py") + arguments
+    }
+    try write(["compile.mjs"], into: folder)
+    return ["/usr/bin/env", "node", "\(folder)/compile.mjs", "check"] + arguments
+  }
+
+  /// `-B`: root could write byte code into a read-only bundle, which would then count as damaged.
+  private static func python(_ file: String) -> [String] {
+    ["/usr/bin/env", "python3", "-B", file]
+  }
+
+  private static func write(_ names: [String], into folder: String) throws(HostFiles.Failure) {
+    try HostFiles.makeDirectories(folder)
+    for name in names {
+      try HostFiles.write(Bytes(asset(name).utf8), to: "\(folder)/\(name)", mode: 0o644)
+    }
+  }
+
+  private static func asset(_ name: String) -> String {
+    guard let found = AssetFiles.all.first(where: { $0.name == name }) else {
+      preconditionFailure("Sources/Functions/Assets has no \(name): run tools/generate")
+    }
+    return found.text
+  }
+}

@@ -1,0 +1,45 @@
+import Sandbox
+public import Units
+
+/// Finds out which runtimes a `PATH` has. It asks a program for its version only if the file is new,
+/// so a worker can repeat it every few seconds.
+public struct RuntimeProbe: Sendable {
+  private static let minVersions = ["node": [18], "esbuild": [0, 17], "python3": [3, 8]]
+
+  private let path: String
+  /// By program: the file that was asked last, and whether it is new enough.
+  private var known: [String: (file: Hash128, isUsable: Bool)] = [:]
+
+  public init(path: String) { self.path = path }
+
+  /// Blocks while a program answers.
+  public mutating func runtimes() -> [HandlerRuntime] { HandlerRuntime.allCases.filter { has($0) } }
+
+  public mutating func has(_ runtime: HandlerRuntime) -> Bool {
+    switch runtime {
+    case .typescript: isUsable("node") && isUsable("esbuild")
+    case .javascript: isUsable("node")
+    case .python: isUsable("python3")
+    }
+  }
+
+  private mutating func isUsable(_ name: String) -> Bool {
+    guard let program = HostProgram(name, in: path) else { return false }
+    if let last = known[name], last.file == program.identity { return last.isUsable }
+    // A busy host may not answer in time, which says nothing about the program.
+    guard
+      let answer = HostProgram.run(
+        [program.path, "--version"], environment: ["PATH=\(path)"], within: .seconds(10))
+    else { return false }
+    let isUsable = answer.status == 0 && RuntimeProbe.isNewEnough(name, printed: answer.output)
+    known[name] = (program.identity, isUsable)
+    return isUsable
+  }
+
+  /// - Parameter printed: such as `v18.20.4` or `Python 3.11.2`.
+  static func isNewEnough(_ name: String, printed: String) -> Bool {
+    let version = printed.drop { !$0.isNumber }.prefix { $0.isNumber || $0 == "." }
+    let numbers = version.split(separator: ".").compactMap { Int($0) }
+    return !numbers.lexicographicallyPrecedes(minVersions[name] ?? [])
+  }
+}

@@ -1,0 +1,114 @@
+public import Units
+
+/// Recognizes a script that defines a function and never calls it. Such a handler does nothing, and
+/// ends COMPLETED.
+///
+/// It reads the lines that begin in the first column, which are the statements of a formatted file. So
+/// it can err, and only warns.
+public enum ScriptWarning {
+  /// Longer files are not read.
+  public static let maxBytes = 64 << 10
+
+  /// The warning with the right spelling; nil if the script does something, or has another language.
+  public static func sentence(file: String, source: Bytes) -> String? {
+    uncalledFunction(file: file, source: source).map { sentence(file: file, function: $0) }
+  }
+
+  public static func sentence(file: String, function: String) -> String {
+    "\(file) runs as a script, and only defines functions, so it does nothing: to have one called, "
+      + "write \"handler\": \"\(file)#\(function)\""
+  }
+
+  /// The function that was most likely meant.
+  public static func uncalledFunction(file: String, source: Bytes) -> String? {
+    guard let runtime = HandlerFunction.runtime(ofFile: file), source.count <= maxBytes else {
+      return nil
+    }
+    let lines = source.split { $0 == 10 || $0 == 13 }.map { String(decoding: $0, as: UTF8.self) }
+    let names = runtime == .python ? pythonFunctions(lines) : exports(lines)
+    return ["default", "main", "handler", "run"].first(where: names.contains) ?? names.last
+  }
+
+  /// The functions of a file that only defines things; none if it does more.
+  private static func pythonFunctions(_ lines: [String]) -> [String] {
+    var names: [String] = []
+    let fences = [("\"\"\"", "\"\"\""), ("'''", "'''")]
+    for line in statements(lines, fences: fences, comment: "#") {
+      if let name = word(after: ["def ", "async def "], in: line) {
+        if !name.hasPrefix("_") { names.append(name) }
+      } else if !begins(line, with: ["import ", "from ", "class ", "@"]),
+        !isAssignment(line, without: names)
+      {
+        return []
+      }
+    }
+    return names
+  }
+
+  /// What a file that only declares things exports; nothing if it does more.
+  private static func exports(_ lines: [String]) -> [String] {
+    let named = [
+      "export async function ", "export function ", "export const ", "module.exports.", "exports.",
+    ]
+    let declarations = [
+      "import ", "export ", "function", "async function", "class ", "type ", "interface ", "enum ",
+      "declare ", "\"use strict", "'use strict",
+    ]
+    var names: [String] = []
+    for line in statements(lines, fences: [("/*", "*/"), ("`", "`")], comment: "//") {
+      if begins(line, with: ["export default ", "module.exports =", "module.exports="]) {
+        let members = line.drop { $0 != "=" }.dropFirst().drop { $0 == " " }
+        let first = members.first == "{" ? word(at: members.dropFirst().drop { $0 == " " }) : ""
+        names.append(line.hasPrefix("module") && !first.isEmpty ? first : "default")
+      } else if let name = word(after: named, in: line) {
+        names.append(name)
+      } else if begins(line, with: ["const ", "let ", "var "]) {
+        if line.contains("= await ") || names.contains(where: { line.contains("\($0)(") }) {
+          return []
+        }
+      } else if !begins(line, with: declarations) {
+        return []
+      }
+    }
+    return names
+  }
+
+  /// The lines that begin a statement: not indented, no closing bracket, outside of comments and of
+  /// texts over several lines.
+  private static func statements(
+    _ lines: [String], fences: [(open: String, close: String)], comment: String
+  ) -> [String] {
+    var closing: String?
+    return lines.filter { line in
+      let isInside = closing != nil
+      if !isInside, begins(line, with: [comment, "#!"]) { return false }
+      if let mark = closing {
+        if line.contains(mark) { closing = nil }
+      } else if let fence = fences.first(where: { line.contains($0.open) }) {
+        let count = line.ranges(of: fence.open).count
+        let isOpen = fence.open == fence.close ? count % 2 == 1 : !line.contains(fence.close)
+        if isOpen { closing = fence.close }
+      }
+      return !isInside && !begins(line, with: [" ", "\t", ")", "]", "}"] + fences.map(\.open))
+    }
+  }
+
+  /// `NAME = …` that calls none of the file's functions.
+  private static func isAssignment(_ line: String, without functions: [String]) -> Bool {
+    let rest = line.dropFirst(word(at: line[...]).count).drop { $0 == " " }
+    return (rest.hasPrefix("=") || rest.hasPrefix(":") && rest.contains("="))
+      && !functions.contains { line.contains("\($0)(") }
+  }
+
+  private static func begins(_ line: String, with prefixes: [String]) -> Bool {
+    prefixes.contains(where: line.hasPrefix)
+  }
+
+  private static func word(after prefixes: [String], in line: String) -> String? {
+    prefixes.first(where: line.hasPrefix).map { word(at: line.dropFirst($0.count)) }
+  }
+
+  private static func word(at text: Substring) -> String {
+    String(text.prefix { $0.isLetter || $0.isNumber || $0 == "_" || $0 == "$" })
+  }
+}

@@ -1,0 +1,54 @@
+internal import GRPC
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// `GetExecution`, with the end of the log if the request asks for it.
+struct ExecutionRead {
+  let context: ServiceContext
+
+  private static let maxLogBytes = 256 << 10
+
+  func register(_ router: inout Router, _ method: Messages.Method) {
+    let node = context.node
+    node.serve(into: &router, method, .read) { call in
+      do throws(Failure) {
+        let freshness = try context.freshness(call)
+        let wantsLogs = (try? GetExecutionRequest(decoding: call.request))?.includeLogs == true
+        node.query(Query(.getExecution, call.request), freshness, for: call) { answer in
+          guard wantsLogs, let execution = try? Execution(decoding: answer.result.get()) else {
+            return call.finish(answer)
+          }
+          addLogs(to: execution, call)
+        }
+      } catch {
+        call.fail(error, at: node.appliedPosition)
+      }
+    }
+  }
+
+  private func addLogs(to execution: Execution, _ call: NodeCall) {
+    let request = ListLogsRequest(execution: execution.id, pageSize: 1_000, tail: true)
+    // This node has just read the execution, so its state is fresh enough.
+    context.node.query(Query(.listLogs, request.encoded()), .stale, for: call) { answer in
+      guard let page = try? ListLogsResponse(decoding: answer.result.get()) else {
+        return call.finish(answer)
+      }
+      var execution = execution
+      execution.logs = ExecutionRead.text(of: page)
+      call.respond(execution.encoded(), at: answer.position)
+    }
+  }
+
+  static func text(of page: ListLogsResponse) -> String {
+    var room = maxLogBytes
+    let kept = page.lines.reversed().prefix {
+      room -= $0.text.utf8.count + 1
+      return room >= 0
+    }
+    let isWhole = kept.count == page.lines.count && page.nextPageToken.isEmpty
+    return (isWhole ? "" : "[earlier lines are left out]\n")
+      + kept.reversed().map { $0.text + "\n" }.joined()
+  }
+}

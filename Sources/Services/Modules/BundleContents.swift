@@ -1,0 +1,61 @@
+internal import Archives
+internal import Functions
+internal import Messages
+internal import Units
+
+/// What a deploy needs to know about the files of a bundle.
+struct BundleContents: Sendable {
+  private var files: Set<String> = []
+  /// Whether each file with the ending of a function is a script.
+  private var isScript: [String: Bool] = [:]
+  /// By file: the function that it defines and, as a script, would never call.
+  private var uncalled: [String: String] = [:]
+
+  /// Takes as long as unpacking, so call it on a thread that may block.
+  init(_ bundle: Bytes) throws {
+    try BundleReader.read(bundle) { reader in
+      while let entry = try reader.next() {
+        guard !entry.isDirectory else { continue }
+        files.insert(entry.path)
+        guard HandlerFunction.runtime(ofFile: entry.path) != nil else { continue }
+        var source = Bytes()
+        while source.count <= ScriptWarning.maxBytes, case let piece = try reader.piece(),
+          !piece.isEmpty
+        {
+          source += piece
+        }
+        add(entry, source)
+      }
+    }
+  }
+
+  private mutating func add(_ entry: BundleReader.Entry, _ source: Bytes) {
+    if HandlerFunction(defaultOf: entry.path) != nil {
+      isScript[entry.path] = HandlerFunction.isScript(
+        isExecutable: entry.isExecutable, head: source)
+    }
+    // Packages have thousands of files that only export, and none is a handler.
+    guard isScript[entry.path] != false, !entry.path.contains("node_modules/") else { return }
+    uncalled[entry.path] = ScriptWarning.uncalledFunction(file: entry.path, source: source)
+  }
+
+  var functions: BundleFunctions? {
+    guard isScript.values.contains(false) else { return nil }
+    return BundleFunctions(scripts: isScript.filter(\.value).keys.sorted())
+  }
+
+  func isFunction(_ handler: String) -> Bool {
+    guard !files.contains(handler) else { return isScript[handler] == false }
+    return HandlerFunction(named: handler).map { files.contains($0.file) } ?? false
+  }
+
+  /// Why a job with this handler would fail, or do nothing; nil if nothing is known.
+  func warning(job: String, handler: String) -> String? {
+    if isFunction(handler) { return nil }
+    guard files.contains(handler) else {
+      let file = HandlerFunction(named: handler)?.file ?? handler
+      return "the job '\(job)' runs \(file), which is not in the bundle"
+    }
+    return uncalled[handler].map { ScriptWarning.sentence(file: handler, function: $0) }
+  }
+}

@@ -1,0 +1,68 @@
+internal import GRPC
+internal import Messages
+internal import NIOCore
+internal import NIOPosix
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Reads the contents of stored bundles, one at a time and off the event loop, so that memory holds one
+/// bundle however many deploys run.
+final class BundleInspector {
+  /// Nil if there is no such bundle, or nobody can read it.
+  typealias Completion = (Result<BundleContents?, Failure>) -> Void
+
+  private let node: Node
+  private var waiting: [(hash: ContentHash, call: NodeCall, completion: Completion)] = []
+  private var bytes: Bytes = []
+  /// A deploy usually follows its dry run.
+  private var last: (hash: ContentHash, contents: BundleContents)?
+
+  init(node: Node) { self.node = node }
+
+  /// Calls `completion` once, on the event loop.
+  func inspect(_ hash: ContentHash, for call: NodeCall, completion: @escaping Completion) {
+    guard waiting.count < BundleCheck.waitingLimit else {
+      return completion(.failure(ServiceContext.busy))
+    }
+    waiting.append((hash, call, completion))
+    if waiting.count == 1 { readChunk() }
+  }
+
+  private func readChunk() {
+    guard let (hash, call, _) = waiting.first else { return }
+    if let last, last.hash == hash { return finish(.success(last.contents)) }
+    var body = hash.bytes
+    body.append(bigEndian: UInt32(bytes.count / BundleChunkCommand.chunkBytes))
+    // A new leader may not have applied the upload yet, so the first read is linearizable.
+    let freshness: Freshness = bytes.isEmpty ? .linearizable : .stale
+    node.query(Query(.bundleChunk, body), freshness, for: call) { [self] answer in
+      do throws(Failure) {
+        let part = try DownloadBundleResponse(decoding: answer.result.get())
+        bytes += part.data
+        if bytes.count < part.size, !part.data.isEmpty { readChunk() } else { unpack(hash) }
+      } catch {
+        finish(error.reason == .bundleUnknown ? .success(nil) : .failure(error))
+      }
+    }
+  }
+
+  private func unpack(_ hash: ContentHash) {
+    let bundle = bytes
+    NIOThreadPool.singleton.runIfActive(eventLoop: node.turn.eventLoop) {
+      try BundleContents(bundle)
+    }.assumeIsolated().whenComplete { [self] result in
+      // The first release stored bundles without reading them.
+      let contents = try? result.get()
+      if let contents { last = (hash, contents) }
+      finish(.success(contents))
+    }
+  }
+
+  private func finish(_ result: Result<BundleContents?, Failure>) {
+    bytes = []
+    let done = waiting.removeFirst()
+    readChunk()
+    done.completion(result)
+  }
+}

@@ -1,0 +1,76 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// Submits the applies of modules. Apply cannot read a bundle, so the command gets what it needs to know
+/// about the files, and the answer gets warnings about them.
+struct ModuleDeploys {
+  let context: ServiceContext
+  let inspector: BundleInspector
+
+  private static let maxWarnings = 100
+
+  func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
+    let node = context.node
+    guard let request = try? ApplyModuleRequest(decoding: command.body),
+      let hash = ContentHash(text: request.bundle),
+      command.header.idempotency.map(node.isAnswered) != true
+    else { return submit(command, warnings: [], call, completion) }
+    inspector.inspect(hash, for: call) { result in
+      do throws(Failure) {
+        guard let contents = try result.get() else {
+          return submit(command, warnings: [], call, completion)
+        }
+        let handlers = handlers(of: request)
+        var request = request
+        if node.machineVersion >= .functions {
+          request.functions = contents.functions
+        } else if let first = handlers.declared.first(where: { contents.isFunction($0.handler) }) {
+          throw ModuleDeploys.tooEarly(first.handler, node.machineVersion)
+        }
+        var seen: Set<String> = []
+        let warnings = (handlers.declared + handlers.attached)
+          .compactMap { contents.warning(job: $0.job, handler: $0.handler) }
+          .filter { seen.insert($0).inserted }
+        submit(
+          Command(command.header, body: request.encoded()), warnings: warnings, call, completion)
+      } catch {
+        completion(.failure(error, at: node.appliedPosition))
+      }
+    }
+  }
+
+  private func submit(
+    _ command: Command, warnings: [String], _ call: NodeCall, _ completion: @escaping NodeCompletion
+  ) {
+    context.submit(command, after: context.stateCheck(of: command), for: call) { answer in
+      guard !warnings.isEmpty, case .success(let bytes) = answer.result,
+        var response = try? ApplyModuleResponse(decoding: bytes)
+      else { return completion(answer) }
+      let more = warnings.count - ModuleDeploys.maxWarnings
+      response.warnings +=
+        warnings.prefix(ModuleDeploys.maxWarnings) + (more > 0 ? ["and \(more) more"] : [])
+      completion(NodeAnswer(.success(response.encoded()), at: answer.position))
+    }
+  }
+
+  private typealias Handlers = [(job: String, handler: String)]
+
+  /// Those of the manifest, and those of the jobs that are attached to its module.
+  private func handlers(of request: ApplyModuleRequest) -> (declared: Handlers, attached: Handlers)
+  {
+    guard let check = context.node.readMachine({ $0.handlers(declaredBy: request) }) else {
+      return ([], [])
+    }
+    let attached = context.node.readMachine { $0.attachedHandlers(ofModule: check.module) }
+    return (check.handlers, attached ?? [])
+  }
+
+  private static func tooEarly(_ handler: String, _ version: UInt32) -> Failure {
+    Failure(
+      .unimplemented, .unimplemented,
+      "the handler '\(handler)' is a function, which "
+        + VersionCheck.newer(MachineVersion.functions.rawValue, version))
+  }
+}

@@ -1,0 +1,31 @@
+public import Messages
+import Units
+
+extension JobDefinition {
+  /// What a worker needs to call the handler; nil if the handler is a program.
+  ///
+  /// It is stored, because only the bundle tells a `.ts` script from a function.
+  var runtime: HandlerRuntime? {
+    guard HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler) != nil else {
+      return nil
+    }
+    return (try? Job(decoding: resource[...])).flatMap { HandlerRuntime(rawValue: $0.runtime) }
+  }
+
+  /// The limits of an attempt, as a lease has them.
+  public var resourceLimits: ResourceLimits { Rendering.limits(limits) }
+
+  /// Makes the job run the files of a module, or those of the worker.
+  mutating func useFiles(of module: ModuleState?) {
+    bundle = module?.bundle ?? .zero
+    var function = HandlerFunction(named: handler)
+    if function == nil, let scripts = module?.scripts,
+      !scripts.contains(where: { $0.utf8.elementsEqual(handler.utf8) })
+    {
+      function = HandlerFunction(defaultOf: handler)
+    }
+    guard function?.runtime != runtime, var job = try? Job(decoding: resource[...]) else { return }
+    job.runtime = function?.runtime.rawValue ?? ""
+    resource = job.encoded()
+  }
+}

@@ -1,0 +1,91 @@
+import Messages
+import Units
+
+/// A job that a request creates with a `module` is attached to it. It runs the module's newest files,
+/// is out of service while the module is disabled, and is deleted with it.
+///
+/// Jobs of earlier machine versions only name their module. Its next change attaches them, so that
+/// raising the version rewrites no record.
+extension StateMachine {
+  /// The most attached jobs that one answer lists.
+  static let maxListedAttachedJobs = 1_000
+
+  /// Attaches a job to the module that its definition names, or detaches it.
+  mutating func attachToModule(_ slot: Int32, _ output: inout ApplyOutput) {
+    guard version >= .functions, mayBeAttached(slot) else { return }
+    let name = jobs[version: jobs[job: slot].current].definition.module
+    attach(slot, to: modules.place(ofName: name).map { modules.modules[$0] }, &output)
+  }
+
+  /// Brings the attached jobs in line with their module, which has been stored. They publish no
+  /// events: the module's own stands for all of them, however many they are.
+  mutating func updateAttachedJobs(of module: ModuleState, _ output: inout ApplyOutput) {
+    var replaced: [ContentHash] = []
+    for slot in attachedJobs(of: module.name) {
+      attach(slot, to: module, &output)
+      var definition = jobs[version: jobs[job: slot].current].definition
+      if definition.bundle != module.bundle, !replaced.contains(definition.bundle) {
+        replaced.append(definition.bundle)
+      }
+      definition.useFiles(of: module)
+      update(slot, to: definition, principal: "", event: nil, &output)
+    }
+    for bundle in replaced { dropBundle(bundle, &output) }
+  }
+
+  /// What `updateAttachedJobs` would change.
+  func changesOfAttachedJobs(of module: ModuleState) -> [ApplyModuleResponse.Change] {
+    var changes: [ApplyModuleResponse.Change] = []
+    for slot in attachedJobs(of: module.name)
+    where changes.count < StateMachine.maxListedAttachedJobs {
+      let job = jobs[job: slot]
+      var change = ApplyModuleResponse.Change(kind: "job", name: job.name)
+      if jobs[version: job.current].definition.bundle != module.bundle {
+        (change.change, change.changedFields) = ("updated", ["bundle"])
+      }
+      if module.isEnabled, job.deletion == .moduleDisabled {
+        (change.change, change.disabled) = ("enabled", job.disableRecord?.message)
+      } else if !module.isEnabled, job.deletion == .none {
+        change.change = "disabled"
+        change.waiting = UInt64(max(0, job.live - job.running))
+        change.running = UInt64(max(0, job.running))
+      }
+      if !change.change.isEmpty { changes.append(change) }
+    }
+    return changes
+  }
+
+  /// The names and handlers of a module's attached jobs, so that a deploy can warn of missing files.
+  public func attachedHandlers(ofModule name: String) -> [(job: String, handler: String)] {
+    attachedJobs(of: name).map {
+      (jobs[job: $0].name, jobs[version: jobs[job: $0].current].definition.handler)
+    }
+  }
+
+  /// O(jobs), like every change of a module.
+  func attachedJobs(of module: String) -> [Int32] {
+    guard version >= .functions else { return [] }
+    return jobs.order.filter {
+      mayBeAttached($0) && jobs[version: jobs[job: $0].current].definition.module == module
+    }
+  }
+
+  private func mayBeAttached(_ slot: Int32) -> Bool {
+    (jobs[job: slot].module == .none || jobs[job: slot].isAttached) && jobs[job: slot].isEditable
+  }
+
+  private mutating func attach(_ slot: Int32, to module: ModuleState?, _ output: inout ApplyOutput)
+  {
+    if jobs[job: slot].module != module?.id ?? .none {
+      jobs[job: slot].module = module?.id ?? .none
+      jobs[job: slot].isAttached = module != nil
+      put(job: slot, &output)
+    }
+    let isInService = module?.isEnabled ?? true
+    if isInService, jobs[job: slot].deletion == .moduleDisabled {
+      resumeJob(slot, &output)
+    } else if !isInService, jobs[job: slot].deletion == .none {
+      suspendJob(slot, .moduleDisabled, &output)
+    }
+  }
+}

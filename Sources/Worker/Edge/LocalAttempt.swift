@@ -1,0 +1,104 @@
+public import Messages
+import Sandbox
+import Units
+
+/// Runs one attempt as a worker would, from a folder and without a cluster: with the same supervisor,
+/// environment and limits, and the same judgement of its end.
+///
+/// The calling program must call `SupervisorMain.run` first, because it is started again as the
+/// supervisor.
+public struct LocalAttempt {
+  public enum Update: Sendable {
+    case line(LogLine)
+    case progress(percent: UInt32, message: String)
+  }
+
+  /// What the worker would report.
+  public enum End: Sendable {
+    case completed(Complete)
+    case failed(Fail)
+  }
+
+  private let plan: HandlerPlan
+  private var attempt: WorkerState.Attempt
+
+  /// - Parameter folder: the module's files, as an absolute path.
+  public init(_ lease: Lease, folder: String, path: String) {
+    let (grant, now) = (Grant(lease), BootClock.now)
+    let deadline = now + grant.timeout
+    plan = HandlerPlan(lease: lease, grant: grant, bundle: folder, path: path, deadline: deadline)
+    attempt = WorkerState.Attempt(
+      grant: grant, phase: .running, start: now, deadline: deadline, lastActivity: now)
+  }
+
+  /// Blocks until the attempt has ended.
+  ///
+  /// - Parameter isCancelled: asked ten times a second.
+  /// - Throws: if the handler cannot be started.
+  public mutating func run(isCancelled: () -> Bool, show: (Update) -> Void) throws -> End {
+    let program = try plan.program()
+    if let warning = program.warning {
+      attempt.log.addSystemLine(
+        "warning: \(warning)", at: HostFiles.wallClock(), now: BootClock.now)
+    }
+    let exit = try PrivateDirectory.with { directory in
+      // A control group would have to be delegated to the user's terminal.
+      let supervisor = try SupervisorProcess(directory: directory, controlGroups: false)
+      defer {
+        supervisor.close()
+        supervisor.wait()
+      }
+      var start = try plan.prepare(program, in: directory)
+      start.limits.unconsumedOutput = .zero
+      try supervisor.send(.lease(until: start.deadline + start.grace + .seconds(60)))
+      try supervisor.send(.start(start))
+      return try follow(supervisor, isCancelled, show)
+    }
+    let failure = attempt.failure(exit)
+    var report = EndReport(
+      execution: plan.lease.execution, token: plan.grant.token, failure: failure,
+      result: attempt.handlerReport.result,
+      events: failure == nil ? attempt.handlerReport.events : [])
+    report.usage = AttemptUsage(wall: exit.wall, cpu: exit.cpu, peakMemory: exit.peakMemory)
+    switch report.message([]) {
+    case .complete(let complete): return .completed(complete)
+    case .fail(let fail): return .failed(fail)
+    default: preconditionFailure("the report of an end is Complete or Fail")
+    }
+  }
+
+  private mutating func follow(
+    _ supervisor: SupervisorProcess, _ isCancelled: () -> Bool, _ show: (Update) -> Void
+  ) throws -> HandlerExit {
+    while true {
+      if attempt.stop == nil, isCancelled() {
+        attempt.stop = .cancelled("interrupted")
+        try supervisor.send(.terminate(attempt: plan.grant.token, grace: plan.grant.killGrace))
+      }
+      defer { flush(show) }
+      switch try supervisor.receive(within: .milliseconds(100)) {
+      case .output(_, let stream, _, let time, let bytes):
+        attempt.receive(bytes, on: stream, at: time, now: BootClock.now)
+      case .ended(let exit):
+        attempt.close(exit, at: HostFiles.wallClock(), now: BootClock.now)
+        return exit
+      case .refused(_, let message): throw HandlerProgram.Refusal(description: message)
+      case nil where HostFiles.reap(child: supervisor.pid):
+        throw HandlerProgram.Refusal(description: "the handler's supervisor was killed")
+      case .ready, .started, nil: break
+      }
+    }
+  }
+
+  private mutating func flush(_ show: (Update) -> Void) {
+    attempt.log.showRedrawn(now: BootClock.now)
+    while attempt.log.oldest != nil {
+      for line in attempt.log.dequeue(limit: 1 << 20).lines {
+        show(.line(line.message(attempt: 1)))
+      }
+    }
+    guard let progress = attempt.handlerReport.progress else { return }
+    attempt.handlerReport.progress = nil
+    show(.progress(percent: progress.percent, message: progress.message))
+  }
+}

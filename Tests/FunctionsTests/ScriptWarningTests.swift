@@ -1,0 +1,31 @@
+import Functions
+import Testing
+import Units
+
+@Suite struct ScriptWarningTests {
+  @Test(arguments: [
+    ("a.js", "module.exports = async (context) => {\n  go();\n};", "default"),
+    ("a.js", "const fs = require('fs');\nexports.sync = async () => {};", "sync"),
+    ("a.js", "function go() {}\nmodule.exports = { go };", "go"),
+    ("a.ts", "#!/usr/bin/env bun\n/*\nmain();\n*/\nexport default function () {}", "default"),
+    ("a.mjs", "const text = `\nrun();\n`;\nexport function run() {}\nexport const x = 1;", "run"),
+    ("a.py", "\"\"\"Text\nmain()\n\"\"\"\nimport os\nN: int = 1\n@cache\ndef go(c):\n  pass", "go"),
+    ("a.py", "def main(c):\r\n  pass\r\ndef other():\r\n  pass\r\n", "main"),
+  ])
+  func scriptThatOnlyDefinesNamesItsFunction(_ file: String, _ source: String, _ name: String) {
+    #expect(ScriptWarning.uncalledFunction(file: file, source: Bytes(source.utf8)) == name)
+  }
+
+  @Test(arguments: [
+    ("a.js", "exports.run = () => {};\nif (require.main === module) exports.run();"),
+    ("a.js", "async function main() {}\nmain();"),
+    ("a.mjs", "export function go() {}\nconst done = go();"),
+    ("a.mjs", "export function go() {}\nawait go();"),
+    ("a.py", "def main():\n  pass\nif __name__ == '__main__':\n  main()"),
+    ("a.py", "def main():\n  pass\nstatus = main()"),
+    ("a.py", "import os; os.write(3, b'1')"), ("a.py", ""), ("a.sh", "def main():"),
+  ])
+  func scriptThatDoesSomethingIsLeftAlone(_ file: String, _ source: String) {
+    #expect(ScriptWarning.sentence(file: file, source: Bytes(source.utf8)) == nil)
+  }
+}
