@@ -92,6 +92,7 @@ enum JobText {
     }
     add("about", job.description)
     add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
+    add("runtime", job.runtime)
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
     add("queue", "\(job.queue), priority \(job.priority)")

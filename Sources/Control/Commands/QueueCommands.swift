@@ -180,7 +180,7 @@ struct WorkerList: ClusterCommand {
       let now = TimeText.now()
       var table = Table([
         .init("WORKER"), .init("STATE"), .init("BUSY", .right), .init("QUEUES"), .init("SINCE"),
-        .init("VERSION"), .init("SESSION"),
+        .init("VERSION"), .init("SESSION"), .init("RUNTIMES"),
       ])
       for worker in workers {
         let idle = worker.seenTime.map { "takes nothing for \(TimeText.span(now - $0))" }
@@ -189,7 +189,7 @@ struct WorkerList: ClusterCommand {
           "\(worker.busy)/\(worker.capacity)",
           worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
           worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
-          worker.id,
+          worker.id, worker.capabilities?.runtimes.joined(separator: ",") ?? "",
         ])
       }
       return table

@@ -1,5 +1,6 @@
 internal import CLinux
 internal import Glibc
+internal import Messages
 internal import Units
 
 /// A module on disk: its manifest, and its files as one archive named by content.
@@ -10,18 +11,26 @@ struct ModuleFolder {
   var hash: String
   /// What looks like a mistake in the files but may be intended.
   var warnings: [String] = []
+  /// Set if a handler is a function, so that a cluster without functions refuses the module.
+  var functions: BundleFunctions?
 
   static let mostBytes = 64 << 20
   static let mostFiles = 10_000
 
-  static func read(_ directory: String) throws -> ModuleFolder {
+  static func read(_ directory: String, checksFunctions: Bool = false) throws -> ModuleFolder {
     let root =
       directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
     var paths: [(path: String, isExecutable: Bool)] = []
     try walk(root, "", &paths)
     paths.sort { $0.path < $1.path }
-    let manifest = try ModuleManifest(in: root)
+    var manifest = try ModuleManifest(in: root)
     if let mistake = manifest.mistakes.first { throw mistake.problem }
+    if checksFunctions { manifest.checkFunctions() }
+    if var problem = manifest.mistakes.first?.problem {
+      problem.excerpt = manifest.mistakes.dropFirst().map(\.problem.message)
+      problem.hint = "nothing is applied; --no-check applies it as it is"
+      throw problem
+    }
     var tar = TarWriter()
     for file in paths {
       let data = try read(file: "\(root)/\(file.path)")
@@ -39,7 +48,8 @@ struct ModuleFolder {
     let archive = tar.finish()
     return ModuleFolder(
       manifest: manifest.text, archive: archive, hash: ContentHash(of: archive).description,
-      warnings: manifest.warnings)
+      warnings: manifest.warnings,
+      functions: manifest.functions.isEmpty ? nil : BundleFunctions(scripts: manifest.scripts))
   }
 
   static func read(file path: String) throws(Problem) -> Bytes {

@@ -1,6 +1,8 @@
 internal import CLinux
+internal import Functions
 internal import Glibc
 internal import Messages
+internal import Sandbox
 internal import Units
 
 /// The manifest of a module on disk, and what is wrong with the handlers that it names. The cluster
@@ -16,7 +18,14 @@ struct ModuleManifest {
 
   static let fileName = "module.json"
 
+  /// Strict JSON with a name; its values are where they are in the file.
   let text: Bytes
+  /// The module's folder, as an absolute path.
+  let root: String
+  /// The handlers that are functions.
+  private(set) var functions: [(function: HandlerFunction, handler: String, pointer: String)] = []
+  /// The handlers that are scripts although they have the endings of functions.
+  private(set) var scripts: [String] = []
   private(set) var mistakes: [Mistake] = []
   /// What looks like a mistake but may be intended.
   private(set) var warnings: [String] = []
@@ -30,12 +39,39 @@ struct ModuleManifest {
     guard let text = try JSONFile.text(path, limit: 1 << 20) else {
       throw Problem(
         "there is no \(ModuleManifest.fileName) in \(root)",
-        hint: "see cluster/examples/datacenter/module.json for one", status: .missing)
+        hint: "'clusterctl module init DIR --language ts' writes one", status: .missing)
     }
-    self.text = text
-    let capabilities = try JSONFile.tree(text, of: path)["capabilities"]
+    self.root = HostFiles.resolved(root) ?? root
+    self.text = ManifestText.strict(text, name: ModuleManifest.name(ofFolder: self.root))
+    let tree = try JSONFile.tree(self.text, of: path)
+    if case .object = tree, tree["name"] == nil {
+      throw Problem(
+        "\(path) has no name, and its folder's name has no letter or digit to make one from",
+        hint: "write \"name\": \"my-module\" into it", status: .data)
+    }
+    let capabilities = tree["capabilities"]
     check(capabilities?["jobs"]?["handlers"], at: "/capabilities/jobs/handlers", in: root)
     check(capabilities?["events"]?["listeners"], at: "/capabilities/events/listeners", in: root)
+  }
+
+  /// The name of a module whose manifest has none.
+  static func name(ofFolder absolute: String) -> String {
+    ManifestText.moduleName(ofFolder: String(absolute.split(separator: "/").last ?? ""))
+  }
+
+  /// Adds the syntax errors, missing exports and missing imports that this machine's runtimes find.
+  mutating func checkFunctions() {
+    var check = FunctionCheck(root: root, path: Terminal.variable("PATH") ?? "")
+    var seen: Set<String> = []
+    for (function, handler, pointer) in functions {
+      let findings = check.findings(of: function)
+      warnings += findings.warnings.filter { seen.insert($0).inserted }
+      mistakes += findings.mistakes.filter { seen.insert($0).inserted }.map {
+        Mistake(
+          handler: handler, pointer: pointer,
+          problem: Problem($0, code: "HANDLER_INVALID", status: .data))
+      }
+    }
   }
 
   private mutating func check(_ list: JSON?, at pointer: String, in root: String) {
@@ -49,7 +85,9 @@ struct ModuleManifest {
         continue
       }
       do throws(Problem) {
-        try check(handler: handler, in: root)
+        if let function = try check(handler: handler, in: root) {
+          functions.append((function, handler, "\(pointer)/\(place)/handler"))
+        }
       } catch {
         mistakes.append(
           Mistake(handler: handler, pointer: "\(pointer)/\(place)/handler", problem: error))
@@ -57,8 +95,11 @@ struct ModuleManifest {
     }
   }
 
-  private mutating func check(handler: String, in root: String) throws(Problem) {
-    let path = "\(root)/\(handler)"
+  /// Returns the function, if the handler is one.
+  private mutating func check(handler: String, in root: String) throws(Problem) -> HandlerFunction?
+  {
+    let named = HostFiles.isFile("\(root)/\(handler)") ? nil : HandlerFunction(named: handler)
+    let path = "\(root)/\(named?.file ?? handler)"
     var info = carillon_file_t()
     guard unsafe carillon_file(path, true, &info) == 0 else {
       throw Problem(
@@ -69,14 +110,23 @@ struct ModuleManifest {
       throw Problem(
         "the handler \(handler) is no plain file", code: "HANDLER_UNKNOWN", status: .data)
     }
+    if let named { return named }
     let isExecutable = info.mode & S_IXUSR != 0
+    let bytes = try ModuleFolder.read(file: path)
+    if let function = HandlerFunction(defaultOf: handler) {
+      guard HandlerFunction.isScript(isExecutable: isExecutable, head: bytes) else {
+        return function
+      }
+      scripts.append(handler)
+    }
     let interpreter = ScriptStart.interpreter(of: handler)
     guard isExecutable || interpreter != nil else {
       throw Problem(
-        "the handler \(handler) is not executable", hint: "chmod +x \(path)",
+        "the handler \(handler) is not executable",
+        hint: HandlerFunction.runtime(ofFile: handler) == nil
+          ? "chmod +x \(path)" : "name its function, as in \(handler)#default",
         code: "HANDLER_UNKNOWN", status: .data)
     }
-    let bytes = try ModuleFolder.read(file: path)
     if isExecutable, let problem = ScriptStart.problem(of: Bytes(bytes.prefix(ScriptStart.length)))
     {
       throw Problem("\(handler) \(problem.what)", hint: problem.hint, status: .data)
@@ -86,6 +136,10 @@ struct ModuleManifest {
     if isShell, zip(bytes, bytes.dropFirst()).contains(where: { $0 == 13 && $1 == 10 }) {
       warnings.append("\(handler) has Windows line ends, which a shell does not know")
     }
+    if let warning = ScriptWarning.sentence(file: handler, source: bytes) {
+      warnings.append(warning)
+    }
+    return nil
   }
 
   // MARK: Reports

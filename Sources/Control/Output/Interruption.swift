@@ -27,6 +27,21 @@ enum Interruption {
     }
   }
 
+  private static let wasSignalled = Atomic(false)
+
+  /// Whether a signal has come since `observe`.
+  static var hasCome: Bool { wasSignalled.load(ordering: .sequentiallyConsistent) }
+
+  /// From now on the first of the signals only sets `hasCome`, and a second one ends the program.
+  static func observe() {
+    for number in [SIGINT, SIGTERM] {
+      signal(number) { number in
+        Interruption.wasSignalled.store(true, ordering: .sequentiallyConsistent)
+        signal(number, SIG_DFL)
+      }
+    }
+  }
+
   private static func address(of handler: sig_t?) -> Int {
     // An optional C function is one word.
     unsafe unsafeBitCast(handler, to: Int.self)

@@ -1,5 +1,4 @@
 internal import ArgumentParser
-internal import Client
 internal import Messages
 internal import Units
 
@@ -8,130 +7,9 @@ struct ModuleCommand: AsyncParsableCommand {
     commandName: "module", abstract: "Manage modules: bundles of handlers with a manifest.",
     subcommands: [
       ModuleApply.self, ModuleList.self, ModuleGet.self, ModuleEnable.self, ModuleDisable.self,
-      ModuleRollback.self, ModuleValidate.self, ModuleDelete.self,
+      ModuleRollback.self, ModuleValidate.self, ModuleDelete.self, ModuleInit.self,
+      ModuleRun.self, ModuleTypes.self,
     ], defaultSubcommand: ModuleList.self, aliases: ["modules"])
-}
-
-struct ModuleApply: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "apply",
-    abstract: "Upload a folder with a module.json, and register what it defines.",
-    discussion: """
-      Prints the changes before and after. What was disabled, paused, added or set by hand stays so.
-      Examples:
-        clusterctl module apply cluster/examples/datacenter
-        clusterctl module apply ./billing --dry-run
-      """, aliases: ["push"])
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: "The folder that contains module.json.", completion: .directory) var directory:
-    String
-  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
-  @Flag(
-    inversion: .prefixedNo,
-    help: "Whether to enable it. By default a new module is enabled, and a disabled one stays so.")
-  var enable: Bool?
-
-  func run(on cluster: Cluster) async throws {
-    let folder = try ModuleFolder.read(directory)
-    for warning in folder.warnings { Terminal.printError("warning: \(warning)") }
-    let known = try await known(folder, on: cluster)
-    var request = ApplyModuleRequest(manifest: folder.manifest, bundle: folder.hash)
-    request.enable = enable ?? (known == nil)
-    if dryRun {
-      let plan = try await plan(request, on: cluster)
-      let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
-      return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
-        schedules + lines(of: plan, .would, known)
-      }
-    }
-    try await upload(folder, on: cluster)
-    let isText = cluster.output == .table || cluster.output == .wide
-    if isText && known != nil {
-      let plan = try await plan(request, on: cluster)
-      for line in ModuleChanges(tense: .will).lines(plan.changes) { Terminal.printError(line) }
-    }
-    let answer: ApplyModuleResponse = try await cluster.write(
-      Methods.ModuleService.applyModule, request)
-    let schedules = await ScheduleMeaning.lines(folder.manifest, answer.changes, on: cluster)
-    Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
-      schedules + lines(of: answer, .done, known)
-    }
-  }
-
-  /// The module as the cluster has it; nil where it is new.
-  private func known(_ folder: ModuleFolder, on cluster: Cluster) async throws -> Module? {
-    // Mistakes in the manifest are reported when the cluster checks it.
-    guard let name = (try? JSON(parsing: folder.manifest))?["name"]?.text, !name.isEmpty else {
-      return nil
-    }
-    do {
-      return try await cluster.read(
-        Methods.ModuleService.getModule, GetModuleRequest(module: name))
-    } catch let problem as Problem where problem.status == .missing {
-      return nil
-    }
-  }
-
-  private func plan(
-    _ request: ApplyModuleRequest, on cluster: Cluster
-  ) async throws -> ApplyModuleResponse {
-    var request = request
-    request.validateOnly = true
-    do {
-      return try await cluster.write(Methods.ModuleService.applyModule, request)
-    } catch let problem as Problem where problem.code.hasSuffix("BUNDLE_UNKNOWN") {
-      // Up to machine version 2 a dry run needs its bundle to be uploaded.
-      request.bundle = ""
-      return try await cluster.write(Methods.ModuleService.applyModule, request)
-    }
-  }
-
-  private func lines(
-    of answer: ApplyModuleResponse, _ tense: ModuleChanges.Tense, _ known: Module?
-  ) -> [String] {
-    let module = answer.module ?? Module()
-    var lines = ModuleChanges(tense: tense).lines(answer.changes)
-    for warning in answer.warnings { lines.append("warning: \(warning)") }
-    if let known, known.state == .disabled, module.state == .disabled {
-      let note = known.disabled.map(\.note) ?? ""
-      lines.append(
-        "module \(module.name) stays disabled\(note.isEmpty ? "" : ": \(note)"); to enable it: "
-          + "clusterctl module enable \(module.name)")
-    }
-    lines.append(ModuleText.summary(module))
-    return lines
-  }
-
-  private func upload(_ folder: ModuleFolder, on cluster: Cluster) async throws {
-    let known: Bundle? = try? await cluster.read(
-      Methods.ModuleService.getBundle, GetBundleRequest(hash: folder.hash))
-    if known?.complete == true { return }
-    var options = CallOptions()
-    options.timeout = .seconds(120)
-    let stream = cluster.client.stream(
-      Methods.ModuleService.uploadBundle.path, nil, options, keepsOpen: true)
-    var offset = Int(known?.received ?? 0)
-    let chunk = 256 << 10
-    offset -= offset % chunk
-    // Another client sent other bytes under this hash, and more of them.
-    if offset >= folder.archive.count { offset = 0 }
-    repeat {
-      let data = Bytes(folder.archive[offset..<min(offset + chunk, folder.archive.count)])
-      stream.send(
-        UploadBundleRequest(
-          hash: folder.hash, size: UInt64(folder.archive.count), offset: UInt64(offset),
-          data: data, crc32c: CRC32C(data).value
-        ).encoded())
-      offset += data.count
-    } while offset < folder.archive.count
-    stream.halfClose()
-    do {
-      for try await _ in stream {}
-    } catch let error as CallError {
-      throw Problem(error, cluster.context)
-    }
-  }
 }
 
 enum ModuleText {
@@ -327,7 +205,8 @@ struct ModuleRollback: ClusterCommand {
 
 struct ModuleValidate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "validate", abstract: "Check a folder's module.json for mistakes.",
+    commandName: "validate",
+    abstract: "Check a folder's module.json and its functions for mistakes.",
     discussion: """
       Uploads nothing. 'module apply --dry-run' also checks whether its names are taken.
       Examples:
@@ -340,7 +219,8 @@ struct ModuleValidate: ClusterCommand {
     String
 
   func run(on cluster: Cluster) async throws {
-    let manifest = try ModuleManifest(in: directory)
+    var manifest = try ModuleManifest(in: directory)
+    manifest.checkFunctions()
     for warning in manifest.warnings { Terminal.printError("warning: \(warning)") }
     var answer: ValidateManifestResponse = try await cluster.read(
       Methods.ModuleService.validateManifest, ValidateManifestRequest(manifest: manifest.text))
@@ -366,7 +246,7 @@ struct ModuleValidate: ClusterCommand {
 
 struct ModuleDelete: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "delete", abstract: "Delete a module and all that it registered.",
+    commandName: "delete", abstract: "Delete a module with all its jobs.",
     discussion: """
       Examples:
         clusterctl module delete datacenter --yes
@@ -378,15 +258,16 @@ struct ModuleDelete: ClusterCommand {
   @Argument(help: "Name or id.", completion: Completion.modules) var module: String
 
   func run(on cluster: Cluster) async throws {
-    let waiting = try await waiting(on: cluster)
-    try confirmation.ask("delete module \(module) and all that it registered\(waiting)")
+    let (others, waiting) = try await losses(on: cluster)
+    try confirmation.ask("delete module \(module) and all that it registered\(others)\(waiting)")
     let _: Empty = try await cluster.write(
       Methods.ModuleService.deleteModule, DeleteModuleRequest(module: module))
-    Terminal.print("module \(module) deleted\(waiting)")
+    Terminal.print("module \(module) deleted\(others)\(waiting)")
   }
 
-  /// Says how many waiting executions are cancelled too, as the end of a sentence.
-  private func waiting(on cluster: Cluster) async throws -> String {
+  /// The jobs that its manifest does not have, and the waiting executions that are cancelled, as
+  /// ends of a sentence.
+  private func losses(on cluster: Cluster) async throws -> (others: String, waiting: String) {
     let found: Module = try await cluster.read(
       Methods.ModuleService.getModule, GetModuleRequest(module: module))
     let jobs = try await Listing<Job> { size, token in
@@ -397,8 +278,13 @@ struct ModuleDelete: ClusterCommand {
     }
     let count = jobs.items.flatMap(\.counts).filter { $0.name == "WAITING" }
       .reduce(0) { $0 + $1.count }
-    if count == 0 { return "" }
-    return
+    let declared = Set(found.handlers.map(\.job) + found.listeners.map(\.job))
+    let names = jobs.items.map(\.name).filter { !declared.contains($0) }
+    let more = names.count > 5 ? " and \(names.count - 5) more" : ""
+    let others =
+      ", with the \(names.count == 1 ? "job" : "jobs") \(names.prefix(5).joined(separator: ", "))\(more)"
+    let waiting =
       "; \(count) \(count == 1 ? "execution that waits is" : "executions that wait are") cancelled"
+    return (names.isEmpty ? "" : others, count == 0 ? "" : waiting)
   }
 }

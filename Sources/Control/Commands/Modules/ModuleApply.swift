@@ -1,0 +1,145 @@
+internal import ArgumentParser
+internal import Client
+internal import Messages
+internal import Units
+
+struct ModuleApply: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "apply",
+    abstract: "Upload a folder with a module.json, and register what it defines.",
+    discussion: """
+      Prints the changes before and after. What was disabled, paused, added or set by hand stays so.
+      Examples:
+        clusterctl module apply cluster/examples/datacenter
+        clusterctl module apply ./billing --dry-run
+      """, aliases: ["push"])
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "The folder that contains module.json.", completion: .directory) var directory:
+    String
+  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
+  @Flag(
+    inversion: .prefixedNo,
+    help: "Whether to enable it. By default a new module is enabled, and a disabled one stays so.")
+  var enable: Bool?
+  @Flag(help: "Do not check functions with this machine's node, esbuild and python3.")
+  var noCheck = false
+
+  func run(on cluster: Cluster) async throws {
+    let folder = try ModuleFolder.read(directory, checksFunctions: !noCheck)
+    for warning in folder.warnings { Terminal.printError("warning: \(warning)") }
+    do {
+      try await apply(folder, on: cluster)
+    } catch let problem as Problem
+      where folder.functions != nil && problem.code.hasPrefix("UNIMPLEMENTED")
+    {
+      throw Problem(
+        "this module has handlers that are functions, which need release 0.3.0 on all nodes",
+        hint: "finish the upgrade; 'clusterctl doctor' shows who holds it back", code: problem.code,
+        status: problem.status)
+    }
+  }
+
+  private func apply(_ folder: ModuleFolder, on cluster: Cluster) async throws {
+    let known = try await known(folder, on: cluster)
+    var request = ApplyModuleRequest(manifest: folder.manifest, bundle: folder.hash)
+    request.enable = enable ?? (known == nil)
+    request.functions = folder.functions
+    if dryRun {
+      let plan = try await plan(request, on: cluster)
+      let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
+      return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
+        schedules + lines(of: plan, .would, known, folder)
+      }
+    }
+    try await upload(folder, on: cluster)
+    let isText = cluster.output == .table || cluster.output == .wide
+    if isText && known != nil {
+      let plan = try await plan(request, on: cluster)
+      for line in ModuleChanges(tense: .will).lines(plan.changes) { Terminal.printError(line) }
+    }
+    let answer: ApplyModuleResponse = try await cluster.write(
+      Methods.ModuleService.applyModule, request)
+    let schedules = await ScheduleMeaning.lines(folder.manifest, answer.changes, on: cluster)
+    Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
+      schedules + lines(of: answer, .done, known, folder)
+    }
+  }
+
+  /// The module as the cluster has it; nil where it is new.
+  private func known(_ folder: ModuleFolder, on cluster: Cluster) async throws -> Module? {
+    // Mistakes in the manifest are reported when the cluster checks it.
+    guard let name = (try? JSON(parsing: folder.manifest))?["name"]?.text, !name.isEmpty else {
+      return nil
+    }
+    do {
+      return try await cluster.read(
+        Methods.ModuleService.getModule, GetModuleRequest(module: name))
+    } catch let problem as Problem where problem.status == .missing {
+      return nil
+    }
+  }
+
+  private func plan(
+    _ request: ApplyModuleRequest, on cluster: Cluster
+  ) async throws -> ApplyModuleResponse {
+    var request = request
+    request.validateOnly = true
+    do {
+      return try await cluster.write(Methods.ModuleService.applyModule, request)
+    } catch let problem as Problem where problem.code.hasSuffix("BUNDLE_UNKNOWN") {
+      // Up to machine version 2 a dry run needs its bundle to be uploaded.
+      request.bundle = ""
+      return try await cluster.write(Methods.ModuleService.applyModule, request)
+    }
+  }
+
+  private func lines(
+    of answer: ApplyModuleResponse, _ tense: ModuleChanges.Tense, _ known: Module?,
+    _ folder: ModuleFolder
+  ) -> [String] {
+    let module = answer.module ?? Module()
+    var lines = ModuleChanges(tense: tense).lines(answer.changes)
+    for warning in answer.warnings where !folder.warnings.contains(warning) {
+      lines.append("warning: \(warning)")
+    }
+    if let known, known.state == .disabled, module.state == .disabled {
+      let note = known.disabled.map(\.note) ?? ""
+      lines.append(
+        "module \(module.name) stays disabled\(note.isEmpty ? "" : ": \(note)"); to enable it: "
+          + "clusterctl module enable \(module.name)")
+    }
+    lines.append(ModuleText.summary(module))
+    return lines
+  }
+
+  private func upload(_ folder: ModuleFolder, on cluster: Cluster) async throws {
+    let known: Bundle? = try? await cluster.read(
+      Methods.ModuleService.getBundle, GetBundleRequest(hash: folder.hash))
+    if known?.complete == true { return }
+    var options = CallOptions()
+    options.timeout = .seconds(120)
+    let stream = cluster.client.stream(
+      Methods.ModuleService.uploadBundle.path, nil, options, keepsOpen: true)
+    var offset = Int(known?.received ?? 0)
+    let chunk = 256 << 10
+    offset -= offset % chunk
+    // Another client sent other bytes under this hash, and more of them.
+    if offset >= folder.archive.count { offset = 0 }
+    repeat {
+      let data = Bytes(folder.archive[offset..<min(offset + chunk, folder.archive.count)])
+      stream.send(
+        UploadBundleRequest(
+          hash: folder.hash, size: UInt64(folder.archive.count), offset: UInt64(offset),
+          data: data, crc32c: CRC32C(data).value
+        ).encoded())
+      offset += data.count
+    } while offset < folder.archive.count
+    stream.halfClose()
+    do {
+      for try await _ in stream {}
+    } catch let error as CallError {
+      throw Problem(error, cluster.context)
+    }
+  }
+}

@@ -1,0 +1,120 @@
+internal import ArgumentParser
+internal import Functions
+internal import Messages
+internal import Units
+internal import Worker
+
+struct ModuleRun: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "run",
+    abstract: "Try a job or a listener of a folder on this machine, without a cluster.",
+    discussion: """
+      Runs one attempt as a worker would, as your user and with your PATH. Events are printed, and
+      not published. Exit status 1 if the attempt does not complete.
+      Examples:
+        clusterctl module run ./billing invoice --payload '{"customer": 7}'
+        clusterctl module run ./vmware on-vm-created --payload @vm.json -o json
+      """)
+
+  @Argument(help: "The folder that contains module.json.", completion: .directory)
+  var directory: String
+  @Argument(help: "The job or listener (default: the manifest's only job).") var job: String?
+  @Option(help: "JSON, @file or @- for standard input. For a listener: its event's payload.")
+  var payload = ""
+  @Option(help: "JSON or @file, instead of the manifest's config.") var config: String?
+  @Option(help: "For a listener: the event's name (default: the one that it listens to).")
+  var event: String?
+  @Option(help: ArgumentHelp("When it was due (default: now).", valueName: "time")) var due: String?
+  @Option(name: [.customShort("o"), .customLong("output")], help: "table, json or yaml.")
+  var output = OutputFormat.table
+
+  func run() async throws {
+    let manifest = try ModuleManifest(in: directory)
+    let local = try LocalLease(job: job, of: manifest, in: directory)
+    guard event == nil || local.pattern != nil else {
+      throw Problem("--event is for listeners, and this is a job", status: .usage)
+    }
+    let now = TimeText.now()
+    let lease = local.lease(
+      payload: try ModuleRun.json(payload, "--payload"),
+      config: try config.map { try ModuleRun.json($0, "--config") }, event: event,
+      due: try due.map { try MomentText.local(.past, now: now).read($0, "--due").local } ?? now,
+      now: now)
+    if let mistake = manifest.mistakes.first(where: { $0.handler == lease.handler }) {
+      throw mistake.problem
+    }
+    let path = Terminal.variable("PATH") ?? WorkerOptions.defaultPath
+    try ModuleRun.checkRuntime(of: lease.handler, in: manifest, path: path)
+    var attempt = LocalAttempt(lease, folder: manifest.root, path: path)
+    let end: LocalAttempt.End
+    Interruption.observe()
+    do {
+      end = try attempt.run(isCancelled: { Interruption.hasCome }, show: show)
+    } catch {
+      throw Problem("\(error)", status: .failed)
+    }
+    try report(end)
+  }
+
+  private static func json(_ text: String, _ flag: String) throws -> Bytes {
+    let bytes = try Payload.read(text)
+    if !bytes.isEmpty { try JSONFile.check(bytes, of: flag) }
+    return bytes
+  }
+
+  private static func checkRuntime(of handler: String, in manifest: ModuleManifest, path: String)
+    throws
+  {
+    var probe = RuntimeProbe(path: path)
+    guard
+      let runtime = manifest.functions.first(where: { $0.handler == handler })?.function.runtime,
+      !probe.has(runtime)
+    else { return }
+    throw Problem(
+      "\(handler) is a \(runtime.rawValue) function, and needs \(runtime.programs) in PATH",
+      hint: "on Debian: apt install \(runtime == .python ? "python3" : "nodejs esbuild")",
+      status: .unavailable)
+  }
+
+  private func show(_ update: LocalAttempt.Update) {
+    let text =
+      switch update {
+      case .line(let line): LogText.line(line)
+      case .progress(let percent, let message): "  \(percent) %  \(message)"
+      }
+    if output == .table || output == .wide {
+      Terminal.print(text)
+    } else {
+      Terminal.printError(text)
+    }
+  }
+
+  private func report(_ end: LocalAttempt.End) throws {
+    let printer = Printer(format: output)
+    switch end {
+    case .completed(let complete):
+      let took = TimeText.span(complete.report?.duration ?? .zero)
+      let result = complete.result.isEmpty ? "" : ", result \(JSONLine.payload(complete.result))"
+      printer.tree(
+        ModuleRun.tree("COMPLETED", complete.json, ["result", "events"]), name: "COMPLETED"
+      ) {
+        ["COMPLETED in \(took)\(result)"]
+          + complete.events.map { "event \($0.name)  \(JSONLine.payload($0.payload))" }
+      }
+    case .failed(let fail):
+      let state = fail.outcome.protoName ?? "FAILED"
+      printer.tree(ModuleRun.tree(state, fail.json, ["error", "exitCode", "signal"]), name: state) {
+        ["\(state) after \(TimeText.span(fail.report?.duration ?? .zero)): \(fail.error)"]
+      }
+      throw ExitCode(ExitStatus.failed.rawValue)
+    }
+  }
+
+  /// The state, and the members of a report that have a meaning without a cluster.
+  private static func tree(_ state: String, _ report: String, _ keys: [String]) -> JSON {
+    let all = try? JSON(parsing: report)
+    return .object(
+      [.init("state", .string(state))] + keys.compactMap { key in all?[key].map { .init(key, $0) } }
+    )
+  }
+}

@@ -1,0 +1,58 @@
+internal import Messages
+internal import StateMachine
+internal import Units
+
+/// The lease that a cluster would give for a job of a manifest, for `module run`.
+struct LocalLease {
+  private let definition: JobDefinition
+  /// The events that it listens to; nil for a job that is no listener.
+  let pattern: String?
+
+  private static let id = RecordID(1).text
+
+  /// - Parameter job: nil for the manifest's only job.
+  init(job: String?, of manifest: ModuleManifest, in directory: String) throws(Problem) {
+    let check = ManifestCheck(manifest.text)
+    guard let module = check.module else {
+      let places = check.refusals.map { "\(ManifestCheck.pointer($0))  (\($0.reason.rawValue))" }
+      throw Problem(
+        "\(directory)/\(ModuleManifest.fileName) has mistakes at", excerpt: places,
+        hint: "'clusterctl module validate' explains them", status: .data)
+    }
+    let names = check.definitions.map(\.name)
+    let wanted = job ?? (module.handlers.count == 1 ? module.handlers[0].name : nil)
+    guard let found = check.definitions.first(where: { $0.name == wanted }) else {
+      throw Problem(
+        job.map { "the module \(module.name) has no job '\($0)'" } ?? "name the job to run",
+        hint: names.isEmpty ? "its manifest has none" : "it has \(names.joined(separator: ", "))",
+        status: job == nil ? .usage : .missing)
+    }
+    definition = found
+    pattern = module.listeners.first { $0.job == found.name }?.event
+  }
+
+  /// - Parameter event: the name of a listener's event, whose payload is `payload`.
+  func lease(payload: Bytes, config: Bytes?, event: String?, due: Instant, now: Instant) -> Lease {
+    var lease = Lease(execution: LocalLease.id, token: 1, grant: 1, job: definition.name)
+    (lease.module, lease.handler, lease.queue) = (
+      definition.module, definition.handler, definition.queue
+    )
+    (lease.attempt, lease.maxAttempts) = (1, definition.attempts)
+    (lease.timeout, lease.deadlineTime) = (definition.timeout, now + definition.timeout)
+    lease.killGrace = MachineSettings().killGracePeriod
+    lease.resources = definition.resourceLimits
+    lease.config = config ?? definition.config
+    lease.due = DueTime(dueTime: due)
+    (lease.origin, lease.payload) = (.manual, payload)
+    guard let name = event ?? pattern?.replacing(/\*+/, with: "test") else { return lease }
+    let head = JSON.object([
+      .init("event", .string(name)), .init("id", .string(LocalLease.id)),
+      .init("offset", .number("1")),
+      .init("time", .string(now.description)), .init("source", .string("clusterctl")),
+    ])
+    let inner = payload.isEmpty ? Bytes("null".utf8) : payload
+    lease.payload = Bytes("\(head.encoded.dropLast()),\"payload\":".utf8) + inner + Bytes("}".utf8)
+    (lease.origin, lease.event) = (.event, LocalLease.id)
+    return lease
+  }
+}
