@@ -14,6 +14,10 @@ extension ProcessTests {
         [#""moduleId":"datacenter","timeout":60000,"retries":1"#],
         [#""status":"COMPLETED""#, "log lines: true"],
         [#""name":"deploy.finished","source":"ci","payload":{"version":7}"#],
+        [
+          #""schedule":"30 2 * * *","timezone":"Europe/Berlin","retry":{"retries":1,"delay":"30s"}"#
+        ],
+        [#""schedule":"30 2 * * *","timeouts":{"attempt":"90s"}"#],
         [#"rel="next""#],
         ["unchanged: 304", "first write: 200", "second write: 412"],
         ["executions: 1"],

@@ -77,7 +77,7 @@ final class RESTAPI: Sendable {
   func encode(
     _ call: Call, _ head: HTTPRequest, body: Bytes? = nil, query: [RequestTarget.Parameter]? = nil
   ) throws -> Bytes {
-    let builder = RequestBuilder(call.route, in: schema)
+    var builder = RequestBuilder(call.route, in: schema)
     if let body { try builder.add(body: body) }
     try builder.add(path: call.values)
     try builder.add(query: query ?? call.target.parameters)
@@ -118,6 +118,9 @@ final class RESTAPI: Sendable {
         head.headerFields.contains(.ifMatch)
       {
         problem.status = .preconditionFailed
+      }
+      if call.route.verb == .put, problem.failure.violations.first?.field == "job.handler" {
+        problem.failure.message += "; PUT replaces the whole job, and PATCH changes single fields"
       }
       throw problem
     }

@@ -60,9 +60,14 @@ struct OpenAPIDocument {
     let suffix = route.variables.map { "By" + $0.name.prefix(1).uppercased() + $0.name.dropFirst() }
     let comment = catalog.comment(on: "\(method.service).\(method.name)")?.text
     let role = "Role: \(method.role.protoName?.lowercased() ?? "none")."
-    let note = route.transfer == .unavailable ? "Only over gRPC; this route answers 501." : nil
+    var note = route.transfer == .unavailable ? "Only over gRPC; this route answers 501." : nil
+    var name = String(method.name) + (isMain ? "" : suffix.joined())
+    if route.verb == .patch {
+      name = name.replacing("Update", with: "Patch")
+      note = "Changes the fields that the body names; `null` resets one."
+    }
     return .of([
-      "operationId": .string(String(method.name) + (isMain ? "" : suffix.joined())),
+      "operationId": .string(name),
       "tags": .strings([Schema.shortName(String(method.service))]),
       "description": .string([note, comment, role].compactMap { $0 }.joined(separator: " ")),
       "parameters": .array(parameters(route)), "requestBody": body(route),

@@ -49,6 +49,12 @@ struct SchemaCatalog {
       properties.append(
         JSON.Member(alias.name, property(alias, use, .string(isOwn ? "In milliseconds." : text))))
     }
+    if type.hasReadValues {
+      let text = "Send it back as it was read: it tells which spelling of a field you have changed."
+      let types = use == .answer ? JSON.string("string") : .strings(["string", "null"])
+      properties.append(
+        JSON.Member(ReadValues.name, .of(["type": types, "description": .string(text)])))
+    }
     return .of([
       "type": .string("object"), "description": comment(on: type.name),
       "properties": .object(properties),

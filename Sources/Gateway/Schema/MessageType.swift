@@ -92,6 +92,8 @@ final class MessageType: Sendable {
   let spellings: [String: Spelling]
   /// The list of a page, which answers show even when it is empty.
   let pageItems: Field?
+  /// Whether clients read it, change it and write it back; see `ReadValues`.
+  let hasReadValues: Bool
   /// By number: the fields that answers show under their own names.
   let shown: [Field?]
 
@@ -110,6 +112,7 @@ final class MessageType: Sendable {
     self.aliases = aliases
     self.spellings = spellings
     self.shown = shown
+    hasReadValues = name == "carillon.v1.Job" || name == "carillon.v1.Schedule"
     pageItems = spellings["next_page_token"] == nil ? nil : fields.first { $0.options.isRepeated }
   }
 

@@ -6,6 +6,7 @@ enum ShortNames {
   private static let table: [String: KeyValuePairs<String, String>] = [
     "Job": [
       "moduleId": "module", "timeout": "timeouts.attempt", "retries": "retry.retries",
+      "timezone": "zone",
       "createdAt": "create_time", "updatedAt": "update_time", "nextRun": "next_run_time",
       "lastRun": "last_run_time",
     ],
@@ -18,6 +19,7 @@ enum ShortNames {
       "updatedAt": "update_time", "nextRun": "next_run_time", "lastRun": "last_run_time",
     ],
     "Event": ["createdAt": "time"],
+    "ListJobsRequest": ["moduleId": "module"],
     "EnqueueRequest": ["jobId": "job"],
     "ListExecutionsRequest": ["jobId": "job", "status": "state"],
     "PublishEventsRequest": [

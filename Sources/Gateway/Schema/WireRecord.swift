@@ -7,6 +7,17 @@ struct WireRecord {
   var value: UInt64
   /// The content of a length-delimited field; nil for a number.
   var content: Range<Int>?
+
+  /// The field with its tag, if it is a varint or has a content.
+  func encoded(in bytes: Bytes) -> Bytes {
+    var encoded = Bytes()
+    if let content {
+      encoded.appendField(number, content: bytes[content])
+    } else {
+      encoded.appendField(number, varint: value)
+    }
+    return encoded
+  }
 }
 
 /// Iterates over the fields in a range of bytes, and stops at the first malformed one.

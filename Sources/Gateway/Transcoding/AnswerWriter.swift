@@ -42,7 +42,17 @@ struct AnswerWriter {
       }
       start = end
     }
-    for alias in type.aliases { write(alias, in: message, own) }
+    var hashes: [String] = []
+    for alias in type.aliases {
+      guard let record = write(alias, in: message, own), type.hasReadValues,
+        // No update changes the job of a schedule, and the path may name it too.
+        !alias.field.options.isOutputOnly, alias.field.name != "job"
+      else { continue }
+      hashes.append(ReadValues.hash(alias.field, record.encoded(in: message.bytes)))
+    }
+    guard !hashes.isEmpty else { return }
+    output.member(ReadValues.key)
+    output.string(hashes.joined(separator: "."))
   }
 
   /// Puts the fields of a message on the stack, in the order of their numbers.
@@ -107,25 +117,30 @@ struct AnswerWriter {
     output.put("}")
   }
 
-  private mutating func write(_ alias: Spelling, in message: WireView, _ own: Range<Int>) {
+  /// Returns the field's record if it is written.
+  private mutating func write(_ alias: Spelling, in message: WireView, _ own: Range<Int>)
+    -> WireRecord?
+  {
     let run = run(of: alias.parents.first ?? alias.field, in: own)
-    guard run.count == 1 else { return }
+    guard run.count == 1 else { return nil }
     var (record, holder) = (records[run.lowerBound], message)
     for step in alias.parents.indices {
       let field = step + 1 < alias.parents.count ? alias.parents[step + 1] : alias.field
       holder = WireView(message.bytes, record.content ?? 0..<0)
-      guard let inner = holder.last(field.number) else { return }
+      guard let inner = holder.last(field.number) else { return nil }
       record = inner
     }
     guard alias.isMilliseconds else {
       output.member(alias.key)
-      return value(record, of: alias.field, in: holder)
+      value(record, of: alias.field, in: holder)
+      return record
     }
     let time = AnswerWriter.time(WireView(message.bytes, record.content ?? 0..<0))
     // Beside the exact value, a rounded one would be a contradiction when both are sent back.
-    guard time.nanos % 1_000_000 == 0 || alias.name == alias.field.jsonName else { return }
+    guard time.nanos % 1_000_000 == 0 || alias.name == alias.field.jsonName else { return nil }
     output.member(alias.key)
     output.number(signed: time.seconds &* 1_000 &+ Int64(time.nanos / 1_000_000))
+    return record
   }
 
   private mutating func value(_ record: WireRecord, of field: Field, in message: WireView) {

@@ -12,10 +12,12 @@ struct BodyReader {
   func read(
     _ object: JSONSlice, as type: MessageType, into draft: Draft, prefix: String = ""
   ) throws(Failure) {
+    if type.hasReadValues { draft.readValues = try readValues(of: object, prefix: prefix) }
     var parts = object.parts
     var seen: [Spelling] = []
     var payloads: [(spelling: Spelling, value: JSONSlice, place: Place)] = []
     while let (key, value) = parts.nextMember() {
+      if type.hasReadValues, key == ReadValues.name { continue }
       let place = Place(prefix: prefix, name: key)
       guard let spelling = type.spellings[key] else {
         let names = type.fields.filter { !$0.options.isOutputOnly }.map(\.jsonName)
@@ -38,6 +40,17 @@ struct BodyReader {
     for (spelling, value, place) in payloads {
       try readPayload(value, as: spelling, into: draft.holder(of: spelling, at: place), at: place)
     }
+  }
+
+  /// Read first, since it may follow the fields that it decides about.
+  private func readValues(of object: JSONSlice, prefix: String) throws(Failure) -> ReadValues {
+    var parts = object.parts
+    while let (key, value) = parts.nextMember() {
+      guard key == ReadValues.name, value.kind != .null else { continue }
+      try require(.string, value, at: Place(prefix: prefix, name: key))
+      return ReadValues(value.content)
+    }
+    return ReadValues()
   }
 
   private func read(

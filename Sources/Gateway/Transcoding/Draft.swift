@@ -28,14 +28,22 @@ final class Draft {
 
   private var entries: [Entry] = []
 
-  /// Gives a field its value. Giving it another value a second time is a contradiction.
+  /// Of the resource that this draft is, or is a part of.
+  var readValues = ReadValues()
+
+  /// Gives a field its value. Giving it another value a second time is a contradiction, unless one
+  /// of the two is what the client has read.
   func set(_ field: Field, to encoded: Bytes, at place: Place) throws(Failure) {
     guard let earlier = try entry(of: field, at: place) else {
       return entries.append(Entry(field: field, place: place, encoded: encoded))
     }
-    guard earlier.child == nil, earlier.encoded == encoded else {
+    guard earlier.child == nil else { throw Draft.contradiction(place, earlier.place) }
+    if earlier.encoded == encoded || readValues.contains(field, encoded) { return }
+    guard readValues.contains(field, earlier.encoded) else {
       throw Draft.contradiction(place, earlier.place)
     }
+    remove(field)
+    entries.append(Entry(field: field, place: place, encoded: encoded))
   }
 
   /// Adds an element to a list.
@@ -53,6 +61,7 @@ final class Draft {
       return child
     }
     let child = Draft()
+    child.readValues = readValues
     entries.append(Entry(field: field, place: place, child: child))
     return child
   }
@@ -65,6 +74,11 @@ final class Draft {
   }
 
   func remove(_ field: Field) { entries.removeAll { $0.field === field } }
+
+  /// Whether a field has a value other than its default.
+  func has(_ field: Field) -> Bool {
+    entries.contains { $0.field === field && !$0.encoded.isEmpty }
+  }
 
   func text(ofField number: Int) -> String {
     entries.first { $0.field.number == number }.map { WireView($0.encoded).text(number) } ?? ""

@@ -6,6 +6,8 @@ struct RequestBuilder {
   private let route: Route
   private let encoder: FieldEncoder
   private let draft = Draft()
+  /// The fields that the body of a PATCH names.
+  private var patched: [String] = []
 
   init(_ route: Route, in schema: Schema) {
     self.route = route
@@ -16,7 +18,7 @@ struct RequestBuilder {
 
   func encoded() -> Bytes { draft.encoded() }
 
-  func add(body: Bytes) throws(Failure) {
+  mutating func add(body: Bytes) throws(Failure) {
     let place = Place(name: "body")
     var (type, target) = (route.request, draft)
     if case .field(let field) = route.body, let resource = encoder.resource {
@@ -33,6 +35,7 @@ struct RequestBuilder {
       throw place.failure("expected an object, found \(object.kind.rawValue)")
     }
     try BodyReader(encoder: encoder).read(object, as: type, into: target)
+    if route.verb == .patch { patched = PatchMask.paths(of: object, as: type, in: encoder.schema) }
   }
 
   /// Call it after `add(body:)`.
@@ -91,6 +94,19 @@ struct RequestBuilder {
         try holder.set(spelling.field, to: value, at: place)
       }
     }
+    try addPatchMask()
+  }
+
+  /// A mask in the query wins over the body's.
+  private func addPatchMask() throws(Failure) {
+    guard !patched.isEmpty, let mask = route.request.spellings["update_mask"],
+      !draft.has(mask.field)
+    else { return }
+    let place = Place(name: "body")
+    draft.remove(mask.field)
+    try draft.set(
+      mask.field, to: encoder.encode(patched.joined(separator: ","), as: mask, at: place), at: place
+    )
   }
 
   /// Sets a number that a header gives.

@@ -59,7 +59,7 @@ enum JobEditor {
     return [
       Field(
         "handler", "Handler", .text, job.handler,
-        hint: "A file of the module, or a name that workers know."
+        hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."
       )
       .required,
       Field("module", "Module", .text, job.module),

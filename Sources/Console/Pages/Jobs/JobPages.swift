@@ -99,8 +99,10 @@ enum JobPages {
 
   private static func definition(_ job: Job) -> HTML {
     let limit = job.concurrency?.limit ?? 0
+    let kind = job.runtime.isEmpty ? "" : ", a \(job.runtime) function"
     return .facts([
-      ("Handler", .code(job.handler)), ("Module", .link(job.module, .module(job.module))),
+      ("Handler", "\(HTML.code(job.handler))\(kind)"),
+      ("Module", .link(job.module, .module(job.module))),
       ("Queue", "\(HTML.link(job.queue, .queue(job.queue))), priority \(job.priority)"),
       ("Each attempt", "at most \(HTML.span(job.timeouts?.attempt))"),
       ("Retries", "\(job.retry?.retries ?? 0)"),

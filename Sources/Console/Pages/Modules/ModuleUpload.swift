@@ -22,13 +22,15 @@ enum ModuleUpload {
     let archive = Field(
       "archive", "Archive", .file(.modules / "-" / "upload"), hint: "tar czf module.tgz -C FOLDER ."
     )
+    let name = Field("name", "Name", .text, hint: "Only if module.json has none.")
     var form = Form(
-      "Upload a module", [archive, .hidden("bundle"), .hidden("manifest"), enable], visit,
+      "Upload a module", [archive, name, .hidden("bundle"), .hidden("manifest"), enable], visit,
       back: .modules)
     form.about =
       "A tar or zip with <code>module.json</code> at its top. Nothing changes until you apply it."
     form.command = Command("module apply", "FOLDER").flag("enable", if: form.values.flag("enable"))
-    let manifest = form.values.bytes("manifest")
+    let manifest = ManifestText.strict(
+      form.values.bytes("manifest"), name: form.values.text("name"))
     // A module that is new has not been disabled by anybody.
     var isNew = false
     if let name = (try? JSON(parsing: manifest))?["name"]?.text, !name.isEmpty {

@@ -59,8 +59,10 @@ enum WorkerPages {
     }
     let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
     let named = worker.handlers.map(\.name)
-    if named == ["*"] { return queues + ", the handlers of modules" }
-    return queues + (named.isEmpty ? "" : "; handlers \(some(named))")
+    let runtimes = worker.capabilities?.runtimes ?? []
+    let functions: HTML = runtimes.isEmpty ? "" : "; functions in \(some(runtimes))"
+    if named == ["*"] { return queues + ", the handlers of modules" + functions }
+    return queues + (named.isEmpty ? "" : "; handlers \(some(named))") + functions
   }
 
   static func drain(_ visit: Visit) async throws -> Form {
