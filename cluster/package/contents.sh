@@ -90,6 +90,7 @@ stage_examples() {
     if [ -e ../.git ]; then git ls-files -z; else find . -type f -printf '%P\0'; fi |
       grep -zvE '^package/|(^|/)(\.gitignore$|__pycache__/)' | xargs -0 cp --parents -t "$share"
   )
+  install -D -m 644 -t "$share/types" Sources/Functions/Assets/carillon{-handler.d.ts,_handler.py}
   cp tools/cluster tools/kill-leader "$share/tools"
   cp tools/quickstart "$1/bin/carillon-quickstart"
 }

@@ -1,0 +1,182 @@
+"""What a function gets, what it may import, and how it ends; through `module run`."""
+
+from modules import Case
+
+
+class ContextTests(Case):
+    FLAGS = ("--payload", '{"n": "ü"}', "--due", "2027-01-02T03:04:05Z")
+    SEEN = {"payload": {"n": "ü"}, "config": {"a": 1}, "event": None, "attempt": 1, "job": "job"}
+
+    def check(self, end):
+        self.assertEqual(end["result"].pop("due")[:19], "2027-01-02T03:04:05", end)
+        self.assertEqual(end["result"], self.SEEN)
+        self.assertEqual(end["events"], [{"name": "a.b", "payload": [1], "key": "k"}])
+        self.assertIn("40 %  half", end["log"])
+
+    def test_typescript(self):
+        source = """
+            enum Percent { Some = 40 }
+            export default async function ({ payload, config, event, attempt, job, due, ...rest }: any) {
+              rest.progress(Percent.Some, "half");
+              rest.emit("a.b", [1], { key: "k" });
+              return { payload, config, event: event ?? null, attempt, job, due };
+            }
+            """
+        self.check(self.attempt("a.mts", {"a.mts": source}, *self.FLAGS, config={"a": 1}))
+
+    def test_python(self):
+        source = """
+            async def go(c):
+                c.progress(40, "half")
+                c.emit("a.b", [1], key="k")
+                names = ("payload", "config", "event", "attempt", "job")
+                return {name: getattr(c, name) for name in names} | {"due": c.due.isoformat()}
+            """
+        self.check(self.attempt("a.py#go", {"a.py": source}, *self.FLAGS, config={"a": 1}))
+
+    def test_spellings(self):
+        for handler, source in {
+            "a.mjs": "export default () => 7",
+            "a.ts#run": "export const run = async (): Promise<number> => 7",
+            "a.js#default": "module.exports = async () => 7",
+            "a.js#run": "module.exports = { other: 1, run: () => 7 }",
+            "a.cjs#default": "exports.default = () => 7",
+            "a.cts#run": "module.exports = { run: (): number => 7 }",
+            "a.ts#default": "#!/usr/bin/env false\nexport default () => 7",
+        }.items():
+            with self.subTest(handler):
+                self.assertEqual(self.result(handler, {handler.split("#")[0]: source}), 7)
+
+    def test_an_exception_is_the_error_and_publishes_nothing(self):
+        for handler, source, line in [
+            (
+                "a.ts",
+                'type T = 1;\nexport default (c) => {\n c.emit("a");\n throw Error("no\\nway") }',
+                "a.ts:4",
+            ),
+            ("a.py#f", 'def f(c):\n c.emit("a")\n raise OSError("no\\nway")', '"a.py", line 3'),
+        ]:
+            with self.subTest(handler):
+                end = self.attempt(handler, {handler.split("#")[0]: source})
+                self.assertEqual(
+                    (end["state"], end["error"], end.get("events")), ("FAILED", "no\nway", None)
+                )
+                self.assertIn(line, end["log"])
+
+    def test_the_signal_comes_at_the_timeout(self):
+        for handler, source in {
+            "a.mjs": """export default async ({ signal, log }) => {
+                setInterval(() => {}, 1000);
+                await new Promise((resolve) => signal.addEventListener("abort", resolve));
+                log("told");
+              }""",
+            "a.py#f": "def f(c):\n c.signal.wait()\n c.log('told')",
+            "b.py#f": "import asyncio\nasync def f(c):\n try: await asyncio.sleep(60)\n finally: c.log('told')",
+        }.items():
+            with self.subTest(handler):
+                end = self.attempt(handler, {handler.split("#")[0]: source}, timeout="3s")
+                self.assertEqual((end["state"], end["exitCode"]), ("TIMEOUT", 1), end)
+                self.assertIn("told", end["log"])
+
+    def test_open_timers_do_not_delay_the_end_and_no_output_is_lost(self):
+        source = """export default () => {
+            setInterval(() => {}, 1000);
+            for (let line = 0; line < 2000; line++) console.log(line, "x".repeat(200));
+            return "y".repeat(500_000);
+          }"""
+        end = self.attempt("a.mjs", {"a.mjs": source})
+        self.assertEqual((len(end["result"]), end["log"].count("x" * 200)), (500_000, 2000))
+
+    def test_node_starts_under_a_memory_limit_and_is_held_to_it(self):
+        limit = {"resources": {"memoryBytes": 256 << 20}}
+        self.assertEqual(self.result("a.mjs", {"a.mjs": "export default () => 1"}, **limit), 1)
+        source = "export default () => { const all = Buffer.alloc(5e8, 1); for (;;) all[0]++ }"
+        self.assertEqual(self.attempt("a.mjs", {"a.mjs": source}, **limit)["state"], "MEMORY")
+
+
+class ImportTests(Case):
+    def test_typescript_imports_files_json_aliases_and_packages(self):
+        files = {
+            "jobs/a.ts": """
+                import { readFileSync } from "node:fs";
+                import { shout } from "old";
+                import modern from "modern";
+                import data from "../data.json";
+                import { beside } from "@lib/beside";
+                import { two } from "../lib/two.js";
+                const own = await Promise.resolve(readFileSync(new URL("own.txt", import.meta.url), "utf8"));
+                export default async () => [shout(), modern, data.n, beside, two, own];
+                """,
+            "jobs/own.txt": "own",
+            "data.json": '{"n": 1}',
+            "tsconfig.json": '{"compilerOptions": {"baseUrl": ".", "paths": {"@lib/*": ["lib/*"]}}}',
+            "lib/two.ts": "export const two: number = 2;",
+            "lib/beside.txt": "beside",
+            "lib/beside.ts": """
+                import fs from "fs";
+                export const beside = fs.readFileSync(new URL("beside.txt", import.meta.url), "utf8");
+                """,
+            "node_modules/old/index.js": """
+                const fs = require("fs");
+                const name = ["./", "late"].reverse().reverse().join("");
+                module.exports = {
+                  driver: () => require("not-installed"),
+                  shout: () => fs.readFileSync(__dirname + "/word.txt", "utf8") + require(name),
+                };
+                """,
+            "node_modules/old/word.txt": "hey",
+            "node_modules/old/late.js": 'module.exports = "!"',
+            "node_modules/modern/package.json": '{"type": "module", "exports": "./main.js"}',
+            "node_modules/modern/main.js": 'export default import.meta.url.split("/").slice(-2).join("/")',
+        }
+        self.assertEqual(
+            self.result("jobs/a.ts", files), ["hey!", "modern/main.js", 1, "beside", 2, "own"]
+        )
+
+    def test_javascript_is_loaded_by_node(self):
+        files = {
+            "jobs/a.mjs": 'import one from "one"; import two from "./two.mjs"; export default () => one + two',
+            "jobs/two.mjs": "export default 2",
+            "node_modules/one/index.js": "module.exports = 1",
+        }
+        self.assertEqual(self.result("jobs/a.mjs", files), 3)
+
+    def test_python_imports_from_the_module_and_leaves_no_files(self):
+        files = {
+            "jobs/json.v2-new.py": """
+                import beside
+                from lib import top
+                from ..lib.top import N
+                from . import beside as same
+                def run(context):
+                    return [beside.N, top.N, N, same.N]
+                """,
+            "jobs/beside.py": "N = 1",
+            "lib/top.py": "N = 2",
+        }
+        end = self.attempt("jobs/json.v2-new.py#run", files)
+        self.assertEqual(end.get("result"), [1, 2, 2, 1], end)
+        self.assertEqual(list(end["module"].rglob("__pycache__")), [])
+
+
+class ScriptTests(Case):
+    def test_an_executable_with_a_first_line_is_a_script(self):
+        source = "#!/usr/bin/env node\nimport fs from 'fs';\nexport default () => 1;\nfs.writeSync(3, '2');"
+        end = self.attempt("a.mjs", {"a.mjs": source})
+        self.assertEqual(end["result"], 2)
+        self.assertNotIn("warning", end["log"])
+
+    def test_a_script_that_only_exports_is_warned_of(self):
+        for file, source, name in [
+            ("a.js", "module.exports = async () => {\n  return 1;\n};", "default"),
+            ("a.mjs", "#!/usr/bin/env node\nexport default () => 1;", "default"),
+            ("a.py", "def handle(context):\n    return 1", "handle"),
+        ]:
+            with self.subTest(file):
+                end = self.attempt(file, {file: source})
+                self.assertIn(f'write "handler": "{file}#{name}"', end["log"])
+                self.assertEqual(self.result(f"{file}#{name}", {file: source}), 1)
+
+    def test_the_error_of_a_node_script_is_its_exception(self):
+        end = self.attempt("a.js", {"a.js": 'throw new TypeError("no way")'})
+        self.assertEqual(end["error"], "TypeError: no way")

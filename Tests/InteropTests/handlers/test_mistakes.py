@@ -1,0 +1,61 @@
+"""A function with a mistake never completes, and its error has the file and the line."""
+
+from modules import NodeCase
+
+# handler, its source, other files, the start of the error, a part of it, what an apply does
+MISTAKES = [
+    ("a.ts", "export default () => {\n  const a b;\n}", {}, "a.ts:2", "", "refuses"),
+    ("a.ts", 'import "./b";\nexport default () => 1', {"b.ts": "1;\n\nlet = = 1"}, "b.ts:3", "", "refuses"),
+    ("a.mjs", "export default () => {\n  const a b;\n}", {}, "a.mjs:2", "", "refuses"),
+    ("a.mjs", 'import "./b.mjs";\nexport default () => 1', {"b.mjs": "1;\n)"}, "b.mjs:2", "", "refuses"),
+    ("a.js#f", "exports.f = () => {\n  const a b;\n}", {}, "a.js:2", "", "refuses"),
+    ("a.py#f", "def f(c):\n  return (1 +* 2)", {}, "a.py:2", "syntax", "refuses"),
+    ("a.py#f", "import b\ndef f(c): pass", {"b.py": "x = 1\nreturn 1"}, "b.py:2", "return", "refuses"),
+    ("a.ts", "export const run = () => 1", {}, "a.ts:1", '"a.ts#run"', "refuses"),
+    ("a.mjs#toString", "export default () => 1", {}, "a.mjs:1", "'toString'", "refuses"),
+    ("a.js#g", "exports.f = () => 1", {}, "a.js:1", "exports f", "accepts"),
+    ("a.ts", "type T = 1;\nexport default 5", {}, "a.ts:2", "no function", "accepts"),
+    ("a.py#g", "def f(c): pass", {}, "a.py:1", "it has f", "refuses"),
+    ("a.py#f", "import os\ndef f(): pass", {}, "a.py:2", "one argument", "accepts"),
+    ("a.ts", 'type T = 1;\nimport x from "./gone";\nexport default () => x', {}, "a.ts:2", "gone", "refuses"),
+    ("a.ts", '1;\nimport { x } from "./b";\nexport default () => x', {"b.ts": "export const y = 1"}, "a.ts:2", '"x"', "refuses"),
+    ("a.mjs", '1;\nimport x from "gone";\nexport default () => x', {}, "a.mjs:2", "gone", "refuses"),
+    ("a.mjs", '1;\nimport { x } from "./b.mjs";\nexport default () => x', {"b.mjs": "export const y = 1"}, "a.mjs:2", "x", "refuses"),
+    ("a.js#f", '1;\nrequire("gone");\nexports.f = () => 1', {}, "a.js:2", "gone", "warns"),
+    ("a.py#f", "import os\nimport gone\ndef f(c): pass", {}, "a.py:2", "gone", "warns"),
+    ("a.ts", "type T = 1;\nexport default () => new Promise(() => {})", {}, "a.ts:2", "never settles", None),
+    ("a.mjs", "await new Promise(() => {});\nexport default () => 1", {}, "a.mjs:2", "never settles", None),
+    ("a.mjs", "1;\nexport default () => process.exit(0)", {}, "a.mjs:2", "exited with 0", None),
+    ("a.py#f", "import sys\ndef f(c): sys.exit(0)", {}, "a.py:2", "exited with 0", None),
+    ("a.mjs", "1;\nexport default () => ({ a: [1n] })", {}, "a.mjs:2", "/a/0 is a bigint", None),
+    ("a.mjs", "export default () => ({ a: 0 / 0 })", {}, "a.mjs:1", "/a is NaN", None),
+    ("a.mjs", "export default () => new Map([[1, 2]])", {}, "a.mjs:1", "Map", None),
+    ("a.mjs", "export default () => { const a = {}; return a.a = a }", {}, "a.mjs:1", "circular", None),
+    ("a.mjs", "export default function* () { yield 1 }", {}, "a.mjs:1", "Generator", None),
+    ("a.py#f", "import os\ndef f(c): return {1}", {}, "a.py:2", "no JSON", None),
+    ("a.py#f", "def f(c): return float('nan')", {}, "a.py:1", "no JSON", None),
+    ("a.mjs", 'export default () => { Promise.reject(Error("lost")) }', {}, "lost", "", None),
+    ("a.mjs", 'export default (c) => c.emit("a b")', {}, "'a b' is no event name", "", None),
+    ("a.py#f", "def f(c): c.emit('a', {1})", {}, "the payload of a is no JSON", "", None),
+]  # fmt: skip
+
+
+class MistakeTests(NodeCase):
+    def test_each_mistake_has_its_place(self):
+        for handler, source, others, start, part, apply in MISTAKES:
+            with self.subTest(handler=handler, source=source):
+                end = self.attempt(handler, {handler.split("#")[0]: source} | others)
+                self.assertEqual(end["state"], "FAILED")
+                self.assertTrue(end["error"].startswith(start), end)
+                self.assertIn(part, end["error"])
+                if apply:
+                    status = 65 if apply == "refuses" else 0
+                    said = self.ctl(
+                        "module", "apply", end["module"], "--dry-run", status=status
+                    ).stderr
+                    kind = {
+                        "refuses": f"error: {start}",
+                        "warns": f"warning: {start}",
+                        "accepts": "^$",
+                    }
+                    self.assertRegex(said, kind[apply])
