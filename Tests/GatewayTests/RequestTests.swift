@@ -17,7 +17,7 @@ import Units
     let target = try RequestTarget("/api/v1" + path)
     let found = try #require(table?.find(target.path))
     let route = try #require(found.resource.routes.first { $0.verb.rawValue == verb })
-    let builder = RequestBuilder(route, in: .api)
+    var builder = RequestBuilder(route, in: .api)
     try builder.add(body: body)
     try builder.add(path: found.values)
     try builder.add(query: target.parameters)

@@ -55,6 +55,15 @@ class ThreeMachines(unittest.TestCase):
     def test_they_run_the_example_module(self):
         self.assertIn("9 × on-vm-created COMPLETED", self.output)
 
+    def test_they_run_the_typescript_module_with_what_the_package_recommends(self):
+        # Its jobs have the names of the other example's.
+        self.ctl("module disable datacenter")
+        self.addCleanup(self.ctl, "module disable vmware")
+        self.ctl("module apply /usr/share/carillon/examples/vmware")
+        output = self.ctl("execution run sync-inventory --wait --events")
+        self.assertIn('result {"machines":3,"created":2}', output)
+        self.assertIn("2 × on-vm-created COMPLETED", output)
+
     def test_handlers_are_confined_and_can_work(self):
         for machine in self.machines:
             machine.sh("install -d -m 777 /etc/open /srv/open; " + LIKE_PING)

@@ -60,6 +60,23 @@ function bundle(root, file, out) {
   throw new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"));
 }
 
+/** esbuild also finds files above the module's folder, which no bundle has. */
+function refuseOutside(root, inputs) {
+  for (const [file, { imports }] of Object.entries(inputs)) {
+    const outside = imports.find((one) => !one.external && one.path.startsWith("../"));
+    if (!outside || file.startsWith("../")) continue;
+    const name = outside.original ?? outside.path;
+    const place = placeOf(root, file, (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`));
+    throw new SourceError(`${place}: "${name}" is outside of the module's folder, at ${outside.path}`);
+  }
+}
+
+/** `file:line` of the first line that matches. */
+export function placeOf(root, file, isMatch) {
+  const line = fs.readFileSync(path.join(root, file), "utf8").split("\n").findIndex(isMatch) + 1;
+  return `${file}:${Math.max(line, 1)}`;
+}
+
 /** Gives `import.meta`, `__dirname` and `require` the values that they have in their source files. */
 function relocate(code, map, entry) {
   const decoded = new SourceMap(map);
@@ -100,12 +117,13 @@ export function compile(root, file, out) {
   [root, out] = [fs.realpathSync(root), fs.realpathSync(out)];
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
+  const meta = JSON.parse(read("meta.json"));
+  refuseOutside(root, meta.inputs);
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
   fs.writeFileSync(`${out}/handler.mjs`, code);
   fs.writeFileSync(`${out}/handler.mjs.map`, JSON.stringify(map));
-  const meta = JSON.parse(read("meta.json"));
   const output = Object.values(meta.outputs).find((one) => one.entryPoint);
   const isCommonJS = /^export default require_\w*\(\);$/m.test(code);
   return isCommonJS ? null : output.exports;

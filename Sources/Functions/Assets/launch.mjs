@@ -8,7 +8,7 @@ import fs from "node:fs";
 import path from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { format, inspect } from "node:util";
-import { SourceError, compile, missingExport } from "./compile.mjs";
+import { SourceError, compile, missingExport, placeOf } from "./compile.mjs";
 import { makeContext, report, toJSON, write } from "./context.mjs";
 
 const [given, file, name, compiled] = process.argv.splice(2);
@@ -40,7 +40,9 @@ function fail(error) {
 }
 
 function isOwnFrame(line) {
-  return /^\s+at /.test(line) && !line.endsWith("{") && (line.includes(`${here}/`) || line.includes("node:internal"));
+  // The last frame may open the list of the error's properties.
+  if (!/^\s+at /.test(line) || line.endsWith("{")) return false;
+  return line.includes(`${here}/`) || line.includes("node:internal");
 }
 
 function messageOf(error) {
@@ -48,12 +50,6 @@ function messageOf(error) {
   // A connection that fails at several addresses has a message only in each of its errors.
   if (error?.errors?.length) return error.errors.map(messageOf).join("; ");
   return error instanceof Error ? error.name : format("%s", error) || "the handler threw an empty text";
-}
-
-/** `file:line` of the first line that matches. */
-function placeOf(source, isMatch) {
-  const line = fs.readFileSync(source, "utf8").split("\n").findIndex(isMatch) + 1;
-  return `${path.relative(root, source)}:${Math.max(line, 1)}`;
 }
 
 /** A mistake of the function as a whole, at the line of its declaration. */
@@ -64,7 +60,7 @@ function mistake(text) {
       ? "export\\s+default|as\\s+default|module\\.exports\\s*="
       : `(function[\\s*]+|(const|let|var)\\s+|exports\\.|^\\s*(async\\s+)?)${word}\\s*[(=:<]`,
   );
-  return new SourceError(`${placeOf(path.join(root, file), (line) => declaration.test(line))}: ${text}`);
+  return new SourceError(`${placeOf(root, file, (line) => declaration.test(line))}: ${text}`);
 }
 
 /** Gives an error of loading the place that Node's message lacks. */
@@ -75,7 +71,8 @@ function locate(error, url) {
   if (importer?.startsWith(`${root}/`)) {
     const wanted = /'(.*?)'/.exec(message)?.[1] ?? "";
     const last = wanted.startsWith("/") ? path.basename(wanted) : wanted;
-    const place = placeOf(importer, (line) => /["'`]/.test(line) && /import|from|require/.test(line) && line.includes(last));
+    const isImport = (line) => /\b(import|from|require)\b.*["'`]/.test(line) && line.includes(last);
+    const place = placeOf(root, path.relative(root, importer), isImport);
     return new SourceError(`${place}: ${message.replace(/ imported from .*$/, "").replaceAll(`${root}/`, "")}`);
   }
   if (!(error instanceof SyntaxError)) return error;
@@ -91,14 +88,28 @@ function locate(error, url) {
   return new SourceError(`${path.relative(root, source)}:${found[2]}: ${message}`);
 }
 
-async function load() {
-  let source = path.join(root, file);
-  if (/\.[mc]?ts$/.test(file)) {
-    if (!compiled) compile(root, file, here);
-    source = `${compiled ?? here}/handler.mjs`;
-  }
+function importFile(source) {
   const url = pathToFileURL(source).href;
-  const exported = await import(url).catch((error) => Promise.reject(locate(error, url)));
+  return import(url).catch((error) => Promise.reject(locate(error, url)));
+}
+
+function importCompiled() {
+  if (!compiled) compile(root, file, here);
+  return importFile(`${compiled ?? here}/handler.mjs`);
+}
+
+/** Before version 22, Node reads `export` in a `.js` file only if a package.json says so. */
+function retryAsModule(error) {
+  const isModule = /: (Unexpected token 'export'|Cannot use import statement outside)/.test(error?.message);
+  if (!isModule || !error.message.startsWith(`${file}:`)) throw error;
+  if (!spawnSync("esbuild", ["--version"]).error) return importCompiled();
+  throw new SourceError(`${error.message}; for this Node, give an ES module the ending .mjs`);
+}
+
+async function load() {
+  const exported = /\.[mc]?ts$/.test(file)
+    ? await importCompiled()
+    : await importFile(path.join(root, file)).catch(retryAsModule);
   // `module.exports` is the default export, also where it has a default of its own.
   const found = [exported[name], exported.default?.[name]].find((value) => typeof value === "function");
   if (found && Object.hasOwn(found === exported[name] ? exported : exported.default, name)) return found;

@@ -40,6 +40,7 @@ class ContextTests(Case):
             "a.ts#run": "export const run = async (): Promise<number> => 7",
             "a.js#default": "module.exports = async () => 7",
             "a.js#run": "module.exports = { other: 1, run: () => 7 }",
+            "b.js#run": "export async function run() { return 7 }",
             "a.cjs#default": "exports.default = () => 7",
             "a.cts#run": "module.exports = { run: (): number => 7 }",
             "a.ts#default": "#!/usr/bin/env false\nexport default () => 7",
@@ -132,6 +133,13 @@ class ImportTests(Case):
         self.assertEqual(
             self.result("jobs/a.ts", files), ["hey!", "modern/main.js", 1, "beside", 2, "own"]
         )
+
+    def test_a_package_above_the_module_does_not_count(self):
+        files = {
+            "a.ts": '1;\nimport x from "up";\nexport default () => x',
+            "../node_modules/up/index.js": "",
+        }
+        self.assertIn('a.ts:2: "up" is outside of the module', self.attempt("a.ts", files)["error"])
 
     def test_javascript_is_loaded_by_node(self):
         files = {
