@@ -18,13 +18,15 @@ run_schedule() {
   fi
   stop_on_failure
 
-  # The tests mostly wait, so the simulator's release build takes the processor time that they leave.
+  alone target filter unit
+
+  # The other tests mostly wait, so the simulator's release build takes the processor time that they leave.
   if is_selected simulator; then
     in_background chrt --idle 0 tools/build --simulator >"${logs:?}/simulator-build.log" 2>&1
     simulator_build=$!
   fi
 
-  alone target filter unit unit-io load
+  alone unit-io load
   side_by_side 'processes handlers' commands
   alone failpoints power-cuts
   side_by_side console 'python rest package'
