@@ -151,8 +151,8 @@ struct ExecutionService {
           throw Failure(
             .unimplemented, .unimplemented,
             "validate_only, keep_definition and failed_only are acted on since machine version "
-              + "\(MachineVersion.decisions.rawValue), and the cluster is at \(node.machineVersion): they "
-              + "work once all nodes run the newer release")
+              + "\(MachineVersion.decisions.rawValue), and the cluster is at \(node.machineVersion): "
+              + "they work once all nodes run the newer release")
         }
         gather(ids[...], [], request, header, call)
       } catch {

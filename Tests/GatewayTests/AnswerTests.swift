@@ -20,7 +20,8 @@ import Units
     if case .array(let elements) = value { return .array(elements.map { plain($0, as: type) }) }
     guard case .object(let members) = value else { return value }
     let own = members.filter { member in
-      member.value != .array([]) && type?.aliases.contains { $0.name == member.key } != true
+      member.value != .array([]) && member.key != ReadValues.name
+        && type?.aliases.contains { $0.name == member.key } != true
     }
     return .object(
       own.sorted { $0.key < $1.key }.map { member in

@@ -113,8 +113,8 @@ import Units
 
   @Test func changeOfOnePartKeepsTheOthers() throws {
     var node = SingleNode()
-    let manifest =
-      #"{"name":"m","capabilities":{"jobs":{"handlers":[{"name":"j","handler":"a","resources":{"openFiles":9}}]}}}"#
+    let handler = #"{"name":"j","handler":"a","resources":{"openFiles":9}}"#
+    let manifest = #"{"name":"m","capabilities":{"jobs":{"handlers":[\#(handler)]}}}"#
     node.send(.applyModule, ApplyModuleRequest(manifest: Bytes(manifest.utf8), enable: true))
     var job = Job(name: "j", retry: RetryPolicy(retries: 7))
     job.resources = ResourceLimits(processes: 3)

@@ -109,6 +109,8 @@ struct Rules {
     guard file.path != "Tests/XCTMain.swift" else { return [] }
     var found: [String] = []
     for (offset, line) in file.lines.enumerated() {
+      // An import of Swift has no quotes. This one is TypeScript in a literal.
+      if line.hasSuffix("\";") { continue }
       guard line.range(of: "import ") != nil, let module = importedModule(line) else { continue }
       guard !table.allows(module, in: file.target) else { continue }
       let isImpure =
