@@ -15,7 +15,7 @@ public enum ScriptWarning {
   }
 
   public static func sentence(file: String, function: String) -> String {
-    "\(file) runs as a script, and only defines functions, so it does nothing: to have one called, "
+    "\(file) runs as a script, and nothing calls its function: to have that called, "
       + "write \"handler\": \"\(file)#\(function)\""
   }
 
@@ -24,25 +24,33 @@ public enum ScriptWarning {
     guard let runtime = HandlerFunction.runtime(ofFile: file), source.count <= maxBytes else {
       return nil
     }
-    let lines = source.split { $0 == 10 || $0 == 13 }.map { String(decoding: $0, as: UTF8.self) }
+    let text = source.dropFirst(source.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0)
+    let lines = text.split { $0 == 10 || $0 == 13 }.map { String(decoding: $0, as: UTF8.self) }
     let names = runtime == .python ? pythonFunctions(lines) : exports(lines)
     return ["default", "main", "handler", "run"].first(where: names.contains) ?? names.last
   }
 
-  /// The functions of a file that only defines things; none if it does more.
+  /// The functions of a file that only defines things and sets itself up; none if it does more.
   private static func pythonFunctions(_ lines: [String]) -> [String] {
-    var names: [String] = []
     let fences = [("\"\"\"", "\"\"\""), ("'''", "'''")]
+    let setup = [
+      "import ", "from ", "class ", "@", "except", "else:", "finally:", "if TYPE_CHECKING",
+      "logging.",
+      "sys.path", "warnings.", "load_dotenv(",
+    ]
+    var names: [String] = []
+    var hasBlock = false
     for line in statements(lines, fences: fences, comment: "#") {
       if let name = word(after: ["def ", "async def "], in: line) {
         if !name.hasPrefix("_") { names.append(name) }
-      } else if !begins(line, with: ["import ", "from ", "class ", "@"]),
-        !isAssignment(line, without: names)
-      {
+      } else if line.hasPrefix("try:") {
+        // Around imports it comes first. Later it may well call a function.
+        hasBlock = hasBlock || !names.isEmpty
+      } else if !begins(line, with: setup), !isAssignment(line, without: names) {
         return []
       }
     }
-    return names
+    return hasBlock ? [] : names
   }
 
   /// What a file that only declares things exports; nothing if it does more.
@@ -52,7 +60,9 @@ public enum ScriptWarning {
     ]
     let declarations = [
       "import ", "export ", "function", "async function", "class ", "type ", "interface ", "enum ",
-      "declare ", "\"use strict", "'use strict",
+      "declare ", "\"use strict", "'use strict", "require(", "dotenv.",
+      // As tsc and esbuild write CommonJS.
+      "Object.defineProperty(exports", "__export(", "0 && ",
     ]
     var names: [String] = []
     for line in statements(lines, fences: [("/*", "*/"), ("`", "`")], comment: "//") {

@@ -11,6 +11,15 @@ import Units
     ("a.mjs", "const text = `\nrun();\n`;\nexport function run() {}\nexport const x = 1;", "run"),
     ("a.py", "\"\"\"Text\nmain()\n\"\"\"\nimport os\nN: int = 1\n@cache\ndef go(c):\n  pass", "go"),
     ("a.py", "def main(c):\r\n  pass\r\ndef other():\r\n  pass\r\n", "main"),
+    ("a.py", "\u{FEFF}def go(c):\n  pass", "go"),
+    (
+      "a.py", "try:\n  import yaml\nexcept ImportError:\n  pass\nlogging.disable()\ndef go(c): 1",
+      "go"
+    ),
+    (
+      "a.js", "var e = {};\n__export(e, {\n  default: () => f\n});\nmodule.exports = wrap(e);",
+      "default"
+    ),
   ])
   func scriptThatOnlyDefinesNamesItsFunction(_ file: String, _ source: String, _ name: String) {
     #expect(ScriptWarning.uncalledFunction(file: file, source: Bytes(source.utf8)) == name)
@@ -23,6 +32,7 @@ import Units
     ("a.mjs", "export function go() {}\nawait go();"),
     ("a.py", "def main():\n  pass\nif __name__ == '__main__':\n  main()"),
     ("a.py", "def main():\n  pass\nstatus = main()"),
+    ("a.py", "def main():\n  pass\ntry:\n  main()\nexcept OSError:\n  pass"),
     ("a.py", "import os; os.write(3, b'1')"), ("a.py", ""), ("a.sh", "def main():"),
   ])
   func scriptThatDoesSomethingIsLeftAlone(_ file: String, _ source: String) {

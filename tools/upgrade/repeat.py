@@ -1,7 +1,7 @@
 """Repeats earlier calls with their keys at one node. Each must get its first answer again.
 
-Messages may differ: that of a refusal, and the one that says why an execution waits. If there are many calls,
-only some are repeated, at least one of each case.
+Messages may differ: that of a refusal, warnings, and the one that says why an execution waits. If there are
+many calls, only some are repeated, at least one of each case.
 """
 
 import argparse
@@ -29,8 +29,10 @@ def choose(calls: list[Any], most: int, random: Random) -> list[Any]:
 
 
 def held(answer: list[Any]) -> list[Any]:
-    """The answer as JSON, without the message that says what an execution waits for."""
+    """The answer as JSON, without warnings and the message that says what an execution waits for."""
     held = json.loads(json.dumps(answer))
+    if isinstance(held[3], dict):
+        held[3].pop("warnings", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
         held[3]["waiting"].pop("detail", None)
     return held

@@ -104,7 +104,9 @@ struct ModuleManifest {
     guard unsafe carillon_file(path, true, &info) == 0 else {
       throw Problem(
         "the handler \(handler) that \(ModuleManifest.fileName) names is not there",
-        hint: "put it at \(path), or correct the path", code: "HANDLER_UNKNOWN", status: .data)
+        hint: handler.contains("\\")
+          ? "write / between folders" : "put it at \(path), or correct the path",
+        code: "HANDLER_UNKNOWN", status: .data)
     }
     guard info.mode & S_IFMT == S_IFREG else {
       throw Problem(

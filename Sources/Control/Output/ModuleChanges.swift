@@ -17,7 +17,14 @@ struct ModuleChanges {
   func lines(_ changes: [ApplyModuleResponse.Change]) -> [String] {
     var lines: [String] = []
     var unchanged = 0
-    for change in changes {
+    // Every deploy gives each of a module's jobs new files, and there may be hundreds.
+    let isRoutine = { (change: ApplyModuleResponse.Change) in
+      change.changedFields == ["bundle"] && self.lines(change).count == 1
+        && change.change == "updated"
+    }
+    let routine = changes.count(where: isRoutine)
+    if routine > 20 { lines.append("\(routine) jobs \(verb("updated")): files") }
+    for change in changes where routine <= 20 || !isRoutine(change) {
       let changeLines = self.lines(change)
       lines += changeLines
       if changeLines.isEmpty { unchanged += 1 }

@@ -2,7 +2,7 @@
 
 python3 check.py ROOT FILE NAME
 
-A mistake is printed as `file:line: text`, with exit status 65. What only this machine may lack is
+A mistake is printed as `file:line: text`, with exit status 65. What a worker may have all the same is
 printed alike, with exit status 0.
 """
 
@@ -12,6 +12,9 @@ import ast
 import importlib.machinery
 import sys
 from pathlib import Path
+
+# With one of these, a file can have names that its text does not show.
+DYNAMIC = {"*", "__getattr__", "globals", "locals", "vars", "exec", "setattr"}
 
 
 class SourceError(Exception):
@@ -28,17 +31,25 @@ def parse(path: Path, root: Path) -> ast.Module:
         raise SourceError(f"{path.relative_to(root)}:{line}: {text}") from None
 
 
-def check_name(tree: ast.Module, file: str, name: str) -> None:
-    """Any binding of the name will do: only running the file could tell what it holds."""
-    bound = set()
-    for node in ast.walk(tree):
+def may_define(tree: ast.Module, name: str) -> bool:
+    """Any binding outside of functions and classes will do: only running the file could tell more."""
+    bound = {name for n in ast.walk(tree) if isinstance(n, ast.Global) for name in n.names}
+    nodes: list[ast.AST] = [tree]
+    while nodes:
+        node = nodes.pop()
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)):
             bound.add(node.name)
-        elif isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
+            continue
+        if isinstance(node, ast.Name) and (isinstance(node.ctx, ast.Store) or node.id in DYNAMIC):
             bound.add(node.id)
         elif isinstance(node, ast.alias):
-            bound.add(node.asname or node.name)
-    if bound & {name, "*", "__getattr__"}:
+            bound.add(node.asname or node.name.split(".")[0])
+        nodes.extend(ast.iter_child_nodes(node))
+    return bool(bound & {name, *DYNAMIC})
+
+
+def check_name(tree: ast.Module, file: str, name: str) -> None:
+    if may_define(tree, name):
         return
     own = [n.name for n in tree.body if isinstance(n, (ast.FunctionDef, ast.AsyncFunctionDef))]
     hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
@@ -78,6 +89,14 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
             found, top = find(name, within), name.split(".")[0]
             if found:
+                if (
+                    isinstance(node, ast.ImportFrom)
+                    and found.suffix == ".py"
+                    and found.stem != "__init__"
+                ):
+                    for one in names:
+                        if one != "*" and not may_define(parse(found, root), one):
+                            print(f"{place}: {found.relative_to(root)} has no '{one}'")
                 for inner in [found, *(find(f"{name}.{one}", within) for one in names)]:
                     if inner:
                         check_imports(inner, root, folders, seen)

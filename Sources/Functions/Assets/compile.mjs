@@ -12,12 +12,35 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 
 /** A mistake in the handler's source. Its message has the file and the line. */
-export class SourceError extends Error {}
+export class SourceError extends Error {
+  constructor(message, mistakes = []) {
+    super(message);
+    Object.defineProperty(this, "mistakes", { value: mistakes });
+  }
+}
 
 // In one file, all code would share one location. So whatever depends on it is compiled to this name,
 // and `relocate` gives each source file its own. The names are equally long, which keeps the map valid.
 const PLACE = "__carillon_00000";
-const DEFINES = [`import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`];
+const DEFINES = [
+  `import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`,
+  // Only ES modules lack their own. With it, `require.main === module` is false there too.
+  `module=${PLACE}.module`,
+];
+// One line, before which the source map gets an empty one.
+const PRELUDE = `
+  import { createRequire as __carillon_require } from "node:module";
+  import { fileURLToPath as __carillon_path, pathToFileURL as __carillon_url } from "node:url";
+  function __carillon_place(url) {
+    const filename = __carillon_path(url), require = __carillon_require(url);
+    const resolve = (name) => {
+      if (name.startsWith(".") || name.startsWith("/") || name.includes(":")) return new URL(name, url).href;
+      const found = require.resolve(name);
+      return found.startsWith("/") ? __carillon_url(found).href : "node:" + found;
+    };
+    const dirname = filename.slice(0, filename.lastIndexOf("/"));
+    return { url, filename, dirname, resolve, require, module: { exports: {} } };
+  }`.replace(/\n */g, " ");
 const MAX_MISTAKES = 5;
 const MAX_OPTIONAL_PACKAGES = 200;
 
@@ -55,19 +78,29 @@ function bundle(root, file, out) {
   }
   if (mistakes.length === 0) return;
   const own = mistakes.filter((mistake) => !isOptional(mistake));
-  const lines = (own.length > 0 ? own : mistakes).map((mistake) => `${mistake.place}: ${mistake.text}`);
-  const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
-  throw new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"));
+  throw summary(own.length > 0 ? own : mistakes);
 }
 
-/** esbuild also finds files above the module's folder, which no bundle has. */
-function refuseOutside(root, inputs) {
-  for (const [file, { imports }] of Object.entries(inputs)) {
-    const outside = imports.find((one) => !one.external && one.path.startsWith("../"));
-    if (!outside || file.startsWith("../")) continue;
-    const name = outside.original ?? outside.path;
-    const place = placeOf(root, file, (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`));
-    throw new SourceError(`${place}: "${name}" is outside of the module's folder, at ${outside.path}`);
+function summary(mistakes) {
+  const lines = mistakes.map((mistake) => `${mistake.place}: ${mistake.text}`);
+  const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
+  return new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"), mistakes);
+}
+
+/** Refuses what only esbuild finds: files above the module's folder, and for Node, files without ending. */
+function checkImports(root, inputs, isLoadedByNode) {
+  for (const [file, { imports }] of Object.entries(inputs).filter(([file]) => !file.startsWith("../"))) {
+    for (const { path: found, original: name = found, kind } of imports.filter((one) => !one.external)) {
+      const refuse = (text) => {
+        const isImport = (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`);
+        throw new SourceError(`${placeOf(root, file, isImport)}: "${name}" ${text}`);
+      };
+      if (found.startsWith("../")) refuse(`is outside of the module's folder, at ${found}`);
+      const isStatic = file.endsWith(".mjs") && kind === "import-statement" && name.startsWith(".");
+      if (isLoadedByNode && isStatic && path.join(path.dirname(file), name.replace(/[?#].*/, "")) !== found) {
+        refuse(`is no file, and Node guesses no ending: name ${path.basename(found)}`);
+      }
+    }
   }
 }
 
@@ -94,16 +127,9 @@ function relocate(code, map, entry) {
     const [place, require] = names(number);
     return `var ${place} = __carillon_place(${JSON.stringify(source)}), ${require} = ${place}.require;`;
   });
-  // One line, before which the map gets an empty one.
-  const prelude =
-    'import { createRequire as __carillon_require } from "node:module";' +
-    'import { fileURLToPath as __carillon_path } from "node:url";' +
-    "function __carillon_place(url) { const filename = __carillon_path(url); return { url, filename," +
-    ' dirname: filename.slice(0, filename.lastIndexOf("/")), require: __carillon_require(url) }; }' +
-    declarations.join("");
   if (lines[0].startsWith("#!")) lines[0] = "";
   map.mappings = `;${map.mappings}`;
-  return [prelude, ...lines].join("\n");
+  return [PRELUDE + declarations.join(""), ...lines].join("\n");
 }
 
 function names(number) {
@@ -118,7 +144,7 @@ export function compile(root, file, out) {
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
   const meta = JSON.parse(read("meta.json"));
-  refuseOutside(root, meta.inputs);
+  checkImports(root, meta.inputs, file.endsWith(".mjs"));
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
@@ -150,6 +176,13 @@ function check(root, file, name) {
   try {
     const exported = compile(root, file, out);
     if (exported && !exported.includes(name)) throw missingExport(file, name, exported);
+  } catch (error) {
+    if (/\.[mc]?ts$/.test(file) || !error.mistakes?.length) throw error;
+    // Node loads JavaScript, and reads some that esbuild does not.
+    const isRead = (one) => spawnSync(process.execPath, ["--check", path.join(root, one.file)]).status === 0;
+    const isImport = (one) => one.missing !== undefined || one.text.startsWith("No matching export");
+    const real = error.mistakes.slice(0, 20).filter((one) => isImport(one) || !isRead(one));
+    if (real.length > 0) throw summary(real);
   } finally {
     fs.rmSync(out, { recursive: true });
   }

@@ -21,7 +21,7 @@ export function write(descriptor, text) {
 
 /** Sends one line on descriptor 4. */
 export function report(line) {
-  write(4, `${JSON.stringify(line)}\n`);
+  write(4, `${toJSON(line, "a report")}\n`);
 }
 
 /** Like JSON.stringify, but refuses what that would drop, or turn into `null` or `{}`. */
@@ -29,10 +29,11 @@ export function toJSON(value, what) {
   const paths = new Map();
   return JSON.stringify(value, function (key, item) {
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
-    const kind = unfitKind(item);
+    const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is no JSON: ${path ? `${path} is` : "it is"} ${kind}`);
     if (typeof item === "object") paths.set(item, path);
-    return item;
+    // Half of a surrogate pair, as cutting a text leaves it, has no form in UTF-8.
+    return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
 }
 
@@ -41,7 +42,8 @@ function unfitKind(item) {
   if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
-  // Map, Set, Error, RegExp, generators and the like keep their contents where JSON does not look.
+  if (item instanceof Error) return "an Error: throw it, or return its message";
+  // Map, Set, RegExp, generators and the like keep their contents where JSON does not look.
   const tag = Object.prototype.toString.call(item).slice(8, -1);
   return tag !== "Object" && Object.keys(item).length === 0 ? `of the type ${tag}` : null;
 }

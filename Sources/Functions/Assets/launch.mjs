@@ -25,8 +25,7 @@ function end(status) {
 
 function reportFailure(message, details = message) {
   write(2, `${details.replaceAll(`${pathToFileURL(root).href}/`, "").replaceAll(`${root}/`, "")}\n`);
-  // Half of a surrogate pair is no JSON to the worker.
-  report({ error: Buffer.from(message.slice(0, 4000)).toString().replaceAll("\0", "") });
+  report({ error: message.slice(0, 4000).replaceAll("\0", "") });
 }
 
 function fail(error) {
@@ -116,11 +115,16 @@ async function load() {
   if (name in exported && name !== "default") throw mistake(`the export '${name}' is no function`);
   const all = { ...(typeof exported.default === "object" ? exported.default : {}), ...exported };
   const functions = Object.keys(all).filter((key) => typeof all[key] === "function");
-  if (functions.length === 0 && name in exported) throw mistake("the default export is no function");
+  if (name in exported && name === "default") {
+    const hint = functions.length > 0 ? `; name one as in "${file}#${functions[0]}"` : "";
+    throw mistake(`the default export is no function${hint}`);
+  }
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
 async function run() {
+  // No handler of `exit` runs if the process is replaced or ended from below.
+  report({ unfinished: mistake("the function has not returned").message });
   const context = makeContext(cancellation.signal);
   const handler = await load();
   const value = await handler(context);
@@ -136,6 +140,7 @@ async function run() {
     throw mistake(text.startsWith("the result") ? text : `the result is no JSON: ${text}`);
   }
   if (result !== undefined) write(3, result);
+  report({ unfinished: false });
   // Open connections and timers must not keep the attempt alive.
   end(0);
 }

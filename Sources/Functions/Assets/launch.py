@@ -20,20 +20,26 @@ from typing import Any, NoReturn
 
 from carillon_handler import Context, _encode, _report, _write
 
-# The module's folder is imported under this name. So relative imports work, and a handler in
-# `email.py` does not replace the library's module.
+# The module's folder is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
+ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 
 
 class SourceError(Exception):
     """A mistake in the handler's source. Its message has the file and the line."""
 
 
-def load(root: Path, file: str) -> ModuleType:
-    sys.path[:1] = dict.fromkeys([str((root / file).parent), str(root)])
+def add_package(root: str) -> None:
     spec = importlib.machinery.ModuleSpec(PACKAGE, None, is_package=True)
-    spec.submodule_search_locations = [str(root)]
+    spec.submodule_search_locations = [root]
     sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
+
+
+def load(root: Path, file: str) -> ModuleType:
+    own = sys.path.pop(0)
+    sys.path[:] = dict.fromkeys([str((root / file).parent), str(root), *sys.path, own])
+    os.environ[ROOT_VARIABLE] = str(root)
+    add_package(str(root))
     name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
     found = importlib.util.spec_from_file_location(name, root / file)
     assert found and found.loader
@@ -85,8 +91,11 @@ def call(root: Path, file: str, name: str) -> None:
     os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
     os.set_inheritable(3, False)
     os.set_inheritable(4, False)
+    # Nothing here runs after `os._exit` or `os.exec`.
+    _report({"unfinished": f"{file}:1: its import has not ended"})
     function = find(load(root, file), file, name)
     place = place_of(function, file)
+    _report({"unfinished": f"{place}: the function has not returned"})
     try:
         inspect.signature(function).bind(context)
     except TypeError:
@@ -109,20 +118,22 @@ def call(root: Path, file: str, name: str) -> None:
     except (TypeError, ValueError, RecursionError) as error:
         raise SourceError(f"{place}: the result is no JSON: {error}") from None
     _write(3, result)
+    _report({"unfinished": False})
 
 
 def describe(error: BaseException, root: Path, file: str) -> str:
     """The exception's message; for a mistake in the source, after its file and line."""
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
-    if isinstance(error, (ImportError, SystemExit)) and not isinstance(
-        getattr(error, "code", 0), str
-    ):
-        frames = traceback.extract_tb(error.__traceback__)
-        own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
-        place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
-        text = "it exited while it was imported" if isinstance(error, SystemExit) else error
-        return f"{place}: {text}".replace(f"{root}/", "")
+    frames = traceback.extract_tb(error.__traceback__)
+    own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
+    place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+    if isinstance(error, ImportError):
+        return f"{place}: {error}".replace(f"{root}/", "")
+    if isinstance(error, SystemExit) and not isinstance(error.code, str):
+        return f"{place}: it exited while it was imported"
+    if type(error).__name__ == "CancelledError":
+        return f"{place}: it was cancelled while it waited here"
     # The message of a KeyError is only the key.
     if isinstance(error, KeyError) or not str(error):
         return "".join(traceback.format_exception_only(type(error), error)).strip()
@@ -158,3 +169,6 @@ def main() -> None:
 
 if __name__ == "__main__":
     main()
+elif __name__ == "__mp_main__":
+    # A process that `multiprocessing` has spawned looks its function up by the package's name.
+    add_package(os.environ[ROOT_VARIABLE])

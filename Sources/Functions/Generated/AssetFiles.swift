@@ -210,7 +210,7 @@ def _event(payload: Any) -> Event | None:
 
 python3 check.py ROOT FILE NAME
 
-A mistake is printed as `file:line: text`, with exit status 65. What only this machine may lack is
+A mistake is printed as `file:line: text`, with exit status 65. What a worker may have all the same is
 printed alike, with exit status 0.
 """
 
@@ -220,6 +220,9 @@ import ast
 import importlib.machinery
 import sys
 from pathlib import Path
+
+# With one of these, a file can have names that its text does not show.
+DYNAMIC = {"*", "__getattr__", "globals", "locals", "vars", "exec", "setattr"}
 
 
 class SourceError(Exception):
@@ -236,17 +239,25 @@ def parse(path: Path, root: Path) -> ast.Module:
         raise SourceError(f"{path.relative_to(root)}:{line}: {text}") from None
 
 
-def check_name(tree: ast.Module, file: str, name: str) -> None:
-    """Any binding of the name will do: only running the file could tell what it holds."""
-    bound = set()
-    for node in ast.walk(tree):
+def may_define(tree: ast.Module, name: str) -> bool:
+    """Any binding outside of functions and classes will do: only running the file could tell more."""
+    bound = {name for n in ast.walk(tree) if isinstance(n, ast.Global) for name in n.names}
+    nodes: list[ast.AST] = [tree]
+    while nodes:
+        node = nodes.pop()
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef)):
             bound.add(node.name)
-        elif isinstance(node, ast.Name) and isinstance(node.ctx, ast.Store):
+            continue
+        if isinstance(node, ast.Name) and (isinstance(node.ctx, ast.Store) or node.id in DYNAMIC):
             bound.add(node.id)
         elif isinstance(node, ast.alias):
-            bound.add(node.asname or node.name)
-    if bound & {name, "*", "__getattr__"}:
+            bound.add(node.asname or node.name.split(".")[0])
+        nodes.extend(ast.iter_child_nodes(node))
+    return bool(bound & {name, *DYNAMIC})
+
+
+def check_name(tree: ast.Module, file: str, name: str) -> None:
+    if may_define(tree, name):
         return
     own = [n.name for n in tree.body if isinstance(n, (ast.FunctionDef, ast.AsyncFunctionDef))]
     hint = f"it has {', '.join(own[:20])}" if own else f"write: def {name}(context):"
@@ -286,6 +297,14 @@ def check_imports(path: Path, root: Path, folders: list[Path], seen: set[Path]) 
         for name in names if isinstance(node, ast.Import) else [node.module or ""]:
             found, top = find(name, within), name.split(".")[0]
             if found:
+                if (
+                    isinstance(node, ast.ImportFrom)
+                    and found.suffix == ".py"
+                    and found.stem != "__init__"
+                ):
+                    for one in names:
+                        if one != "*" and not may_define(parse(found, root), one):
+                            print(f"{place}: {found.relative_to(root)} has no '{one}'")
                 for inner in [found, *(find(f"{name}.{one}", within) for one in names)]:
                     if inner:
                         check_imports(inner, root, folders, seen)
@@ -325,12 +344,35 @@ import path from "node:path";
 import { pathToFileURL } from "node:url";
 
 /** A mistake in the handler's source. Its message has the file and the line. */
-export class SourceError extends Error {}
+export class SourceError extends Error {
+  constructor(message, mistakes = []) {
+    super(message);
+    Object.defineProperty(this, "mistakes", { value: mistakes });
+  }
+}
 
 // In one file, all code would share one location. So whatever depends on it is compiled to this name,
 // and `relocate` gives each source file its own. The names are equally long, which keeps the map valid.
 const PLACE = "__carillon_00000";
-const DEFINES = [`import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`];
+const DEFINES = [
+  `import.meta=${PLACE}`, `__dirname=${PLACE}.dirname`, `__filename=${PLACE}.filename`,
+  // Only ES modules lack their own. With it, `require.main === module` is false there too.
+  `module=${PLACE}.module`,
+];
+// One line, before which the source map gets an empty one.
+const PRELUDE = `
+  import { createRequire as __carillon_require } from "node:module";
+  import { fileURLToPath as __carillon_path, pathToFileURL as __carillon_url } from "node:url";
+  function __carillon_place(url) {
+    const filename = __carillon_path(url), require = __carillon_require(url);
+    const resolve = (name) => {
+      if (name.startsWith(".") || name.startsWith("/") || name.includes(":")) return new URL(name, url).href;
+      const found = require.resolve(name);
+      return found.startsWith("/") ? __carillon_url(found).href : "node:" + found;
+    };
+    const dirname = filename.slice(0, filename.lastIndexOf("/"));
+    return { url, filename, dirname, resolve, require, module: { exports: {} } };
+  }`.replace(/\n */g, " ");
 const MAX_MISTAKES = 5;
 const MAX_OPTIONAL_PACKAGES = 200;
 
@@ -368,19 +410,29 @@ function bundle(root, file, out) {
   }
   if (mistakes.length === 0) return;
   const own = mistakes.filter((mistake) => !isOptional(mistake));
-  const lines = (own.length > 0 ? own : mistakes).map((mistake) => `${mistake.place}: ${mistake.text}`);
-  const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
-  throw new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"));
+  throw summary(own.length > 0 ? own : mistakes);
 }
 
-/** esbuild also finds files above the module's folder, which no bundle has. */
-function refuseOutside(root, inputs) {
-  for (const [file, { imports }] of Object.entries(inputs)) {
-    const outside = imports.find((one) => !one.external && one.path.startsWith("../"));
-    if (!outside || file.startsWith("../")) continue;
-    const name = outside.original ?? outside.path;
-    const place = placeOf(root, file, (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`));
-    throw new SourceError(`${place}: "${name}" is outside of the module's folder, at ${outside.path}`);
+function summary(mistakes) {
+  const lines = mistakes.map((mistake) => `${mistake.place}: ${mistake.text}`);
+  const more = lines.length > MAX_MISTAKES ? [`and ${lines.length - MAX_MISTAKES} more`] : [];
+  return new SourceError([...lines.slice(0, MAX_MISTAKES), ...more].join("\n"), mistakes);
+}
+
+/** Refuses what only esbuild finds: files above the module's folder, and for Node, files without ending. */
+function checkImports(root, inputs, isLoadedByNode) {
+  for (const [file, { imports }] of Object.entries(inputs).filter(([file]) => !file.startsWith("../"))) {
+    for (const { path: found, original: name = found, kind } of imports.filter((one) => !one.external)) {
+      const refuse = (text) => {
+        const isImport = (line) => line.includes(`"${name}"`) || line.includes(`'${name}'`);
+        throw new SourceError(`${placeOf(root, file, isImport)}: "${name}" ${text}`);
+      };
+      if (found.startsWith("../")) refuse(`is outside of the module's folder, at ${found}`);
+      const isStatic = file.endsWith(".mjs") && kind === "import-statement" && name.startsWith(".");
+      if (isLoadedByNode && isStatic && path.join(path.dirname(file), name.replace(/[?#].*/, "")) !== found) {
+        refuse(`is no file, and Node guesses no ending: name ${path.basename(found)}`);
+      }
+    }
   }
 }
 
@@ -407,16 +459,9 @@ function relocate(code, map, entry) {
     const [place, require] = names(number);
     return `var ${place} = __carillon_place(${JSON.stringify(source)}), ${require} = ${place}.require;`;
   });
-  // One line, before which the map gets an empty one.
-  const prelude =
-    'import { createRequire as __carillon_require } from "node:module";' +
-    'import { fileURLToPath as __carillon_path } from "node:url";' +
-    "function __carillon_place(url) { const filename = __carillon_path(url); return { url, filename," +
-    ' dirname: filename.slice(0, filename.lastIndexOf("/")), require: __carillon_require(url) }; }' +
-    declarations.join("");
   if (lines[0].startsWith("#!")) lines[0] = "";
   map.mappings = `;${map.mappings}`;
-  return [prelude, ...lines].join("\n");
+  return [PRELUDE + declarations.join(""), ...lines].join("\n");
 }
 
 function names(number) {
@@ -431,7 +476,7 @@ export function compile(root, file, out) {
   bundle(root, file, out);
   const read = (name) => fs.readFileSync(`${out}/${name}`, "utf8");
   const meta = JSON.parse(read("meta.json"));
-  refuseOutside(root, meta.inputs);
+  checkImports(root, meta.inputs, file.endsWith(".mjs"));
   const map = JSON.parse(read("handler.mjs.map"));
   map.sources = map.sources.map((source) => sourceURL(out, source));
   const code = relocate(read("handler.mjs"), map, pathToFileURL(path.join(root, file)).href);
@@ -463,6 +508,13 @@ function check(root, file, name) {
   try {
     const exported = compile(root, file, out);
     if (exported && !exported.includes(name)) throw missingExport(file, name, exported);
+  } catch (error) {
+    if (/\.[mc]?ts$/.test(file) || !error.mistakes?.length) throw error;
+    // Node loads JavaScript, and reads some that esbuild does not.
+    const isRead = (one) => spawnSync(process.execPath, ["--check", path.join(root, one.file)]).status === 0;
+    const isImport = (one) => one.missing !== undefined || one.text.startsWith("No matching export");
+    const real = error.mistakes.slice(0, 20).filter((one) => isImport(one) || !isRead(one));
+    if (real.length > 0) throw summary(real);
   } finally {
     fs.rmSync(out, { recursive: true });
   }
@@ -503,7 +555,7 @@ export function write(descriptor, text) {
 
 /** Sends one line on descriptor 4. */
 export function report(line) {
-  write(4, `${JSON.stringify(line)}\n`);
+  write(4, `${toJSON(line, "a report")}\n`);
 }
 
 /** Like JSON.stringify, but refuses what that would drop, or turn into `null` or `{}`. */
@@ -511,10 +563,11 @@ export function toJSON(value, what) {
   const paths = new Map();
   return JSON.stringify(value, function (key, item) {
     const path = paths.has(this) ? `${paths.get(this)}/${key}` : "";
-    const kind = unfitKind(item);
+    const kind = item === null && this[key] instanceof Date ? "an invalid date" : unfitKind(item);
     if (kind) throw new TypeError(`${what} is no JSON: ${path ? `${path} is` : "it is"} ${kind}`);
     if (typeof item === "object") paths.set(item, path);
-    return item;
+    // Half of a surrogate pair, as cutting a text leaves it, has no form in UTF-8.
+    return typeof item === "string" ? Buffer.from(item).toString() : item;
   });
 }
 
@@ -523,7 +576,8 @@ function unfitKind(item) {
   if (["bigint", "function", "symbol"].includes(typeof item)) return `a ${typeof item}`;
   if (typeof item !== "object" || item === null || Array.isArray(item)) return null;
   if (item instanceof Promise) return "a promise: await it";
-  // Map, Set, Error, RegExp, generators and the like keep their contents where JSON does not look.
+  if (item instanceof Error) return "an Error: throw it, or return its message";
+  // Map, Set, RegExp, generators and the like keep their contents where JSON does not look.
   const tag = Object.prototype.toString.call(item).slice(8, -1);
   return tag !== "Object" && Object.keys(item).length === 0 ? `of the type ${tag}` : null;
 }
@@ -614,8 +668,7 @@ function end(status) {
 
 function reportFailure(message, details = message) {
   write(2, `${details.replaceAll(`${pathToFileURL(root).href}/`, "").replaceAll(`${root}/`, "")}\n`);
-  // Half of a surrogate pair is no JSON to the worker.
-  report({ error: Buffer.from(message.slice(0, 4000)).toString().replaceAll("\0", "") });
+  report({ error: message.slice(0, 4000).replaceAll("\0", "") });
 }
 
 function fail(error) {
@@ -705,11 +758,16 @@ async function load() {
   if (name in exported && name !== "default") throw mistake(`the export '${name}' is no function`);
   const all = { ...(typeof exported.default === "object" ? exported.default : {}), ...exported };
   const functions = Object.keys(all).filter((key) => typeof all[key] === "function");
-  if (functions.length === 0 && name in exported) throw mistake("the default export is no function");
+  if (name in exported && name === "default") {
+    const hint = functions.length > 0 ? `; name one as in "${file}#${functions[0]}"` : "";
+    throw mistake(`the default export is no function${hint}`);
+  }
   throw missingExport(file, name, functions.filter((key) => key !== "module.exports"));
 }
 
 async function run() {
+  // No handler of `exit` runs if the process is replaced or ended from below.
+  report({ unfinished: mistake("the function has not returned").message });
   const context = makeContext(cancellation.signal);
   const handler = await load();
   const value = await handler(context);
@@ -725,6 +783,7 @@ async function run() {
     throw mistake(text.startsWith("the result") ? text : `the result is no JSON: ${text}`);
   }
   if (result !== undefined) write(3, result);
+  report({ unfinished: false });
   // Open connections and timers must not keep the attempt alive.
   end(0);
 }
@@ -766,20 +825,26 @@ from typing import Any, NoReturn
 
 from carillon_handler import Context, _encode, _report, _write
 
-# The module's folder is imported under this name. So relative imports work, and a handler in
-# `email.py` does not replace the library's module.
+# The module's folder is imported under this name, so that relative imports work.
 PACKAGE = "_carillon_module"
+ROOT_VARIABLE = "CARILLON_FUNCTION_ROOT"
 
 
 class SourceError(Exception):
     """A mistake in the handler's source. Its message has the file and the line."""
 
 
-def load(root: Path, file: str) -> ModuleType:
-    sys.path[:1] = dict.fromkeys([str((root / file).parent), str(root)])
+def add_package(root: str) -> None:
     spec = importlib.machinery.ModuleSpec(PACKAGE, None, is_package=True)
-    spec.submodule_search_locations = [str(root)]
+    spec.submodule_search_locations = [root]
     sys.modules[PACKAGE] = importlib.util.module_from_spec(spec)
+
+
+def load(root: Path, file: str) -> ModuleType:
+    own = sys.path.pop(0)
+    sys.path[:] = dict.fromkeys([str((root / file).parent), str(root), *sys.path, own])
+    os.environ[ROOT_VARIABLE] = str(root)
+    add_package(str(root))
     name = ".".join([PACKAGE, *(part.replace(".", "_") for part in Path(file[:-3]).parts)])
     found = importlib.util.spec_from_file_location(name, root / file)
     assert found and found.loader
@@ -831,8 +896,11 @@ def call(root: Path, file: str, name: str) -> None:
     os.register_at_fork(after_in_child=lambda: signal.signal(signal.SIGTERM, signal.SIG_DFL))
     os.set_inheritable(3, False)
     os.set_inheritable(4, False)
+    # Nothing here runs after `os._exit` or `os.exec`.
+    _report({"unfinished": f"{file}:1: its import has not ended"})
     function = find(load(root, file), file, name)
     place = place_of(function, file)
+    _report({"unfinished": f"{place}: the function has not returned"})
     try:
         inspect.signature(function).bind(context)
     except TypeError:
@@ -855,20 +923,22 @@ def call(root: Path, file: str, name: str) -> None:
     except (TypeError, ValueError, RecursionError) as error:
         raise SourceError(f"{place}: the result is no JSON: {error}") from None
     _write(3, result)
+    _report({"unfinished": False})
 
 
 def describe(error: BaseException, root: Path, file: str) -> str:
     """The exception's message; for a mistake in the source, after its file and line."""
     if isinstance(error, SyntaxError) and error.filename and error.lineno:
         return f"{os.path.relpath(error.filename, root)}:{error.lineno}: {error.msg}"
-    if isinstance(error, (ImportError, SystemExit)) and not isinstance(
-        getattr(error, "code", 0), str
-    ):
-        frames = traceback.extract_tb(error.__traceback__)
-        own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
-        place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
-        text = "it exited while it was imported" if isinstance(error, SystemExit) else error
-        return f"{place}: {text}".replace(f"{root}/", "")
+    frames = traceback.extract_tb(error.__traceback__)
+    own = [frame for frame in frames if frame.filename.startswith(f"{root}/")]
+    place = f"{os.path.relpath(own[-1].filename, root)}:{own[-1].lineno}" if own else file
+    if isinstance(error, ImportError):
+        return f"{place}: {error}".replace(f"{root}/", "")
+    if isinstance(error, SystemExit) and not isinstance(error.code, str):
+        return f"{place}: it exited while it was imported"
+    if type(error).__name__ == "CancelledError":
+        return f"{place}: it was cancelled while it waited here"
     # The message of a KeyError is only the key.
     if isinstance(error, KeyError) or not str(error):
         return "".join(traceback.format_exception_only(type(error), error)).strip()
@@ -904,6 +974,9 @@ def main() -> None:
 
 if __name__ == "__main__":
     main()
+elif __name__ == "__mp_main__":
+    # A process that `multiprocessing` has spawned looks its function up by the package's name.
+    add_package(os.environ[ROOT_VARIABLE])
 
 """###),
   ]

@@ -45,7 +45,14 @@ struct RequestBuilder {
       let text = try RequestTarget.decode(value, at: place)
       let holder = try draft.holder(of: variable, at: place)
       if !variable.parents.isEmpty, try setReference(text, in: holder, at: place) { continue }
-      try holder.set(variable.field, to: encoder.encode(text, as: variable, at: place), at: place)
+      let value = try encoder.encode(text, as: variable, at: place)
+      do throws(Failure) {
+        try holder.set(variable.field, to: value, at: place)
+      } catch {
+        var failure = error
+        if route.verb == .patch { failure.message += "; a name cannot be changed" }
+        throw failure
+      }
     }
   }
 

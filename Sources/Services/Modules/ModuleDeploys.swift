@@ -14,8 +14,7 @@ struct ModuleDeploys {
   func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
     let node = context.node
     guard let request = try? ApplyModuleRequest(decoding: command.body),
-      let hash = ContentHash(text: request.bundle),
-      command.header.idempotency.map(node.isAnswered) != true
+      let hash = ContentHash(text: request.bundle)
     else { return submit(command, warnings: [], call, completion) }
     inspector.inspect(hash, for: call) { result in
       do throws(Failure) {
@@ -26,7 +25,9 @@ struct ModuleDeploys {
         var request = request
         if node.machineVersion >= .functions {
           request.functions = contents.functions
-        } else if let first = handlers.declared.first(where: { contents.isFunction($0.handler) }) {
+        } else if command.header.idempotency.map(node.isAnswered) != true,
+          let first = handlers.declared.first(where: { contents.isFunction($0.handler) })
+        {
           throw ModuleDeploys.tooEarly(first.handler, node.machineVersion)
         }
         var seen: Set<String> = []

@@ -56,9 +56,18 @@ extension StateMachine {
         "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.",
         "labels.",
       ], path: request.name + (request.source.isEmpty ? "" : "\u{0}\(request.source)"))
-    let list = EventList(
+    var list = EventList(
       request: request, page: page, visibility, first: events.first, last: events.next - 1)
+    if !request.source.isEmpty {
+      list.sources = Set([request.source] + jobNames(ofModule: request.source))
+    }
     return list.step(from: page.after)
+  }
+
+  /// The source of a handler's events is its job.
+  private func jobNames(ofModule name: String) -> [String] {
+    guard let id = modules.place(ofName: name).map({ modules.modules[$0].id }) else { return [] }
+    return jobs.order.filter { jobs[job: $0].module == id }.map { jobs[job: $0].name }
   }
 }
 
@@ -69,6 +78,8 @@ private struct EventList: Sendable {
   var visibility: Visibility
   var first: UInt64
   var last: UInt64
+  /// Empty for any.
+  var sources: Set<String> = []
   private var found: [Event] = []
   private var scanned: UInt64 = 0
   private var rounds = 0
@@ -139,7 +150,7 @@ private struct EventList: Sendable {
 
   private mutating func isWanted(_ event: EventRecord) -> Bool {
     if !request.name.isEmpty && !EventPattern.matches(request.name, event.name) { return false }
-    if !request.source.isEmpty && request.source != event.source { return false }
+    if !sources.isEmpty && !sources.contains(event.source) { return false }
     return page.filter.matches(work: &work) { field in
       switch field {
       case "name": return .text(event.name)

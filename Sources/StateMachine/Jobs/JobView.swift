@@ -61,8 +61,24 @@ extension Rendering {
           + "it is enabled")
     } else if state.isDeleting {
       job.warnings.append("deleted; \(state.live) of its executions live")
+    } else if state.module == .none, !definition.module.isEmpty, machine.version >= .functions,
+      let warning = warning(ofUnattached: definition, machine)
+    {
+      job.warnings.append(warning)
     }
     return job
+  }
+
+  /// For a job of an earlier release that is out of step with its module.
+  private static func warning(ofUnattached job: JobDefinition, _ machine: StateMachine) -> String? {
+    guard let place = machine.modules.place(ofName: job.module) else {
+      return
+        "its module is deleted, and it runs the files that it had: move it to another, or delete it"
+    }
+    let module = machine.modules.modules[place]
+    guard module.bundle != job.bundle || !module.isEnabled else { return nil }
+    let what = module.isEnabled ? "old files of its module" : "although its module is disabled"
+    return "it runs \(what): it follows the module from the next apply, or from its own next update"
   }
 
   /// Counts by state: live executions first, then ended ones.

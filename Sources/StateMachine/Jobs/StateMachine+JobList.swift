@@ -11,6 +11,12 @@ extension StateMachine {
       ], path: request.module)
     let module =
       modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
+    // By a module's name: its id, if the filter has that.
+    var spellings: [String: String] = [:]
+    for term in page.filter.terms where term.field == "module" {
+      guard let place = modules.place(nameOrID: term.text) else { continue }
+      spellings[modules.modules[place].name] = term.text
+    }
     func isShown(_ slot: Int32) -> Bool {
       !jobs[job: slot].isHidden && visibility.shows(job: jobs[job: slot].id)
         && (module.isEmpty || jobs[version: jobs[job: slot].current].definition.module == module)
@@ -24,7 +30,9 @@ extension StateMachine {
         let current = self.jobs[job: slot].current
         switch field {
         case "name": return .text(self.jobs[job: slot].name)
-        case "module": return .text(self.jobs[version: current].definition.module)
+        case "module":
+          let name = self.jobs[version: current].definition.module
+          return .text(spellings[name] ?? name)
         case "queue": return .text(self.jobs[version: current].definition.queue)
         case "handler": return .text(self.jobs[version: current].definition.handler)
         case "enabled": return .flag(self.jobs[version: current].definition.isEnabled)

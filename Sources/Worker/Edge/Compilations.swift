@@ -79,7 +79,8 @@ final class Compilations {
   func stopWaiting(_ token: UInt64) {
     for number in running.keys {
       let completion = running[number]?.waiting.removeValue(forKey: token)
-      completion?(.failure(HandlerProgram.Refusal(description: "it was ended before its start")))
+      let text = "the handler never started: the attempt was ended while the worker compiled it"
+      completion?(.failure(HandlerProgram.Refusal(description: text)))
     }
   }
 

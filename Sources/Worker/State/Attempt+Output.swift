@@ -59,6 +59,8 @@ extension WorkerState.Attempt {
     func withProblem(_ error: String) -> String {
       handlerReport.problem.map { "\(error); \($0)" } ?? error
     }
+    // A function says where it was when its time ran out.
+    let place = handlerReport.unfinished.map { "; \(handlerReport.error ?? $0)" } ?? ""
     switch ended.reason {
     case .exited:
       failure.retryRequest = handlerReport.retryRequest
@@ -76,13 +78,16 @@ extension WorkerState.Attempt {
         return fail(
           .failed, withProblem(lastLine ?? "the handler exited with \(ended.exitCode)"), "")
       }
+      if let unfinished = handlerReport.unfinished {
+        return fail(.failed, withProblem(unfinished), "HANDLER_OUTPUT")
+      }
       guard let problem = handlerReport.problem else { return nil }
       return fail(
         .failed, problem, ended.droppedResult > 0 ? "RESULT_TOO_LARGE" : "HANDLER_OUTPUT")
-    case .timedOut: return fail(.timeout, "it ran longer than \(grant.timeout)", "")
+    case .timedOut: return fail(.timeout, "it ran longer than \(grant.timeout)\(place)", "")
     case .terminated:
       switch stop {
-      case .cancelled("timeout"): return fail(.timeout, "it ran longer than allowed", "")
+      case .cancelled("timeout"): return fail(.timeout, "it ran longer than allowed\(place)", "")
       case .cancelled(let reason): return fail(.cancelled, reason, "CANCELLED")
       case .noProgress:
         return fail(.timeout, "it showed no progress for \(grant.progressTimeout)", "NO_PROGRESS")

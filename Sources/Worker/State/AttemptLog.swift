@@ -171,9 +171,10 @@ struct AttemptLog: Hashable, Sendable {
   }
 
   private mutating func noteError(_ line: String) {
-    // Node ends the report of an uncaught exception with its own version.
-    if line.hasPrefix("Node.js v"), !lastException.isEmpty {
-      lastError = lastException
+    // Node ends the report of an uncaught exception with a hint and its own version.
+    if line.hasPrefix("(Use `node ") { return }
+    if line.hasPrefix("Node.js v"), !lastError.isEmpty {
+      if !lastException.isEmpty { lastError = lastException }
       return
     }
     lastError = line

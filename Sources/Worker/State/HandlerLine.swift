@@ -9,6 +9,8 @@ enum HandlerLine: Hashable, Sendable {
   case retryRequest(RetryRequest?)
   /// The attempt's error, if it fails.
   case error(String)
+  /// The attempt's error even after exit code 0, until a line without a text withdraws it.
+  case unfinished(String?)
 
   /// What is wrong with a line, in one sentence.
   struct Problem: Error, Hashable, CustomStringConvertible {
@@ -20,7 +22,7 @@ enum HandlerLine: Hashable, Sendable {
   /// The member that identifies the kind of a line, and the members that may accompany it.
   private static let kinds: [(String, [String])] = [
     ("name", ["key", "payload"]), ("progress", ["message"]), ("retry_after", []), ("final", []),
-    ("snooze", []), ("error", []), ("hold", []),
+    ("snooze", []), ("error", []), ("unfinished", []), ("hold", []),
   ]
 
   /// - Parameter number: number of the line, to name it if the cluster refuses what it says.
@@ -48,8 +50,9 @@ enum HandlerLine: Hashable, Sendable {
     case "snooze":
       self = .retryRequest(
         .snooze(max(ReportRules.shortestSnooze, try HandlerLine.readSpan(value, kind))))
-    case "error":
-      self = .error(try HandlerLine.readText(value, kind, most: .max).prefix(bytes: 4_000))
+    case "error": self = .error(try HandlerLine.readError(value, kind))
+    case "unfinished":
+      self = .unfinished(value == .bool(false) ? nil : try HandlerLine.readError(value, kind))
     case "final":
       guard case .bool(let isFinal) = value else { throw Problem("final is true or false") }
       self = .retryRequest(isFinal ? .final : nil)
@@ -78,6 +81,10 @@ enum HandlerLine: Hashable, Sendable {
       throw Problem("\(name) has \(text.utf8.count) bytes, at most \(most) are allowed")
     }
     return text
+  }
+
+  private static func readError(_ value: JSON, _ name: String) throws(Problem) -> String {
+    try readText(value, name, most: .max).prefix(bytes: 4_000)
   }
 
   private static func readEvent(

@@ -9,6 +9,8 @@ struct HandlerReport: Hashable, Sendable {
   private(set) var retryRequest: RetryRequest?
   /// The error that the handler has named itself.
   private(set) var error: String?
+  /// Set while the handler says that its work is not done.
+  private(set) var unfinished: String?
   /// The newest progress that is not sent yet.
   var progress: Progress?
   /// The first error in the handler's output.
@@ -74,6 +76,7 @@ struct HandlerReport: Hashable, Sendable {
         }
         events.append(event)
       case .error(let text): self.error = text
+      case .unfinished(let text): unfinished = text
       case .progress(let progress): self.progress = progress
       case .retryRequest(let retryRequest): self.retryRequest = retryRequest
       }

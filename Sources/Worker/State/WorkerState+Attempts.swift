@@ -98,8 +98,12 @@ extension WorkerState {
     switch attempt.phase {
     case .closing, .ended: break
     case .fetching:
+      let error =
+        reason == "timeout"
+        ? "the handler never started: the timeout passed while the worker fetched and unpacked its module"
+        : reason
       conclude(
-        place, EndReport.Failure(outcome: .cancelled, error: reason, reason: "CANCELLED"), now,
+        place, EndReport.Failure(outcome: .cancelled, error: error, reason: "CANCELLED"), now,
         &actions)
     case .running: end(place, .cancelled(reason), grace ?? attempt.grant.killGrace, &actions)
     }

@@ -35,6 +35,7 @@ class WorkerTests(NodeCase):
         self.assertEqual(
             [self.ended(one)["result"]["registered"] for one in answers], ["db-1", "web-2"]
         )
+        self.assertEqual(len(self.api.ok("GET", "/events?source=vmware")["events"]), 3)
         again = self.api.ok("POST", "/executions:requeue", {"selection": {"ids": answers[:1]}})
         self.assertEqual(
             self.ended(again["items"][0]["requeuedAs"])["result"], {"registered": "db-1"}

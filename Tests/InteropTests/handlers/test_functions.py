@@ -78,6 +78,8 @@ class ContextTests(Case):
                 end = self.attempt(handler, {handler.split("#")[0]: source}, timeout="3s")
                 self.assertEqual((end["state"], end["exitCode"]), ("TIMEOUT", 1), end)
                 self.assertIn("told", end["log"])
+                if handler.startswith("b"):
+                    self.assertIn("; b.py:3: it was cancelled", end["error"])
 
     def test_open_timers_do_not_delay_the_end_and_no_output_is_lost(self):
         source = """export default () => {
@@ -134,6 +136,29 @@ class ImportTests(Case):
             self.result("jobs/a.ts", files), ["hey!", "modern/main.js", 1, "beside", 2, "own"]
         )
 
+    def test_typescript_has_what_node_gives_a_module(self):
+        source = """
+            import { createRequire } from "node:module";
+            if (require.main === module) throw Error("it is no script");
+            const tail = (name: string) => import.meta.resolve(name).split("/").slice(-2).join("/");
+            const sloppy = createRequire(import.meta.url)("sloppy");
+            export default () => [tail("sloppy"), tail("fs"), tail("./x/y"), sloppy, "😀".slice(0, 1)];
+            """
+        files = {"a.ts": source, "node_modules/sloppy/index.js": "leak = 1; module.exports = leak"}
+        self.assertEqual(
+            self.result("a.ts", files), ["sloppy/index.js", "node:fs", "x/y", 1, "\ufffd"]
+        )
+
+    def test_python_can_spawn_a_pool(self):
+        source = """
+            import multiprocessing
+            def double(n): return 2 * n
+            def run(context):
+                with multiprocessing.get_context("spawn").Pool(1) as pool:
+                    return pool.map(double, [1, 2])
+            """
+        self.assertEqual(self.result("jobs/my-job.py#run", {"jobs/my-job.py": source}), [2, 4])
+
     def test_a_package_above_the_module_does_not_count(self):
         files = {
             "a.ts": '1;\nimport x from "up";\nexport default () => x',
@@ -188,3 +213,4 @@ class ScriptTests(Case):
     def test_the_error_of_a_node_script_is_its_exception(self):
         end = self.attempt("a.js", {"a.js": 'throw new TypeError("no way")'})
         self.assertEqual(end["error"], "TypeError: no way")
+        self.assertEqual(self.attempt("a.js", {"a.js": 'throw "boom"'})["error"], "boom")

@@ -1,6 +1,6 @@
 """A function with a mistake never completes, and its error has the file and the line."""
 
-from modules import NodeCase
+from modules import NodeCase, manifest, write
 
 # handler, its source, other files, the start of the error, a part of it, what an apply does
 MISTAKES = [
@@ -27,6 +27,14 @@ MISTAKES = [
     ("a.mjs", "await new Promise(() => {});\nexport default () => 1", {}, "a.mjs:2", "never settles", None),
     ("a.mjs", "1;\nexport default () => process.exit(0)", {}, "a.mjs:2", "exited with 0", None),
     ("a.py#f", "import sys\ndef f(c): sys.exit(0)", {}, "a.py:2", "exited with 0", None),
+    ("a.py#f", "import os\ndef f(c): os._exit(0)", {}, "a.py:2", "has not returned", None),
+    ("a.py#f", "import os\nos.execv('/bin/true', ['true'])", {}, "a.py:1", "import has not ended", None),
+    ("a.mjs", "1;\nexport default () => process.reallyExit(0)", {}, "a.mjs:2", "has not returned", None),
+    ("a.mjs", '1;\nimport x from "./b";\nexport default () => x', {"b.js": ""}, "a.mjs:2", "b", "refuses"),
+    ("a.mjs", "export default { run() {} }", {}, "a.mjs:1", '"a.mjs#run"', "accepts"),
+    ("a.py#f", "class A:\n  def f(c): pass", {}, "a.py:1", "no function 'f'", "refuses"),
+    ("a.py#f", "import os\nfrom b import x\ndef f(c): pass", {"b.py": "y = 1"}, "a.py:2", "'x'", "warns"),
+    ("a.mjs", 'export default () => [new Date("x")]', {}, "a.mjs:1", "/0 is an invalid date", None),
     ("a.mjs", "1;\nexport default () => ({ a: [1n] })", {}, "a.mjs:2", "/a/0 is a bigint", None),
     ("a.mjs", "export default () => ({ a: 0 / 0 })", {}, "a.mjs:1", "/a is NaN", None),
     ("a.mjs", "export default () => new Map([[1, 2]])", {}, "a.mjs:1", "Map", None),
@@ -59,3 +67,17 @@ class MistakeTests(NodeCase):
                         "accepts": "^$",
                     }
                     self.assertRegex(said, kind[apply])
+
+    def test_javascript_that_only_node_reads_is_applied(self):
+        files = {
+            "a.js": "var package = 1;\nexports.f = () => package",
+            "module.json": manifest({"a": "a.js#f"}),
+        }
+        self.assertEqual(self.ctl("module", "apply", write(self.folder / "m", files)).stderr, "")
+
+    def test_a_dry_run_warns_of_an_attached_job_that_loses_its_file(self):
+        folder = write(self.folder / "m", {"a.sh": "true", "module.json": manifest({})})
+        self.ctl("module", "apply", folder)
+        self.api.ok("POST", "/jobs", {"name": "j", "moduleId": "m", "handler": "a.sh"})
+        (folder / "a.sh").unlink()
+        self.assertIn("'j' runs a.sh", self.ctl("module", "apply", folder, "--dry-run").stdout)

@@ -91,7 +91,12 @@ class JobTests(NodeCase):
         self.api.ok(
             "POST", "/jobs", {"name": "k", "moduleId": "other", "handler": "a.sh", "retries": 0}
         )
-        for query in ("moduleId=m", f"moduleId={self.module['id']}", "filter=moduleId%3Dm"):
+        for query in (
+            "moduleId=m",
+            f"moduleId={self.module['id']}",
+            "filter=moduleId%3Dm",
+            f"filter=module%3D{self.module['id']}",
+        ):
             self.assertEqual(self.names(f"/jobs?{query}"), ["j"])
         done, _ = self.ended(self.execute("j")), self.ended(self.execute("k"))
         page = self.api.ok("GET", "/jobs/j/executions?filter=status%3DCOMPLETED&orderBy=startedAt")

@@ -136,7 +136,7 @@ class Endpoints(unittest.TestCase):
             ("GET", "/jobs/none", None, {}, 404, "none"),
             ("GET", "/nothing", None, {}, 404, "openapi.json"),
             ("POST", "/jobs/there:burn", None, {}, 404, ":burn"),
-            ("PATCH", "/jobs/there", None, {}, 405, "GET, HEAD, PUT, DELETE"),
+            ("POST", "/jobs/there", None, {}, 405, "GET, HEAD, PUT, PATCH, DELETE"),
             ("GET", "/jobs?colour=red", None, {}, 400, "colour:"),
             ("GET", "/jobs", b"{}", {}, 400, "body:"),
             ("GET", "/executions?filter=state%3D%3D", None, {}, 400, "filter"),

@@ -1,6 +1,7 @@
 internal import ArgumentParser
 internal import Client
 internal import Messages
+internal import Sandbox
 internal import Units
 
 struct ModuleApply: ClusterCommand {
@@ -46,7 +47,10 @@ struct ModuleApply: ClusterCommand {
     request.enable = enable ?? (known == nil)
     request.functions = folder.functions
     if dryRun {
-      let plan = try await plan(request, on: cluster)
+      var plan = try await plan(request, on: cluster)
+      if let known, plan.warnings.isEmpty {
+        plan.warnings = try await lostHandlers(of: known, on: cluster)
+      }
       let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
       return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
         schedules + lines(of: plan, .would, known, folder)
@@ -64,6 +68,16 @@ struct ModuleApply: ClusterCommand {
     Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
       schedules + lines(of: answer, .done, known, folder)
     }
+  }
+
+  /// Warns of attached jobs whose files the folder lacks. Before an upload the cluster cannot.
+  private func lostHandlers(of module: Module, on cluster: Cluster) async throws -> [String] {
+    let lost = try await ModuleJobs(of: module, on: cluster).attached.compactMap { job -> String? in
+      let file = HandlerFunction(named: job.handler)?.file ?? job.handler
+      let isThere = [file, job.handler].contains { HostFiles.isFile("\(directory)/\($0)") }
+      return isThere ? nil : "the job '\(job.name)' runs \(file), which is not in the bundle"
+    }
+    return lost.prefix(100) + (lost.count > 100 ? ["and \(lost.count - 100) more"] : [])
   }
 
   /// The module as the cluster has it; nil where it is new.

@@ -40,7 +40,7 @@ enum ModuleText {
       "\(number) \(noun)\(number == 1 ? "" : "s")"
     }
     let schedules = module.handlers.filter { !$0.schedule.isEmpty }.count
-    return "\(module.name) \(module.moduleVersion): "
+    return "\(module.name)\(module.moduleVersion.isEmpty ? "" : " ")\(module.moduleVersion): "
       + [
         count(handlerCount(module), "handler"), count(schedules, "schedule"),
         count(module.listeners.count, "listener"),
@@ -208,7 +208,8 @@ struct ModuleValidate: ClusterCommand {
     commandName: "validate",
     abstract: "Check a folder's module.json and its functions for mistakes.",
     discussion: """
-      Uploads nothing. 'module apply --dry-run' also checks whether its names are taken.
+      Functions are checked here, the manifest by a node. Uploads nothing.
+      'module apply --dry-run' also checks whether its names are taken.
       Examples:
         clusterctl module validate ./billing
         clusterctl module validate ./billing -o json
@@ -222,8 +223,15 @@ struct ModuleValidate: ClusterCommand {
     var manifest = try ModuleManifest(in: directory)
     manifest.checkFunctions()
     for warning in manifest.warnings { Terminal.printError("warning: \(warning)") }
-    var answer: ValidateManifestResponse = try await cluster.read(
-      Methods.ModuleService.validateManifest, ValidateManifestRequest(manifest: manifest.text))
+    let path = "\(directory)/\(ModuleManifest.fileName)"
+    var answer: ValidateManifestResponse
+    do {
+      answer = try await cluster.read(
+        Methods.ModuleService.validateManifest, ValidateManifestRequest(manifest: manifest.text))
+    } catch {
+      for report in manifest.reports { Terminal.printError(ModuleText.line(report, in: path)) }
+      throw error
+    }
     answer.problems += manifest.reports
     let mistakes = answer.problems.filter { !$0.warning }.count
     if mistakes > 0 {
@@ -232,7 +240,6 @@ struct ModuleValidate: ClusterCommand {
       // The files are not uploaded, but it must be possible to pack them.
       _ = try ModuleFolder.read(directory)
     }
-    let path = "\(directory)/\(ModuleManifest.fileName)"
     Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
       answer.problems.map { ModuleText.line($0, in: path) }
         + (answer.module.map { ["\(path) is right", ModuleText.contents($0)] } ?? [])
@@ -246,7 +253,7 @@ struct ModuleValidate: ClusterCommand {
 
 struct ModuleDelete: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "delete", abstract: "Delete a module with all its jobs.",
+    commandName: "delete", abstract: "Delete a disabled module with all its jobs.",
     discussion: """
       Examples:
         clusterctl module delete datacenter --yes
@@ -270,16 +277,10 @@ struct ModuleDelete: ClusterCommand {
   private func losses(on cluster: Cluster) async throws -> (others: String, waiting: String) {
     let found: Module = try await cluster.read(
       Methods.ModuleService.getModule, GetModuleRequest(module: module))
-    let jobs = try await Listing<Job> { size, token in
-      let page: ListJobsResponse = try await cluster.read(
-        Methods.JobService.listJobs,
-        ListJobsRequest(pageSize: size, pageToken: token, filter: "module = \"\(found.name)\""))
-      return (page.jobs, page.nextPageToken)
-    }
-    let count = jobs.items.flatMap(\.counts).filter { $0.name == "WAITING" }
+    let jobs = try await ModuleJobs(of: found, on: cluster)
+    let count = jobs.all.flatMap(\.counts).filter { $0.name == "WAITING" }
       .reduce(0) { $0 + $1.count }
-    let declared = Set(found.handlers.map(\.job) + found.listeners.map(\.job))
-    let names = jobs.items.map(\.name).filter { !declared.contains($0) }
+    let names = jobs.attached.map(\.name)
     let more = names.count > 5 ? " and \(names.count - 5) more" : ""
     let others =
       ", with the \(names.count == 1 ? "job" : "jobs") \(names.prefix(5).joined(separator: ", "))\(more)"
