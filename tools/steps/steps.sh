@@ -77,12 +77,23 @@ loaded_suites='^ProcessTests\..*\b(Leader|Member|FullDisk|WrongReport)Tests/'
 light_suites='^ProcessTests\..*\b(Start|Check|Service|ServedMethods|Doctor|Operator|Operations|OtherUser'
 light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|MembershipPage)Tests/'
 
-describe load "real nodes under steady load: kill -9, SIGTERM, changes of members, full disks"
-step_load() { timed --filter "$loaded_suites"; }
+# skip_unless_full SUITES: the flags that leave these out of a short run.
+skip_unless_full() { [ "$full" = yes ] || printf '%s\n' --skip "\\b($1)Tests/"; }
 
-describe processes "real nodes with damaged bytes, renewed certificates, workers and operations"
+describe load "real nodes under steady load: kill -9, SIGTERM" "changes of members, full disks"
+step_load() {
+  local skipped
+  mapfile -t skipped < <(skip_unless_full 'Member|FullDisk')
+  timed --filter "$loaded_suites" "${skipped[@]}"
+}
+
+describe processes "real nodes with damaged bytes, renewed certificates, workers and operations" \
+  "a flipped byte in every class of file"
 step_processes() {
-  timed --filter '^ProcessTests\.' --skip "$loaded_suites|$light_suites" --skip '\b(Failpoint|PowerCut)Tests/'
+  local skipped
+  mapfile -t skipped < <(skip_unless_full Flip)
+  timed --filter '^ProcessTests\.' --skip "$loaded_suites|$light_suites" --skip '\b(Failpoint|PowerCut)Tests/' \
+    "${skipped[@]}"
 }
 
 describe commands "real nodes without load: starts, refusals, and the commands of the manual"
@@ -115,11 +126,20 @@ step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
 describe handlers "handlers in TypeScript, JavaScript and Python on real nodes"
 step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
 
-describe console "each page and action in Chromium, with screenshots in .build/screenshots"
-step_console() { tests Tests/InteropTests/console/run --bin $bin; }
+describe console "each page in Chromium, and the actions on jobs, modules, members and access" \
+  "schedules, logs, bad input, axe, and screenshots in .build/screenshots"
+step_console() {
+  local cases=(test_access test_cluster test_jobs test_pages.Routes test_pages.Pages.test_without_scripts)
+  [ "$full" = no ] || cases=()
+  tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
+}
 
-describe alarms "a real Prometheus, and a real fault for each rule"
-step_alarms() { tests Tests/InteropTests/monitoring/run --bin $bin; }
+describe alarms "the rules and the dashboard, with promtool" "a real Prometheus, and a real fault for each rule"
+step_alarms() {
+  local cases=(test_files)
+  [ "$full" = no ] || cases=()
+  tests Tests/InteropTests/monitoring/run --bin $bin "${cases[@]}"
+}
 
 describe package "as root: the package's contents, and one machine under systemd" \
   "upgrades, three machines, the container, tools/build"
