@@ -116,7 +116,7 @@ extension ProcessTests {
       }
       cluster.kill(leader)
       try await cluster.waitForExit(of: leader)
-      let killed = now()
+      let killed = Instant.wallClock
       var ended: Instant?
       try await eventually("the operation's end", within: .seconds(30)) {
         let operation: Operation? = try? await cluster.read(
@@ -127,12 +127,6 @@ extension ProcessTests {
       try cluster.start(leader)
       try await cluster.waitForAllVoters()
       return try #require(ended) > killed
-    }
-
-    private func now() -> Instant {
-      var time = timespec()
-      _ = unsafe clock_gettime(CLOCK_REALTIME, &time)
-      return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
     }
 
     private func list(_ job: String, _ cluster: LiveCluster) async throws -> [Execution] {
