@@ -208,8 +208,10 @@ import Units
       try await stream.send(WorkRequest(sequence: 7, message: message))
     }
     _ = try await stream.next("a refusal") { $0.firstRange(of: "RATE_LIMITED".utf8) }
-    let confirmed = WorkResponse(message: .beat(.init(confirmedSequence: 7))).encoded()
-    _ = try await stream.next("a renewal") { $0 == confirmed ? true : nil }
+    _ = try await stream.next("a renewal") { bytes -> Bool? in
+      guard case .beat(let beat)? = try? WorkResponse(decoding: bytes).message else { return nil }
+      return beat.confirmedSequence == 7 ? true : nil
+    }
     try await stream.cancel()
     try await cluster.eventually("the place is free") {
       (try? await WorkStreamTests.open(cluster, 0, by: "ci")) != nil
