@@ -147,7 +147,7 @@ final class WorkStream {
     return Capabilities(runtimes: node.readMachine { $0.session(session)?.runtimes } ?? [])
   }
 
-  /// One at a time. The answer to the next beat shows the worker what was dropped or refused for now.
+  /// Ignores a change while another is in flight. The next beat shows that, and the worker repeats it.
   private func set(_ capabilities: Capabilities, of session: RecordID) {
     guard !isSettingCapabilities, capabilities != self.capabilities(of: session) else { return }
     isSettingCapabilities = true
