@@ -221,6 +221,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_freezes_request(void) { return &carillon__v1__list_freezes_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_freezes_response(void) { return &carillon__v1__list_freezes_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cluster_member(void) { return &carillon__v1__cluster_member__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__certificate_term(void) { return &carillon__v1__certificate_term__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_status_request(void) { return &carillon__v1__get_status_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cluster_status(void) { return &carillon__v1__cluster_status__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_members_request(void) { return &carillon__v1__list_members_request__descriptor; }

@@ -17,12 +17,14 @@ enum Comments {
     carillon.v1.RetryPolicy.multiplier_permille Thousandths by which an exponential delay grows; 0 is 2,000.
     carillon.v1.RetryPolicy.lost_limit LOST and MEMORY in a row before the execution is POISONED; 0 is 3.
     carillon.v1.RetryPolicy.final_exit_codes Exit codes that end the execution at once.
+    carillon.v1.RetryPolicy.on_lost For attempts that end LOST, INTERRUPTED or MEMORY.
     carillon.v1.Timeouts.attempt Of each attempt; 300 s where it is absent.
     carillon.v1.Timeouts.total From first due time to the end, waits and retries included.
     carillon.v1.Timeouts.progress Without progress message, log byte or beat.
     carillon.v1.Timeouts.start_within Not started this long after it was due: EXPIRED.
     carillon.v1.Timeouts.finish_within Only a notice.
     carillon.v1.Timeouts.kill_grace Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
+    carillon.v1.Timeouts.without_contact How long an attempt goes on while its worker has no contact with the cluster. The execution is not granted again meanwhile. If it is absent or shorter, the cluster's setting `session_ttl` applies.
     carillon.v1.Concurrency How many may run at once.
     carillon.v1.Concurrency.limit Of the job; 0 is without limit.
     carillon.v1.Concurrency.limit_per_key Per key; 0 is without limit.
@@ -37,7 +39,9 @@ enum Comments {
     carillon.v1.PoolClaim Units of a pool that one execution takes.
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
     carillon.v1.ResourceLimits.strict What a module demands: refuse to run where the host cannot enforce all of it.
-    carillon.v1.Retention How long finished executions are kept; the stricter of age and count.
+    carillon.v1.Retention How long finished executions are kept.
+    carillon.v1.Retention.keep_last So many of a job's newest executions stay whatever the rules say. Unless it is 0, so do the job's last success and last failure.
+    carillon.v1.Retention.Rule The strictest of the three bounds applies.
     carillon.v1.SecretReference A secret by name and where the handler finds it.
     carillon.v1.SecretReference.environment The name of an environment variable.
     carillon.v1.SecretReference.descriptor The number of a file descriptor, from 5.
@@ -107,6 +111,7 @@ enum Comments {
     carillon.v1.Operation.cancelled_by Who stopped it.
     carillon.v1.Operation.range Of a backfill.
     carillon.v1.Operation.priority Of REPRIORITIZE.
+    carillon.v1.Operation.warnings About the request that started it.
     carillon.v1.ExecutionService.EnqueueBatch All or nothing, up to 10,000.
     carillon.v1.ExecutionService.AwaitExecution Answers when it is terminal, or at the deadline with what it is then.
     carillon.v1.ExecutionService.DiscardExecutions Takes executions off the list of dead letters.
@@ -118,12 +123,17 @@ enum Comments {
     carillon.v1.Execution.causation The event that a listener answered, or that caused it.
     carillon.v1.Execution.redacted Fields masked by redaction rules.
     carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
+    carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
     carillon.v1.Waiting.behind How many are before it.
     carillon.v1.Attempt.token The fencing token of its lease.
+    carillon.v1.Attempt.handler_version As its worker named it in `Hello`.
     carillon.v1.Attempt.unenforced What the host could not enforce.
+    carillon.v1.Attempt.reason Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
+    carillon.v1.Attempt.handler_duration How long the handler ran by its worker's clock, without the ways to and from the cluster.
+    carillon.v1.Attempt.log_bytes The log's size and what it lacks, as the worker counted them.
     carillon.v1.DueTime The due time of a schedule that an execution stands for.
     carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
     carillon.v1.ExecutionProgress.percent 0 to 100.
@@ -152,6 +162,7 @@ enum Comments {
     carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
     carillon.v1.FollowExecutionRequest.children Follows an execution's children too.
     carillon.v1.FollowExecutionResponse.position Give it back as `position` to go on right after this one.
+    carillon.v1.FollowExecutionResponse.warnings About the request; only in the first message.
     carillon.v1.ListOutcomesRequest.job Name or id; empty is the whole cluster.
     carillon.v1.ListOutcomesRequest.start_time Minutes before this one are left out. They are kept for 24 hours.
     carillon.v1.ListOutcomesResponse.minutes Oldest first, without those in which nothing ended.
@@ -172,6 +183,7 @@ enum Comments {
     carillon.v1.Schedule.skipped_times Due times that will be left out.
     carillon.v1.Schedule.words The expression in plain words.
     carillon.v1.Schedule.to_be_computed Without a next due time until the leader has computed it.
+    carillon.v1.Schedule.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
     carillon.v1.Pause Why something stands still, who said so and until when.
     carillon.v1.Pause.until_time Only a freeze has an end.
@@ -235,12 +247,15 @@ enum Comments {
     carillon.v1.ClusterMember.slow_turns Turns of its event loop that took over 10 ms, since its start, by the method or command that took most of each.
     carillon.v1.ClusterMember.certificate_end_time When the node's certificate ends.
     carillon.v1.ClusterMember.console_url Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
+    carillon.v1.ClusterMember.certificates The certificates that it serves or trusts, the one that ends first at the front.
+    carillon.v1.CertificateTerm When a certificate is valid.
     carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
     carillon.v1.ClusterStatus.leader Empty where none is known.
     carillon.v1.ClusterStatus.tolerates Voters that may still be lost.
     carillon.v1.ClusterStatus.late_p99 Due to granted.
     carillon.v1.ClusterStatus.held After a restore, until released.
     carillon.v1.ClusterStatus.node The node that answered.
+    carillon.v1.ClusterStatus.idempotency_keys How many idempotency keys are remembered, and how many may be.
     carillon.v1.AddMemberRequest.learner It stays without a vote until it is promoted by hand.
     carillon.v1.AddMemberRequest.expected_configuration_index Refused where another configuration is in force; zero asks for none.
     carillon.v1.PromoteMemberRequest.member By name, or `#4`.
@@ -313,6 +328,7 @@ enum Comments {
     carillon.v1.Job.config JSON, handed to every execution.
     carillon.v1.Job.schedule The schedule named `default`: a cron expression; clearing it deletes that schedule.
     carillon.v1.Job.payload_schema JSON Schema (2020-12) that each payload has to satisfy.
+    carillon.v1.Job.retention What it leaves out comes from the cluster's settings.
     carillon.v1.Job.child_policy What a flow's parent does when a child does not complete.
     carillon.v1.Job.indexed_labels At most four labels by which lists find its executions through an index.
     carillon.v1.Job.next_run_time Output only.
@@ -322,6 +338,7 @@ enum Comments {
     carillon.v1.Job.disabled Who disabled it, and why: absent where its definition says so.
     carillon.v1.Job.last_success The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
     carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
+    carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
     carillon.v1.GetJobRequest.job Name or id.
     carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.
@@ -377,6 +394,7 @@ enum Comments {
     carillon.v1.Secret.value Input only.
     carillon.v1.Secret.modules Modules that may use it; empty is all.
     carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
+    carillon.v1.Settings.warnings About the request that this answers.
     carillon.v1.ListSettingsHistoryResponse.settings Newest first.
     carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
     carillon.v1.HeldLease A lease by its execution and fencing token.
@@ -394,10 +412,12 @@ enum Comments {
     carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
     carillon.v1.Welcome.last_answered The last sequence number that was answered.
     carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
+    carillon.v1.Welcome.warnings About the `Hello`.
     carillon.v1.Lease One grant.
     carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
     carillon.v1.Lease.last_outcome Of the last attempt.
     carillon.v1.Lease.event The event that a listener answers.
+    carillon.v1.Lease.without_contact How long the attempt may go on after the last confirmed renewal, if that is longer than the session's `ttl`. The cluster keeps the session and this lease for as long.
     carillon.v1.ChildResult What a parent is told of a child; bodies by page.
     carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
     carillon.v1.Fail An attempt that did not.

@@ -205,8 +205,10 @@ public struct ClusterMember: WireMessage {
   public var transport: ClusterMember.Transport = .unspecified
   /// Where a browser finds its console, as `https://HOST:PORT`; empty if it serves none, or does not answer.
   public var consoleUrl: String = ""
+  /// The certificates that it serves or trusts, the one that ends first at the front.
+  public var certificates: [CertificateTerm] = []
 
-  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: Timeout? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: Timeout? = nil, roundTrip: Timeout? = nil, syncP99: Timeout? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "") {
+  public init(name: String = "", id: UInt64 = 0, role: ClusterMember.Role = .unspecified, voter: Bool = false, address: String = "", clientAddress: String = "", up: Bool = false, seenTime: Instant? = nil, applied: UInt64 = 0, committed: UInt64 = 0, persisted: UInt64 = 0, lag: UInt64 = 0, logBytes: UInt64 = 0, stateBytes: UInt64 = 0, version: String = "", workers: UInt32 = 0, workersBusy: UInt32 = 0, uptime: Timeout? = nil, incarnation: UInt64 = 0, snapshotPercent: UInt32 = 0, promotes: Bool = false, replaces: UInt64 = 0, snapshotIndex: UInt64 = 0, clockOffset: Timeout? = nil, roundTrip: Timeout? = nil, syncP99: Timeout? = nil, memoryBytes: UInt64 = 0, connections: UInt32 = 0, firstIndex: UInt64 = 0, term: UInt64 = 0, draining: Bool = false, match: UInt64 = 0, agreedIndex: UInt64 = 0, sinceTime: Instant? = nil, freeBytes: UInt64 = 0, disk: ClusterMember.DiskLevel = .unspecified, slowTurns: [Count] = [], certificateEndTime: Instant? = nil, transport: ClusterMember.Transport = .unspecified, consoleUrl: String = "", certificates: [CertificateTerm] = []) {
     self.name = name
     self.id = id
     self.role = role
@@ -247,6 +249,74 @@ public struct ClusterMember: WireMessage {
     self.certificateEndTime = certificateEndTime
     self.transport = transport
     self.consoleUrl = consoleUrl
+    self.certificates = certificates
+  }
+
+  public init() {}
+}
+
+/// When a certificate is valid.
+public struct CertificateTerm: WireMessage {
+  public enum Use: WireEnum {
+    case unspecified
+    case node
+    /// Between the node's certificate and the authority.
+    case intermediate
+    case authority
+    case console
+    case consoleIntermediate
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .node
+      case 2: self = .intermediate
+      case 3: self = .authority
+      case 4: self = .console
+      case 5: self = .consoleIntermediate
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .node: 1
+      case .intermediate: 2
+      case .authority: 3
+      case .console: 4
+      case .consoleIntermediate: 5
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "USE_UNSPECIFIED"
+      case .node: "NODE"
+      case .intermediate: "INTERMEDIATE"
+      case .authority: "AUTHORITY"
+      case .console: "CONSOLE"
+      case .consoleIntermediate: "CONSOLE_INTERMEDIATE"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .node, .intermediate, .authority, .console, .consoleIntermediate]
+  }
+
+  public var use: CertificateTerm.Use = .unspecified
+  public var subject: String = ""
+  public var startTime: Instant?
+  public var endTime: Instant?
+
+  public init(use: CertificateTerm.Use = .unspecified, subject: String = "", startTime: Instant? = nil, endTime: Instant? = nil) {
+    self.use = use
+    self.subject = subject
+    self.startTime = startTime
+    self.endTime = endTime
   }
 
   public init() {}
@@ -295,8 +365,11 @@ public struct ClusterStatus: WireMessage {
   public var jobs: UInt32 = 0
   public var workers: UInt32 = 0
   public var events: UInt64 = 0
+  /// How many idempotency keys are remembered, and how many may be.
+  public var idempotencyKeys: UInt64 = 0
+  public var maxIdempotencyKeys: UInt64 = 0
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: Timeout? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: Timeout? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -323,6 +396,8 @@ public struct ClusterStatus: WireMessage {
     self.jobs = jobs
     self.workers = workers
     self.events = events
+    self.idempotencyKeys = idempotencyKeys
+    self.maxIdempotencyKeys = maxIdempotencyKeys
   }
 
   public init() {}
@@ -752,6 +827,9 @@ extension ClusterMember: @unsafe Carried {
     if unsafe c.pointee.certificate_end_time != nil { self.certificateEndTime = try unsafe Reading.instant(c.pointee.certificate_end_time, "certificate_end_time") }
     self.transport = ClusterMember.Transport(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.transport.rawValue))
     if unsafe c.pointee.console_url.len > 0 { self.consoleUrl = try unsafe Reading.text(c.pointee.console_url, "console_url") }
+    if unsafe c.pointee.n_certificates > 0 {
+      self.certificates = try unsafe Reading.messages(c.pointee.n_certificates, c.pointee.certificates, "certificates")
+    }
   }
 
   @inline(never)
@@ -824,6 +902,10 @@ extension ClusterMember: @unsafe Carried {
     if !consoleUrl.isEmpty {
       unsafe c.pointee.console_url = Writing.bytes(consoleUrl)
     }
+    if !certificates.isEmpty {
+      unsafe c.pointee.n_certificates = certificates.count
+      unsafe c.pointee.certificates = Writing.messages(certificates)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -868,6 +950,59 @@ extension ClusterMember: @unsafe Carried {
     writer.field("certificateEndTime", certificateEndTime)
     writer.field("transport", transport)
     writer.field("consoleUrl", consoleUrl)
+    writer.field("certificates", certificates)
+    writer.endObject()
+  }
+}
+
+extension CertificateTerm: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CertificateTerm
+  public static var typeName: String { "carillon.v1.CertificateTerm" }
+  public static var rules: MessageRules { MessageRules(148) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__certificate_term()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.use = CertificateTerm.Use(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.use.rawValue))
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__certificate_term__init(c)
+    unsafe c.pointee.use = .init(rawValue: .init(truncatingIfNeeded: use.rawValue))
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    if let endTime {
+      unsafe c.pointee.end_time = Writing.instant(endTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("use", use)
+    writer.field("subject", subject)
+    writer.field("startTime", startTime)
+    writer.field("endTime", endTime)
     writer.endObject()
   }
 }
@@ -875,7 +1010,7 @@ extension ClusterMember: @unsafe Carried {
 extension GetStatusRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -912,7 +1047,7 @@ extension GetStatusRequest: @unsafe Carried {
 extension ClusterStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -966,6 +1101,8 @@ extension ClusterStatus: @unsafe Carried {
     self.jobs = unsafe c.pointee.jobs
     self.workers = unsafe c.pointee.workers
     self.events = unsafe c.pointee.events
+    self.idempotencyKeys = unsafe c.pointee.idempotency_keys
+    self.maxIdempotencyKeys = unsafe c.pointee.max_idempotency_keys
   }
 
   @inline(never)
@@ -1028,6 +1165,8 @@ extension ClusterStatus: @unsafe Carried {
     unsafe c.pointee.jobs = jobs
     unsafe c.pointee.workers = workers
     unsafe c.pointee.events = events
+    unsafe c.pointee.idempotency_keys = idempotencyKeys
+    unsafe c.pointee.max_idempotency_keys = maxIdempotencyKeys
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1058,6 +1197,8 @@ extension ClusterStatus: @unsafe Carried {
     writer.field("jobs", jobs)
     writer.field("workers", workers)
     writer.field("events", events)
+    writer.field("idempotencyKeys", idempotencyKeys)
+    writer.field("maxIdempotencyKeys", maxIdempotencyKeys)
     writer.endObject()
   }
 }
@@ -1065,7 +1206,7 @@ extension ClusterStatus: @unsafe Carried {
 extension ListMembersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1099,7 +1240,7 @@ extension ListMembersRequest: @unsafe Carried {
 extension ListMembersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1147,7 +1288,7 @@ extension ListMembersResponse: @unsafe Carried {
 extension AddMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1200,7 +1341,7 @@ extension AddMemberRequest: @unsafe Carried {
 extension PromoteMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1245,7 +1386,7 @@ extension PromoteMemberRequest: @unsafe Carried {
 extension RemoveMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1290,7 +1431,7 @@ extension RemoveMemberRequest: @unsafe Carried {
 extension ReplaceMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1345,7 +1486,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
 extension ReplaceMemberResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1392,7 +1533,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
 extension TransferLeadershipRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1431,7 +1572,7 @@ extension TransferLeadershipRequest: @unsafe Carried {
 extension TransferLeadershipResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1478,7 +1619,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
 extension CheckConsistencyRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1515,7 +1656,7 @@ extension CheckConsistencyRequest: @unsafe Carried {
 extension CheckConsistencyResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -1563,7 +1704,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
 extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -1620,7 +1761,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
 extension ReleaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -1663,7 +1804,7 @@ extension ReleaseRequest: @unsafe Carried {
 extension ReleaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -1723,7 +1864,7 @@ extension ReleaseResponse: @unsafe Carried {
 extension UpdateZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -1768,7 +1909,7 @@ extension UpdateZonesRequest: @unsafe Carried {
 extension UpdateZonesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -1817,7 +1958,7 @@ extension UpdateZonesResponse: @unsafe Carried {
 extension UpdateZonesResponse.Move: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -1866,7 +2007,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
 extension GetZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -1900,7 +2041,7 @@ extension GetZonesRequest: @unsafe Carried {
 extension ZoneData: @unsafe Carried {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

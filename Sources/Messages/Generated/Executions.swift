@@ -272,8 +272,10 @@ public struct Execution: WireMessage {
   private var timeoutsBox: Box<Timeouts>?
   /// With `include_logs`: the newest attempt's log as one text, of a long one the end.
   public var logs: String = ""
+  /// The reason that the request to cancel it gave.
+  public var cancelReason: String = ""
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "") {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "") {
     self.id = id
     self.state = state
     self.job = job
@@ -332,6 +334,7 @@ public struct Execution: WireMessage {
     self.resultBytes = resultBytes
     self.warnings = warnings
     self.logs = logs
+    self.cancelReason = cancelReason
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -540,13 +543,21 @@ public struct Attempt: WireMessage {
   public var logStart: UInt64 = 0
   public var logEnd: UInt64 = 0
   public var retryDelay: Timeout?
+  /// As its worker named it in `Hello`.
   public var handlerVersion: String = ""
   public var peakMemoryBytes: UInt64 = 0
   public var cpuTime: Timeout?
   /// What the host could not enforce.
   public var unenforced: [String] = []
+  /// Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
+  public var reason: String = ""
+  /// How long the handler ran by its worker's clock, without the ways to and from the cluster.
+  public var handlerDuration: Timeout?
+  /// The log's size and what it lacks, as the worker counted them.
+  public var logBytes: UInt64 = 0
+  public var logDroppedBytes: UInt64 = 0
 
-  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = []) {
+  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: Timeout? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0) {
     self.number = number
     self.worker = worker
     self.session = session
@@ -565,6 +576,10 @@ public struct Attempt: WireMessage {
     self.peakMemoryBytes = peakMemoryBytes
     self.cpuTime = cpuTime
     self.unenforced = unenforced
+    self.reason = reason
+    self.handlerDuration = handlerDuration
+    self.logBytes = logBytes
+    self.logDroppedBytes = logDroppedBytes
   }
 
   public init() {}
@@ -1000,11 +1015,13 @@ public struct RequeueExecutionsResponse: WireMessage {
   public var operation: Operation?
   /// With `validate_only`.
   public var wouldTouch: UInt64 = 0
+  public var warnings: [String] = []
 
-  public init(items: [RequeueExecutionsResponse.Item] = [], operation: Operation? = nil, wouldTouch: UInt64 = 0) {
+  public init(items: [RequeueExecutionsResponse.Item] = [], operation: Operation? = nil, wouldTouch: UInt64 = 0, warnings: [String] = []) {
     self.items = items
     self.operation = operation
     self.wouldTouch = wouldTouch
+    self.warnings = warnings
   }
 
   public init() {}
@@ -1177,11 +1194,14 @@ public struct FollowExecutionResponse: WireMessage {
   public var position: String = ""
   public var item: Item?
   public var execution: String = ""
+  /// About the request; only in the first message.
+  public var warnings: [String] = []
 
-  public init(position: String = "", item: Item? = nil, execution: String = "") {
+  public init(position: String = "", item: Item? = nil, execution: String = "", warnings: [String] = []) {
     self.position = position
     self.item = item
     self.execution = execution
+    self.warnings = warnings
   }
 
   public init() {}
@@ -1414,6 +1434,7 @@ extension Execution: @unsafe Carried {
       self.timeouts = try unsafe Reading.message(c.pointee.timeouts, "timeouts")
     }
     if unsafe c.pointee.logs.len > 0 { self.logs = try unsafe Reading.text(c.pointee.logs, "logs") }
+    if unsafe c.pointee.cancel_reason.len > 0 { self.cancelReason = try unsafe Reading.text(c.pointee.cancel_reason, "cancel_reason") }
   }
 
   @inline(never)
@@ -1583,6 +1604,9 @@ extension Execution: @unsafe Carried {
     if !logs.isEmpty {
       unsafe c.pointee.logs = Writing.bytes(logs)
     }
+    if !cancelReason.isEmpty {
+      unsafe c.pointee.cancel_reason = Writing.bytes(cancelReason)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1650,6 +1674,7 @@ extension Execution: @unsafe Carried {
     writer.field("retry", retry)
     writer.field("timeouts", timeouts)
     writer.field("logs", logs)
+    writer.field("cancelReason", cancelReason)
     writer.endObject()
   }
 }
@@ -1760,6 +1785,10 @@ extension Attempt: @unsafe Carried {
     if unsafe c.pointee.n_unenforced > 0 {
       self.unenforced = try unsafe Reading.texts(c.pointee.n_unenforced, c.pointee.unenforced, "unenforced")
     }
+    if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    if unsafe c.pointee.handler_duration != nil { self.handlerDuration = try unsafe Reading.timeout(c.pointee.handler_duration, "handler_duration") }
+    self.logBytes = unsafe c.pointee.log_bytes
+    self.logDroppedBytes = unsafe c.pointee.log_dropped_bytes
   }
 
   @inline(never)
@@ -1807,6 +1836,14 @@ extension Attempt: @unsafe Carried {
       unsafe c.pointee.n_unenforced = unenforced.count
       unsafe c.pointee.unenforced = Writing.all(unenforced)
     }
+    if !reason.isEmpty {
+      unsafe c.pointee.reason = Writing.bytes(reason)
+    }
+    if let handlerDuration {
+      unsafe c.pointee.handler_duration = Writing.timeout(handlerDuration)
+    }
+    unsafe c.pointee.log_bytes = logBytes
+    unsafe c.pointee.log_dropped_bytes = logDroppedBytes
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1829,6 +1866,10 @@ extension Attempt: @unsafe Carried {
     writer.field("peakMemoryBytes", peakMemoryBytes)
     writer.field("cpuTime", cpuTime)
     writer.field("unenforced", unenforced)
+    writer.field("reason", reason)
+    writer.field("handlerDuration", handlerDuration)
+    writer.field("logBytes", logBytes)
+    writer.field("logDroppedBytes", logDroppedBytes)
     writer.endObject()
   }
 }
@@ -2754,6 +2795,9 @@ extension RequeueExecutionsResponse: @unsafe Carried {
       self.operation = try unsafe Reading.message(c.pointee.operation, "operation")
     }
     self.wouldTouch = unsafe c.pointee.would_touch
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
   }
 
   @inline(never)
@@ -2767,6 +2811,10 @@ extension RequeueExecutionsResponse: @unsafe Carried {
       unsafe c.pointee.operation = Writing.message(operation)
     }
     unsafe c.pointee.would_touch = wouldTouch
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2774,6 +2822,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
     writer.field("items", items)
     writer.field("operation", operation)
     writer.field("wouldTouch", wouldTouch)
+    writer.field("warnings", warnings)
     writer.endObject()
   }
 }
@@ -3198,6 +3247,9 @@ extension FollowExecutionResponse: @unsafe Carried {
     default: break
     }
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
   }
 
   @inline(never)
@@ -3221,6 +3273,10 @@ extension FollowExecutionResponse: @unsafe Carried {
     if !execution.isEmpty {
       unsafe c.pointee.execution = Writing.bytes(execution)
     }
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3236,6 +3292,7 @@ extension FollowExecutionResponse: @unsafe Carried {
     case nil: break
     }
     writer.field("execution", execution)
+    writer.field("warnings", warnings)
     writer.endObject()
   }
 }

@@ -503,7 +503,7 @@ public struct ValidateManifestResponse: WireMessage {
 extension Bundle: @unsafe Carried {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle()
   }
@@ -556,7 +556,7 @@ extension Bundle: @unsafe Carried {
 extension UploadBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(251) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_request()
   }
@@ -609,7 +609,7 @@ extension UploadBundleRequest: @unsafe Carried {
 extension UploadBundleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(251) }
+  public static var rules: MessageRules { MessageRules(252) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_response()
   }
@@ -650,7 +650,7 @@ extension UploadBundleResponse: @unsafe Carried {
 extension GetBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
-  public static var rules: MessageRules { MessageRules(252) }
+  public static var rules: MessageRules { MessageRules(253) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_bundle_request()
   }
@@ -689,7 +689,7 @@ extension GetBundleRequest: @unsafe Carried {
 extension DownloadBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(253) }
+  public static var rules: MessageRules { MessageRules(254) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_request()
   }
@@ -731,7 +731,7 @@ extension DownloadBundleRequest: @unsafe Carried {
 extension DownloadBundleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(254) }
+  public static var rules: MessageRules { MessageRules(255) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_response()
   }
@@ -779,7 +779,7 @@ extension DownloadBundleResponse: @unsafe Carried {
 extension Module: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module()
   }
@@ -939,7 +939,7 @@ extension Module: @unsafe Carried {
 extension Module.Handler: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__handler()
   }
@@ -1011,7 +1011,7 @@ extension Module.Handler: @unsafe Carried {
 extension Module.Listener: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__listener()
   }
@@ -1071,7 +1071,7 @@ extension Module.Listener: @unsafe Carried {
 extension Module.Emitter: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__emitter()
   }
@@ -1120,7 +1120,7 @@ extension Module.Emitter: @unsafe Carried {
 extension Module.Route: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__route()
   }
@@ -1167,7 +1167,7 @@ extension Module.Route: @unsafe Carried {
 extension Module.Version: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__version()
   }
@@ -1221,7 +1221,7 @@ extension Module.Version: @unsafe Carried {
 extension ApplyModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_request()
   }
@@ -1286,7 +1286,7 @@ extension ApplyModuleRequest: @unsafe Carried {
 extension BundleFunctions: @unsafe Carried {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
   }
@@ -1328,7 +1328,7 @@ extension BundleFunctions: @unsafe Carried {
 extension ApplyModuleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1385,7 +1385,7 @@ extension ApplyModuleResponse: @unsafe Carried {
 extension ApplyModuleResponse.Change: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1463,7 +1463,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
 extension GetModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1502,7 +1502,7 @@ extension GetModuleRequest: @unsafe Carried {
 extension ListModulesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1554,7 +1554,7 @@ extension ListModulesRequest: @unsafe Carried {
 extension ListModulesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1609,7 +1609,7 @@ extension ListModulesResponse: @unsafe Carried {
 extension EnableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1651,7 +1651,7 @@ extension EnableModuleRequest: @unsafe Carried {
 extension DisableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1698,7 +1698,7 @@ extension DisableModuleRequest: @unsafe Carried {
 extension RollbackModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -1748,7 +1748,7 @@ extension RollbackModuleRequest: @unsafe Carried {
 extension DeleteModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -1793,7 +1793,7 @@ extension DeleteModuleRequest: @unsafe Carried {
 extension ValidateManifestRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -1837,7 +1837,7 @@ extension ValidateManifestRequest: @unsafe Carried {
 extension ValidateManifestResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -1886,7 +1886,7 @@ extension ValidateManifestResponse: @unsafe Carried {
 extension ValidateManifestResponse.Problem: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }

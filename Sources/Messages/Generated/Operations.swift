@@ -156,8 +156,10 @@ public struct Operation: WireMessage {
   public var range: TimeRange?
   /// Of REPRIORITIZE.
   public var priority: UInt32 = 0
+  /// About the request that started it.
+  public var warnings: [String] = []
 
-  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: Timeout? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0) {
+  public init(id: String = "", kind: Operation.Kind = .unspecified, state: Operation.State = .unspecified, total: UInt64 = 0, done: UInt64 = 0, failed: UInt64 = 0, skipped: UInt64 = 0, description: String = "", error: ItemError? = nil, itemErrors: [ItemError] = [], version: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", endTime: Instant? = nil, estimate: Timeout? = nil, selection: Selection? = nil, subject: String = "", counting: Bool = false, cancelledBy: String = "", range: TimeRange? = nil, priority: UInt32 = 0, warnings: [String] = []) {
     self.id = id
     self.kind = kind
     self.state = state
@@ -181,6 +183,7 @@ public struct Operation: WireMessage {
     self.cancelledBy = cancelledBy
     self.range = range
     self.priority = priority
+    self.warnings = warnings
   }
 
   public init() {}
@@ -303,6 +306,9 @@ extension Operation: @unsafe Carried {
       self.range = try unsafe Reading.message(c.pointee.range, "range")
     }
     self.priority = unsafe c.pointee.priority
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
   }
 
   @inline(never)
@@ -365,6 +371,10 @@ extension Operation: @unsafe Carried {
       unsafe c.pointee.range = Writing.message(range)
     }
     unsafe c.pointee.priority = priority
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -392,6 +402,7 @@ extension Operation: @unsafe Carried {
     writer.field("cancelledBy", cancelledBy)
     writer.field("range", range)
     writer.field("priority", priority)
+    writer.field("warnings", warnings)
     writer.endObject()
   }
 }

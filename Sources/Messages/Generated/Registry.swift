@@ -70,6 +70,7 @@ public enum Registry {
     CancelExecutionsRequest.self,
     CancelOperationRequest.self,
     Capabilities.self,
+    CertificateTerm.self,
     CheckAccessRequest.self,
     CheckAccessResponse.self,
     CheckConsistencyRequest.self,

@@ -172,8 +172,10 @@ public struct Schedule: WireMessage {
   public var lastSuccessTime: Instant?
   public var warnings: [String] = []
   public var liveExecutions: UInt32 = 0
+  /// The due time in `next_run_time` will be left out: SkipDueTimes.
+  public var nextRunSkipped: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: Timeout? = nil, spread: Timeout? = nil, bufferLimit: UInt32 = 0, catchUpWindow: Timeout? = nil, catchUpLimit: UInt32 = 0, lateness: Timeout? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, job: String = "", timing: Timing? = nil, zone: String = "", enabled: Bool? = nil, overlap: Schedule.Overlap = .unspecified, catchUp: Schedule.CatchUp = .unspecified, payload: Bytes = [], contentType: String = "", description: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", startTime: Instant? = nil, endTime: Instant? = nil, maxRuns: UInt64 = 0, exclusions: [ExclusionWindow] = [], calendars: [String] = [], jitter: Timeout? = nil, spread: Timeout? = nil, bufferLimit: UInt32 = 0, catchUpWindow: Timeout? = nil, catchUpLimit: UInt32 = 0, lateness: Timeout? = nil, pauseOnFailure: Bool = false, queue: String = "", priority: UInt32 = 0, pause: Pause? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastExecution: String = "", lastState: Execution.State = .unspecified, runs: UInt64 = 0, skips: UInt64 = 0, missed: UInt64 = 0, buffered: UInt32 = 0, skippedTimes: [Instant] = [], skipNext: UInt32 = 0, words: String = "", toBeComputed: Bool = false, lastSuccessTime: Instant? = nil, warnings: [String] = [], liveExecutions: UInt32 = 0, nextRunSkipped: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -219,6 +221,7 @@ public struct Schedule: WireMessage {
     self.lastSuccessTime = lastSuccessTime
     self.warnings = warnings
     self.liveExecutions = liveExecutions
+    self.nextRunSkipped = nextRunSkipped
     self.pauseBox = pause.map { Box($0) }
   }
 
@@ -939,6 +942,7 @@ extension Schedule: @unsafe Carried {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
     self.liveExecutions = unsafe c.pointee.live_executions
+    self.nextRunSkipped = unsafe c.pointee.next_run_skipped != 0
   }
 
   @inline(never)
@@ -1069,6 +1073,7 @@ extension Schedule: @unsafe Carried {
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
     unsafe c.pointee.live_executions = liveExecutions
+    unsafe c.pointee.next_run_skipped = nextRunSkipped ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1127,6 +1132,7 @@ extension Schedule: @unsafe Carried {
     writer.field("lastSuccessTime", lastSuccessTime)
     writer.field("warnings", warnings)
     writer.field("liveExecutions", liveExecutions)
+    writer.field("nextRunSkipped", nextRunSkipped)
     writer.endObject()
   }
 }

@@ -51,8 +51,10 @@ public struct Settings: WireMessage {
   public var redactionRules: [String] = []
   public var eventsMustBeDeclared: Bool = false
   public var followSystemZones: Bool = false
+  /// About the request that this answers.
+  public var warnings: [String] = []
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: Timeout? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: Timeout? = nil, killGrace: Timeout? = nil, attemptTimeout: Timeout? = nil, lateness: Timeout? = nil, catchUpWindow: Timeout? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: Timeout? = nil, historyCount: UInt64 = 0, auditAge: Timeout? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: Timeout? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: Timeout? = nil, killGrace: Timeout? = nil, attemptTimeout: Timeout? = nil, lateness: Timeout? = nil, catchUpWindow: Timeout? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: Timeout? = nil, historyCount: UInt64 = 0, auditAge: Timeout? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = []) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -93,6 +95,7 @@ public struct Settings: WireMessage {
     self.redactionRules = redactionRules
     self.eventsMustBeDeclared = eventsMustBeDeclared
     self.followSystemZones = followSystemZones
+    self.warnings = warnings
     self.retentionBox = retention.map { Box($0) }
   }
 
@@ -149,7 +152,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe Carried {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -214,6 +217,9 @@ extension Settings: @unsafe Carried {
     }
     self.eventsMustBeDeclared = unsafe c.pointee.events_must_be_declared != 0
     self.followSystemZones = unsafe c.pointee.follow_system_zones != 0
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
   }
 
   @inline(never)
@@ -287,6 +293,10 @@ extension Settings: @unsafe Carried {
     }
     unsafe c.pointee.events_must_be_declared = eventsMustBeDeclared ? 1 : 0
     unsafe c.pointee.follow_system_zones = followSystemZones ? 1 : 0
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -332,6 +342,7 @@ extension Settings: @unsafe Carried {
     writer.field("redactionRules", redactionRules)
     writer.field("eventsMustBeDeclared", eventsMustBeDeclared)
     writer.field("followSystemZones", followSystemZones)
+    writer.field("warnings", warnings)
     writer.endObject()
   }
 }
@@ -339,7 +350,7 @@ extension Settings: @unsafe Carried {
 extension GetSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -373,7 +384,7 @@ extension GetSettingsRequest: @unsafe Carried {
 extension UpdateSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -425,7 +436,7 @@ extension UpdateSettingsRequest: @unsafe Carried {
 extension ListSettingsHistoryRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -467,7 +478,7 @@ extension ListSettingsHistoryRequest: @unsafe Carried {
 extension ListSettingsHistoryResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

@@ -96,6 +96,46 @@ public struct RetryPolicy: WireMessage {
     public static let allCases: [Self] = [.unspecified, .fixed, .exponential]
   }
 
+  /// What follows an attempt that was cut off, so that nobody knows how far it got.
+  public enum OnLost: WireEnum {
+    case unspecified
+    /// Another attempt, which does not count as a retry; the default.
+    case `repeat`
+    /// The execution ends FAILED. With `retries` of 0 it is never started twice.
+    case fail
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .`repeat`
+      case 2: self = .fail
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .`repeat`: 1
+      case .fail: 2
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "ON_LOST_UNSPECIFIED"
+      case .`repeat`: "REPEAT"
+      case .fail: "FAIL"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .`repeat`, .fail]
+  }
+
   public var retries: UInt32?
   public var backoff: RetryPolicy.Backoff = .unspecified
   public var delay: Timeout?
@@ -108,8 +148,10 @@ public struct RetryPolicy: WireMessage {
   public var lostLimit: UInt32 = 0
   /// Exit codes that end the execution at once.
   public var finalExitCodes: [Int32] = []
+  /// For attempts that end LOST, INTERRUPTED or MEMORY.
+  public var onLost: RetryPolicy.OnLost = .unspecified
 
-  public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: Timeout? = nil, maxDelay: Timeout? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = []) {
+  public init(retries: UInt32? = nil, backoff: RetryPolicy.Backoff = .unspecified, delay: Timeout? = nil, maxDelay: Timeout? = nil, jitterPercent: UInt32 = 0, multiplierPermille: UInt32 = 0, lostLimit: UInt32 = 0, finalExitCodes: [Int32] = [], onLost: RetryPolicy.OnLost = .unspecified) {
     self.retries = retries
     self.backoff = backoff
     self.delay = delay
@@ -118,6 +160,7 @@ public struct RetryPolicy: WireMessage {
     self.multiplierPermille = multiplierPermille
     self.lostLimit = lostLimit
     self.finalExitCodes = finalExitCodes
+    self.onLost = onLost
   }
 
   public init() {}
@@ -136,14 +179,18 @@ public struct Timeouts: WireMessage {
   public var finishWithin: Timeout?
   /// Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
   public var killGrace: Timeout?
+  /// How long an attempt goes on while its worker has no contact with the cluster. The execution is not
+  /// granted again meanwhile. If it is absent or shorter, the cluster's setting `session_ttl` applies.
+  public var withoutContact: Timeout?
 
-  public init(attempt: Timeout? = nil, total: Timeout? = nil, progress: Timeout? = nil, startWithin: Timeout? = nil, finishWithin: Timeout? = nil, killGrace: Timeout? = nil) {
+  public init(attempt: Timeout? = nil, total: Timeout? = nil, progress: Timeout? = nil, startWithin: Timeout? = nil, finishWithin: Timeout? = nil, killGrace: Timeout? = nil, withoutContact: Timeout? = nil) {
     self.attempt = attempt
     self.total = total
     self.progress = progress
     self.startWithin = startWithin
     self.finishWithin = finishWithin
     self.killGrace = killGrace
+    self.withoutContact = withoutContact
   }
 
   public init() {}
@@ -388,8 +435,9 @@ public struct Approval: WireMessage {
   public init() {}
 }
 
-/// How long finished executions are kept; the stricter of age and count.
+/// How long finished executions are kept.
 public struct Retention: WireMessage {
+  /// The strictest of the three bounds applies.
   public struct Rule: WireMessage {
     public var age: Timeout?
     public var count: UInt64 = 0
@@ -407,11 +455,13 @@ public struct Retention: WireMessage {
   public var completed: Retention.Rule?
   public var failed: Retention.Rule?
   public var cancelled: Retention.Rule?
+  public var keepLast: UInt32?
 
-  public init(completed: Retention.Rule? = nil, failed: Retention.Rule? = nil, cancelled: Retention.Rule? = nil) {
+  public init(completed: Retention.Rule? = nil, failed: Retention.Rule? = nil, cancelled: Retention.Rule? = nil, keepLast: UInt32? = nil) {
     self.completed = completed
     self.failed = failed
     self.cancelled = cancelled
+    self.keepLast = keepLast
   }
 
   public init() {}
@@ -775,6 +825,7 @@ extension RetryPolicy: @unsafe Carried {
     if unsafe c.pointee.n_final_exit_codes > 0 {
       self.finalExitCodes = unsafe Reading.numbers(c.pointee.n_final_exit_codes, c.pointee.final_exit_codes)
     }
+    self.onLost = RetryPolicy.OnLost(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.on_lost.rawValue))
   }
 
   @inline(never)
@@ -798,6 +849,7 @@ extension RetryPolicy: @unsafe Carried {
       unsafe c.pointee.n_final_exit_codes = finalExitCodes.count
       unsafe c.pointee.final_exit_codes = Writing.numbers(finalExitCodes)
     }
+    unsafe c.pointee.on_lost = .init(rawValue: .init(truncatingIfNeeded: onLost.rawValue))
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -810,6 +862,7 @@ extension RetryPolicy: @unsafe Carried {
     writer.field("multiplierPermille", multiplierPermille)
     writer.field("lostLimit", lostLimit)
     writer.field("finalExitCodes", finalExitCodes)
+    writer.field("onLost", onLost)
     writer.endObject()
   }
 }
@@ -841,6 +894,7 @@ extension Timeouts: @unsafe Carried {
     if unsafe c.pointee.start_within != nil { self.startWithin = try unsafe Reading.timeout(c.pointee.start_within, "start_within") }
     if unsafe c.pointee.finish_within != nil { self.finishWithin = try unsafe Reading.timeout(c.pointee.finish_within, "finish_within") }
     if unsafe c.pointee.kill_grace != nil { self.killGrace = try unsafe Reading.timeout(c.pointee.kill_grace, "kill_grace") }
+    if unsafe c.pointee.without_contact != nil { self.withoutContact = try unsafe Reading.timeout(c.pointee.without_contact, "without_contact") }
   }
 
   @inline(never)
@@ -864,6 +918,9 @@ extension Timeouts: @unsafe Carried {
     if let killGrace {
       unsafe c.pointee.kill_grace = Writing.timeout(killGrace)
     }
+    if let withoutContact {
+      unsafe c.pointee.without_contact = Writing.timeout(withoutContact)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -874,6 +931,7 @@ extension Timeouts: @unsafe Carried {
     writer.field("startWithin", startWithin)
     writer.field("finishWithin", finishWithin)
     writer.field("killGrace", killGrace)
+    writer.field("withoutContact", withoutContact)
     writer.endObject()
   }
 }
@@ -1295,6 +1353,9 @@ extension Retention: @unsafe Carried {
     if unsafe c.pointee.cancelled != nil {
       self.cancelled = try unsafe Reading.message(c.pointee.cancelled, "cancelled")
     }
+    if unsafe c.pointee.keep_last_presence_case.rawValue == 4 {
+      self.keepLast = unsafe c.pointee.keep_last
+    }
   }
 
   @inline(never)
@@ -1309,6 +1370,10 @@ extension Retention: @unsafe Carried {
     if let cancelled {
       unsafe c.pointee.cancelled = Writing.message(cancelled)
     }
+    if let keepLast {
+      unsafe c.pointee.keep_last_presence_case = .init(rawValue: 4)
+      unsafe c.pointee.keep_last = keepLast
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1316,6 +1381,7 @@ extension Retention: @unsafe Carried {
     writer.field("completed", completed)
     writer.field("failed", failed)
     writer.field("cancelled", cancelled)
+    if let keepLast { writer.present("keepLast", keepLast) }
     writer.endObject()
   }
 }

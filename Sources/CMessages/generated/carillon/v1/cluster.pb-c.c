@@ -13,6 +13,12 @@ void   carillon__v1__cluster_member__init
   static const Carillon__V1__ClusterMember init_value = CARILLON__V1__CLUSTER_MEMBER__INIT;
   *message = init_value;
 }
+void   carillon__v1__certificate_term__init
+                     (Carillon__V1__CertificateTerm         *message)
+{
+  static const Carillon__V1__CertificateTerm init_value = CARILLON__V1__CERTIFICATE_TERM__INIT;
+  *message = init_value;
+}
 void   carillon__v1__get_status_request__init
                      (Carillon__V1__GetStatusRequest         *message)
 {
@@ -243,7 +249,7 @@ const ProtobufCEnumDescriptor carillon__v1__cluster_member__transport__descripto
   carillon__v1__cluster_member__transport__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[40] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descriptors[41] =
 {
   {
     "name",
@@ -725,12 +731,25 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_member__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "certificates",
+    46,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ClusterMember, n_certificates),
+    offsetof(Carillon__V1__ClusterMember, certificates),
+    &carillon__v1__certificate_term__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_member__field_indices_by_name[] = {
   4,   /* field[4] = address */
   32,   /* field[32] = agreed_index */
   8,   /* field[8] = applied */
   37,   /* field[37] = certificate_end_time */
+  40,   /* field[40] = certificates */
   5,   /* field[5] = client_address */
   23,   /* field[23] = clock_offset */
   9,   /* field[9] = committed */
@@ -772,7 +791,7 @@ static const ProtobufCIntRange carillon__v1__cluster_member__number_ranges[2 + 1
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 40 }
+  { 0, 41 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
 {
@@ -782,11 +801,124 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor =
   "Carillon__V1__ClusterMember",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterMember),
-  40,
+  41,
   carillon__v1__cluster_member__field_descriptors,
   carillon__v1__cluster_member__field_indices_by_name,
   2,  carillon__v1__cluster_member__number_ranges,
   (ProtobufCMessageInit) carillon__v1__cluster_member__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__certificate_term__use__enum_values_by_number[6] =
+{
+  { "USE_UNSPECIFIED", "CARILLON__V1__CERTIFICATE_TERM__USE__USE_UNSPECIFIED", 0 },
+  { "NODE", "CARILLON__V1__CERTIFICATE_TERM__USE__NODE", 1 },
+  { "INTERMEDIATE", "CARILLON__V1__CERTIFICATE_TERM__USE__INTERMEDIATE", 2 },
+  { "AUTHORITY", "CARILLON__V1__CERTIFICATE_TERM__USE__AUTHORITY", 3 },
+  { "CONSOLE", "CARILLON__V1__CERTIFICATE_TERM__USE__CONSOLE", 4 },
+  { "CONSOLE_INTERMEDIATE", "CARILLON__V1__CERTIFICATE_TERM__USE__CONSOLE_INTERMEDIATE", 5 },
+};
+static const ProtobufCIntRange carillon__v1__certificate_term__use__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex carillon__v1__certificate_term__use__enum_values_by_name[6] =
+{
+  { "AUTHORITY", 3 },
+  { "CONSOLE", 4 },
+  { "CONSOLE_INTERMEDIATE", 5 },
+  { "INTERMEDIATE", 2 },
+  { "NODE", 1 },
+  { "USE_UNSPECIFIED", 0 },
+};
+const ProtobufCEnumDescriptor carillon__v1__certificate_term__use__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.CertificateTerm.Use",
+  "Use",
+  "Carillon__V1__CertificateTerm__Use",
+  "carillon.v1",
+  6,
+  carillon__v1__certificate_term__use__enum_values_by_number,
+  6,
+  carillon__v1__certificate_term__use__enum_values_by_name,
+  1,
+  carillon__v1__certificate_term__use__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__certificate_term__field_descriptors[4] =
+{
+  {
+    "use",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CertificateTerm, use),
+    &carillon__v1__certificate_term__use__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "subject",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CertificateTerm, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CertificateTerm, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "end_time",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CertificateTerm, end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__certificate_term__field_indices_by_name[] = {
+  3,   /* field[3] = end_time */
+  2,   /* field[2] = start_time */
+  1,   /* field[1] = subject */
+  0,   /* field[0] = use */
+};
+static const ProtobufCIntRange carillon__v1__certificate_term__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__certificate_term__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CertificateTerm",
+  "CertificateTerm",
+  "Carillon__V1__CertificateTerm",
+  "carillon.v1",
+  sizeof(Carillon__V1__CertificateTerm),
+  4,
+  carillon__v1__certificate_term__field_descriptors,
+  carillon__v1__certificate_term__field_indices_by_name,
+  1,  carillon__v1__certificate_term__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__certificate_term__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__get_status_request__field_descriptors[1] =
@@ -827,7 +959,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[26] =
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[28] =
 {
   {
     "cluster",
@@ -1141,6 +1273,30 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "idempotency_keys",
+    27,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterStatus, idempotency_keys),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "max_idempotency_keys",
+    28,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ClusterStatus, max_idempotency_keys),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   21,   /* field[21] = change_in_progress */
@@ -1152,11 +1308,13 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
   19,   /* field[19] = executions */
   12,   /* field[12] = freezes */
   13,   /* field[13] = held */
+  26,   /* field[26] = idempotency_keys */
   23,   /* field[23] = jobs */
   11,   /* field[11] = late_p99 */
   2,   /* field[2] = leader */
   4,   /* field[4] = leader_since_time */
   15,   /* field[15] = machine_version */
+  27,   /* field[27] = max_idempotency_keys */
   5,   /* field[5] = members */
   14,   /* field[14] = node */
   9,   /* field[9] = queues */
@@ -1173,7 +1331,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 26 }
+  { 0, 28 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1183,7 +1341,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  26,
+  28,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
   1,  carillon__v1__cluster_status__number_ranges,

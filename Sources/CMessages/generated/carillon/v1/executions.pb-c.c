@@ -394,7 +394,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[63] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[64] =
 {
   {
     "id",
@@ -1152,12 +1152,25 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "cancel_reason",
+    64,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, cancel_reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
   6,   /* field[6] = attempt */
   24,   /* field[24] = attempts */
   31,   /* field[31] = bundle */
+  63,   /* field[63] = cancel_reason */
   14,   /* field[14] = cancelling */
   42,   /* field[42] = causation */
   37,   /* field[37] = child_policy */
@@ -1221,7 +1234,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__execution__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 63 }
+  { 0, 64 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1231,7 +1244,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  63,
+  64,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   1,  carillon__v1__execution__number_ranges,
@@ -1441,7 +1454,7 @@ const ProtobufCEnumDescriptor carillon__v1__attempt__outcome__descriptor =
   carillon__v1__attempt__outcome__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[18] =
+static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[22] =
 {
   {
     "number",
@@ -1659,6 +1672,54 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "reason",
+    19,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Attempt, reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "handler_duration",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Attempt, handler_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "log_bytes",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Attempt, log_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "log_dropped_bytes",
+    22,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Attempt, log_dropped_bytes),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
   16,   /* field[16] = cpu_time */
@@ -1666,12 +1727,16 @@ static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
   5,   /* field[5] = end_time */
   8,   /* field[8] = error */
   9,   /* field[9] = exit_code */
+  19,   /* field[19] = handler_duration */
   14,   /* field[14] = handler_version */
+  20,   /* field[20] = log_bytes */
+  21,   /* field[21] = log_dropped_bytes */
   12,   /* field[12] = log_end */
   11,   /* field[11] = log_start */
   0,   /* field[0] = number */
   7,   /* field[7] = outcome */
   15,   /* field[15] = peak_memory_bytes */
+  18,   /* field[18] = reason */
   13,   /* field[13] = retry_delay */
   2,   /* field[2] = session */
   10,   /* field[10] = signal */
@@ -1683,7 +1748,7 @@ static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__attempt__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 18 }
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
 {
@@ -1693,7 +1758,7 @@ const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
   "Carillon__V1__Attempt",
   "carillon.v1",
   sizeof(Carillon__V1__Attempt),
-  18,
+  22,
   carillon__v1__attempt__field_descriptors,
   carillon__v1__attempt__field_indices_by_name,
   1,  carillon__v1__attempt__number_ranges,
@@ -3343,7 +3408,7 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__item
   (ProtobufCMessageInit) carillon__v1__requeue_executions_response__item__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response__field_descriptors[4] =
 {
   {
     "items",
@@ -3381,16 +3446,29 @@ static const ProtobufCFieldDescriptor carillon__v1__requeue_executions_response_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RequeueExecutionsResponse, n_warnings),
+    offsetof(Carillon__V1__RequeueExecutionsResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__requeue_executions_response__field_indices_by_name[] = {
   0,   /* field[0] = items */
   1,   /* field[1] = operation */
+  3,   /* field[3] = warnings */
   2,   /* field[2] = would_touch */
 };
 static const ProtobufCIntRange carillon__v1__requeue_executions_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__descriptor =
 {
@@ -3400,7 +3478,7 @@ const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__desc
   "Carillon__V1__RequeueExecutionsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__RequeueExecutionsResponse),
-  3,
+  4,
   carillon__v1__requeue_executions_response__field_descriptors,
   carillon__v1__requeue_executions_response__field_indices_by_name,
   1,  carillon__v1__requeue_executions_response__number_ranges,
@@ -3966,7 +4044,7 @@ const ProtobufCMessageDescriptor carillon__v1__follow_execution_request__descrip
   (ProtobufCMessageInit) carillon__v1__follow_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__follow_execution_response__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__follow_execution_response__field_descriptors[6] =
 {
   {
     "position",
@@ -4028,6 +4106,18 @@ static const ProtobufCFieldDescriptor carillon__v1__follow_execution_response__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__FollowExecutionResponse, n_warnings),
+    offsetof(Carillon__V1__FollowExecutionResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__follow_execution_response__field_indices_by_name[] = {
   4,   /* field[4] = execution */
@@ -4035,11 +4125,12 @@ static const unsigned carillon__v1__follow_execution_response__field_indices_by_
   0,   /* field[0] = position */
   2,   /* field[2] = progress */
   1,   /* field[1] = state */
+  5,   /* field[5] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__follow_execution_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__follow_execution_response__descriptor =
 {
@@ -4049,7 +4140,7 @@ const ProtobufCMessageDescriptor carillon__v1__follow_execution_response__descri
   "Carillon__V1__FollowExecutionResponse",
   "carillon.v1",
   sizeof(Carillon__V1__FollowExecutionResponse),
-  5,
+  6,
   carillon__v1__follow_execution_response__field_descriptors,
   carillon__v1__follow_execution_response__field_indices_by_name,
   1,  carillon__v1__follow_execution_response__number_ranges,

@@ -160,7 +160,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__job__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[46] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[47] =
 {
   {
     "name",
@@ -714,6 +714,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[46] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "next_run_skipped",
+    52,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, next_run_skipped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -742,6 +754,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   31,   /* field[31] = logs */
   3,   /* field[3] = module */
   0,   /* field[0] = name */
+  46,   /* field[46] = next_run_skipped */
   34,   /* field[34] = next_run_time */
   24,   /* field[24] = payload_schema */
   21,   /* field[21] = placement */
@@ -767,7 +780,7 @@ static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 40, 34 },
-  { 0, 46 }
+  { 0, 47 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -777,7 +790,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  46,
+  47,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   2,  carillon__v1__job__number_ranges,

@@ -182,7 +182,7 @@ const ProtobufCEnumDescriptor carillon__v1__operation__state__descriptor =
   carillon__v1__operation__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors[24] =
 {
   {
     "id",
@@ -460,6 +460,18 @@ static const ProtobufCFieldDescriptor carillon__v1__operation__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    28,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Operation, n_warnings),
+    offsetof(Carillon__V1__Operation, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   20,   /* field[20] = cancelled_by */
@@ -485,12 +497,13 @@ static const unsigned carillon__v1__operation__field_indices_by_name[] = {
   3,   /* field[3] = total */
   12,   /* field[12] = update_time */
   10,   /* field[10] = version */
+  23,   /* field[23] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__operation__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 16, 11 },
-  { 0, 23 }
+  { 0, 24 }
 };
 const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
 {
@@ -500,7 +513,7 @@ const ProtobufCMessageDescriptor carillon__v1__operation__descriptor =
   "Carillon__V1__Operation",
   "carillon.v1",
   sizeof(Carillon__V1__Operation),
-  23,
+  24,
   carillon__v1__operation__field_descriptors,
   carillon__v1__operation__field_indices_by_name,
   2,  carillon__v1__operation__number_ranges,

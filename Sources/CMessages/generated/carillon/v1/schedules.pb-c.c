@@ -326,7 +326,7 @@ const ProtobufCEnumDescriptor carillon__v1__schedule__catch_up__descriptor =
   carillon__v1__schedule__catch_up__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[48] =
+static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[49] =
 {
   {
     "name",
@@ -904,6 +904,18 @@ static const ProtobufCFieldDescriptor carillon__v1__schedule__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "next_run_skipped",
+    56,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Schedule, next_run_skipped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   6,   /* field[6] = at_time */
@@ -935,6 +947,7 @@ static const unsigned carillon__v1__schedule__field_indices_by_name[] = {
   20,   /* field[20] = max_runs */
   39,   /* field[39] = missed */
   0,   /* field[0] = name */
+  48,   /* field[48] = next_run_skipped */
   33,   /* field[33] = next_run_time */
   9,   /* field[9] = overlap */
   32,   /* field[32] = pause */
@@ -960,7 +973,7 @@ static const ProtobufCIntRange carillon__v1__schedule__number_ranges[3 + 1] =
   { 1, 0 },
   { 16, 14 },
   { 40, 32 },
-  { 0, 48 }
+  { 0, 49 }
 };
 const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
 {
@@ -970,7 +983,7 @@ const ProtobufCMessageDescriptor carillon__v1__schedule__descriptor =
   "Carillon__V1__Schedule",
   "carillon.v1",
   sizeof(Carillon__V1__Schedule),
-  48,
+  49,
   carillon__v1__schedule__field_descriptors,
   carillon__v1__schedule__field_indices_by_name,
   3,  carillon__v1__schedule__number_ranges,

@@ -37,7 +37,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[41] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[42] =
 {
   {
     "version",
@@ -531,6 +531,18 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    42,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Settings, n_warnings),
+    offsetof(Carillon__V1__Settings, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   23,   /* field[23] = attempt_timeout */
@@ -574,11 +586,12 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   18,   /* field[18] = sessions */
   1,   /* field[1] = update_time */
   0,   /* field[0] = version */
+  41,   /* field[41] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__settings__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 41 }
+  { 0, 42 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -588,7 +601,7 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  41,
+  42,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
   1,  carillon__v1__settings__number_ranges,

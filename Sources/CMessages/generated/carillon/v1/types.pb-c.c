@@ -379,7 +379,37 @@ const ProtobufCEnumDescriptor carillon__v1__retry_policy__backoff__descriptor =
   carillon__v1__retry_policy__backoff__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__retry_policy__field_descriptors[8] =
+static const ProtobufCEnumValue carillon__v1__retry_policy__on_lost__enum_values_by_number[3] =
+{
+  { "ON_LOST_UNSPECIFIED", "CARILLON__V1__RETRY_POLICY__ON_LOST__ON_LOST_UNSPECIFIED", 0 },
+  { "REPEAT", "CARILLON__V1__RETRY_POLICY__ON_LOST__REPEAT", 1 },
+  { "FAIL", "CARILLON__V1__RETRY_POLICY__ON_LOST__FAIL", 2 },
+};
+static const ProtobufCIntRange carillon__v1__retry_policy__on_lost__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex carillon__v1__retry_policy__on_lost__enum_values_by_name[3] =
+{
+  { "FAIL", 2 },
+  { "ON_LOST_UNSPECIFIED", 0 },
+  { "REPEAT", 1 },
+};
+const ProtobufCEnumDescriptor carillon__v1__retry_policy__on_lost__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.RetryPolicy.OnLost",
+  "OnLost",
+  "Carillon__V1__RetryPolicy__OnLost",
+  "carillon.v1",
+  3,
+  carillon__v1__retry_policy__on_lost__enum_values_by_number,
+  3,
+  carillon__v1__retry_policy__on_lost__enum_values_by_name,
+  1,
+  carillon__v1__retry_policy__on_lost__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__retry_policy__field_descriptors[9] =
 {
   {
     "retries",
@@ -477,6 +507,18 @@ static const ProtobufCFieldDescriptor carillon__v1__retry_policy__field_descript
     0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "on_lost",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RetryPolicy, on_lost),
+    &carillon__v1__retry_policy__on_lost__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__retry_policy__field_indices_by_name[] = {
   1,   /* field[1] = backoff */
@@ -486,12 +528,13 @@ static const unsigned carillon__v1__retry_policy__field_indices_by_name[] = {
   6,   /* field[6] = lost_limit */
   3,   /* field[3] = max_delay */
   5,   /* field[5] = multiplier_permille */
+  8,   /* field[8] = on_lost */
   0,   /* field[0] = retries */
 };
 static const ProtobufCIntRange carillon__v1__retry_policy__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__retry_policy__descriptor =
 {
@@ -501,14 +544,14 @@ const ProtobufCMessageDescriptor carillon__v1__retry_policy__descriptor =
   "Carillon__V1__RetryPolicy",
   "carillon.v1",
   sizeof(Carillon__V1__RetryPolicy),
-  8,
+  9,
   carillon__v1__retry_policy__field_descriptors,
   carillon__v1__retry_policy__field_indices_by_name,
   1,  carillon__v1__retry_policy__number_ranges,
   (ProtobufCMessageInit) carillon__v1__retry_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[7] =
 {
   {
     "attempt",
@@ -582,6 +625,18 @@ static const ProtobufCFieldDescriptor carillon__v1__timeouts__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "without_contact",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Timeouts, without_contact),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__timeouts__field_indices_by_name[] = {
   0,   /* field[0] = attempt */
@@ -590,11 +645,12 @@ static const unsigned carillon__v1__timeouts__field_indices_by_name[] = {
   2,   /* field[2] = progress */
   3,   /* field[3] = start_within */
   1,   /* field[1] = total */
+  6,   /* field[6] = without_contact */
 };
 static const ProtobufCIntRange carillon__v1__timeouts__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__timeouts__descriptor =
 {
@@ -604,7 +660,7 @@ const ProtobufCMessageDescriptor carillon__v1__timeouts__descriptor =
   "Carillon__V1__Timeouts",
   "carillon.v1",
   sizeof(Carillon__V1__Timeouts),
-  6,
+  7,
   carillon__v1__timeouts__field_descriptors,
   carillon__v1__timeouts__field_indices_by_name,
   1,  carillon__v1__timeouts__number_ranges,
@@ -1348,7 +1404,7 @@ const ProtobufCMessageDescriptor carillon__v1__retention__rule__descriptor =
   (ProtobufCMessageInit) carillon__v1__retention__rule__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__retention__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__retention__field_descriptors[4] =
 {
   {
     "completed",
@@ -1386,16 +1442,29 @@ static const ProtobufCFieldDescriptor carillon__v1__retention__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "keep_last",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    offsetof(Carillon__V1__Retention, keep_last_presence_case),
+    offsetof(Carillon__V1__Retention, keep_last),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__retention__field_indices_by_name[] = {
   2,   /* field[2] = cancelled */
   0,   /* field[0] = completed */
   1,   /* field[1] = failed */
+  3,   /* field[3] = keep_last */
 };
 static const ProtobufCIntRange carillon__v1__retention__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__retention__descriptor =
 {
@@ -1405,7 +1474,7 @@ const ProtobufCMessageDescriptor carillon__v1__retention__descriptor =
   "Carillon__V1__Retention",
   "carillon.v1",
   sizeof(Carillon__V1__Retention),
-  3,
+  4,
   carillon__v1__retention__field_descriptors,
   carillon__v1__retention__field_indices_by_name,
   1,  carillon__v1__retention__number_ranges,

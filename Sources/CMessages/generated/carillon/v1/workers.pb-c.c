@@ -776,7 +776,7 @@ const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
   (ProtobufCMessageInit) carillon__v1__capabilities__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[12] =
 {
   {
     "session",
@@ -910,6 +910,18 @@ static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[1
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "warnings",
+    12,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Welcome, n_warnings),
+    offsetof(Carillon__V1__Welcome, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__welcome__field_indices_by_name[] = {
   10,   /* field[10] = capabilities */
@@ -923,11 +935,12 @@ static const unsigned carillon__v1__welcome__field_indices_by_name[] = {
   0,   /* field[0] = session */
   4,   /* field[4] = still_held */
   1,   /* field[1] = ttl */
+  11,   /* field[11] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__welcome__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
 {
@@ -937,7 +950,7 @@ const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor =
   "Carillon__V1__Welcome",
   "carillon.v1",
   sizeof(Carillon__V1__Welcome),
-  11,
+  12,
   carillon__v1__welcome__field_descriptors,
   carillon__v1__welcome__field_indices_by_name,
   1,  carillon__v1__welcome__number_ranges,
@@ -995,7 +1008,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[35] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[36] =
 {
   {
     "execution",
@@ -1417,6 +1430,18 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[35]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "without_contact",
+    36,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, without_contact),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -1454,11 +1479,12 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   9,   /* field[9] = timeout */
   1,   /* field[1] = token */
   18,   /* field[18] = trace */
+  35,   /* field[35] = without_contact */
 };
 static const ProtobufCIntRange carillon__v1__lease__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 35 }
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -1468,7 +1494,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  35,
+  36,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   1,  carillon__v1__lease__number_ranges,

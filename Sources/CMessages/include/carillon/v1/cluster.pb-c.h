@@ -22,6 +22,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__ClusterMember Carillon__V1__ClusterMember;
+typedef struct Carillon__V1__CertificateTerm Carillon__V1__CertificateTerm;
 typedef struct Carillon__V1__GetStatusRequest Carillon__V1__GetStatusRequest;
 typedef struct Carillon__V1__ClusterStatus Carillon__V1__ClusterStatus;
 typedef struct Carillon__V1__ListMembersRequest Carillon__V1__ListMembersRequest;
@@ -72,6 +73,15 @@ typedef enum _Carillon__V1__ClusterMember__Transport {
   CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TLS = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CLUSTER_MEMBER__TRANSPORT)
 } Carillon__V1__ClusterMember__Transport;
+typedef enum _Carillon__V1__CertificateTerm__Use {
+  CARILLON__V1__CERTIFICATE_TERM__USE__USE_UNSPECIFIED = 0,
+  CARILLON__V1__CERTIFICATE_TERM__USE__NODE = 1,
+  CARILLON__V1__CERTIFICATE_TERM__USE__INTERMEDIATE = 2,
+  CARILLON__V1__CERTIFICATE_TERM__USE__AUTHORITY = 3,
+  CARILLON__V1__CERTIFICATE_TERM__USE__CONSOLE = 4,
+  CARILLON__V1__CERTIFICATE_TERM__USE__CONSOLE_INTERMEDIATE = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CERTIFICATE_TERM__USE)
+} Carillon__V1__CertificateTerm__Use;
 typedef enum _Carillon__V1__ReplaceMemberResponse__Step {
   CARILLON__V1__REPLACE_MEMBER_RESPONSE__STEP__STEP_UNSPECIFIED = 0,
   CARILLON__V1__REPLACE_MEMBER_RESPONSE__STEP__EXPECTED = 1,
@@ -133,10 +143,25 @@ struct  Carillon__V1__ClusterMember
   Google__Protobuf__Timestamp *certificate_end_time;
   Carillon__V1__ClusterMember__Transport transport;
   ProtobufCBinaryData console_url;
+  size_t n_certificates;
+  Carillon__V1__CertificateTerm **certificates;
 };
 #define CARILLON__V1__CLUSTER_MEMBER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_member__descriptor) \
-    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL} }
+    , {0,NULL}, 0, CARILLON__V1__CLUSTER_MEMBER__ROLE__ROLE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, 0, NULL, 0, 0, 0, 0, 0, 0, {0,NULL}, 0, 0, NULL, 0, 0, 0, 0, 0, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, CARILLON__V1__CLUSTER_MEMBER__DISK_LEVEL__DISK_LEVEL_UNSPECIFIED, 0,NULL, NULL, CARILLON__V1__CLUSTER_MEMBER__TRANSPORT__TRANSPORT_UNSPECIFIED, {0,NULL}, 0,NULL }
+
+
+struct  Carillon__V1__CertificateTerm
+{
+  ProtobufCMessage base;
+  Carillon__V1__CertificateTerm__Use use;
+  ProtobufCBinaryData subject;
+  Google__Protobuf__Timestamp *start_time;
+  Google__Protobuf__Timestamp *end_time;
+};
+#define CARILLON__V1__CERTIFICATE_TERM__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__certificate_term__descriptor) \
+    , CARILLON__V1__CERTIFICATE_TERM__USE__USE_UNSPECIFIED, {0,NULL}, NULL, NULL }
 
 
 struct  Carillon__V1__GetStatusRequest
@@ -183,10 +208,12 @@ struct  Carillon__V1__ClusterStatus
   uint32_t jobs;
   uint32_t workers;
   uint64_t events;
+  uint64_t idempotency_keys;
+  uint64_t max_idempotency_keys;
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0 }
 
 
 struct  Carillon__V1__ListMembersRequest
@@ -424,6 +451,9 @@ struct  Carillon__V1__ZoneData
 /* Carillon__V1__ClusterMember methods */
 void   carillon__v1__cluster_member__init
                      (Carillon__V1__ClusterMember         *message);
+/* Carillon__V1__CertificateTerm methods */
+void   carillon__v1__certificate_term__init
+                     (Carillon__V1__CertificateTerm         *message);
 /* Carillon__V1__GetStatusRequest methods */
 void   carillon__v1__get_status_request__init
                      (Carillon__V1__GetStatusRequest         *message);
@@ -491,6 +521,9 @@ void   carillon__v1__zone_data__init
 
 typedef void (*Carillon__V1__ClusterMember_Closure)
                  (const Carillon__V1__ClusterMember *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__CertificateTerm_Closure)
+                 (const Carillon__V1__CertificateTerm *message,
                   void *closure_data);
 typedef void (*Carillon__V1__GetStatusRequest_Closure)
                  (const Carillon__V1__GetStatusRequest *message,
@@ -565,6 +598,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__cluster_member__descriptor
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__role__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__disk_level__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__transport__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__certificate_term__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__certificate_term__use__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_members_request__descriptor;

@@ -236,10 +236,11 @@ struct  Carillon__V1__Execution
   Carillon__V1__RetryPolicy *retry;
   Carillon__V1__Timeouts *timeouts;
   ProtobufCBinaryData logs;
+  ProtobufCBinaryData cancel_reason;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__Waiting
@@ -285,6 +286,10 @@ struct  Carillon__V1__Attempt
   Google__Protobuf__Duration *cpu_time;
   size_t n_unenforced;
   ProtobufCBinaryData *unenforced;
+  ProtobufCBinaryData reason;
+  Google__Protobuf__Duration *handler_duration;
+  uint64_t log_bytes;
+  uint64_t log_dropped_bytes;
   Carillon__V1__Attempt__ExitCodePresenceCase exit_code_presence_case;
   union {
     int32_t exit_code;
@@ -292,7 +297,7 @@ struct  Carillon__V1__Attempt
 };
 #define CARILLON__V1__ATTEMPT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
+    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, {0,NULL}, NULL, 0, 0, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__DueTime
@@ -545,10 +550,12 @@ struct  Carillon__V1__RequeueExecutionsResponse
   Carillon__V1__RequeueExecutionsResponse__Item **items;
   Carillon__V1__Operation *operation;
   uint64_t would_touch;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__REQUEUE_EXECUTIONS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__requeue_executions_response__descriptor) \
-    , 0,NULL, NULL, 0 }
+    , 0,NULL, NULL, 0, 0,NULL }
 
 
 struct  Carillon__V1__DiscardExecutionsRequest
@@ -648,6 +655,8 @@ struct  Carillon__V1__FollowExecutionResponse
   ProtobufCMessage base;
   ProtobufCBinaryData position;
   ProtobufCBinaryData execution;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
   Carillon__V1__FollowExecutionResponse__ItemCase item_case;
   union {
     Carillon__V1__Execution *state;
@@ -657,7 +666,7 @@ struct  Carillon__V1__FollowExecutionResponse
 };
 #define CARILLON__V1__FOLLOW_EXECUTION_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__follow_execution_response__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__FOLLOW_EXECUTION_RESPONSE__ITEM__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0,NULL, CARILLON__V1__FOLLOW_EXECUTION_RESPONSE__ITEM__NOT_SET, {0} }
 
 
 struct  Carillon__V1__ListOutcomesRequest

@@ -95,10 +95,12 @@ struct  Carillon__V1__Operation
   ProtobufCBinaryData cancelled_by;
   Carillon__V1__TimeRange *range;
   uint32_t priority;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__OPERATION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__operation__descriptor) \
-    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0 }
+    , {0,NULL}, CARILLON__V1__OPERATION__KIND__KIND_UNSPECIFIED, CARILLON__V1__OPERATION__STATE__STATE_UNSPECIFIED, 0, 0, 0, 0, {0,NULL}, NULL, 0,NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL }
 
 
 struct  Carillon__V1__GetOperationRequest

@@ -77,10 +77,12 @@ struct  Carillon__V1__Settings
   ProtobufCBinaryData *redaction_rules;
   protobuf_c_boolean events_must_be_declared;
   protobuf_c_boolean follow_system_zones;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0 }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL }
 
 
 struct  Carillon__V1__GetSettingsRequest

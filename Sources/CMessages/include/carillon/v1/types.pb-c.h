@@ -51,6 +51,12 @@ typedef enum _Carillon__V1__RetryPolicy__Backoff {
   CARILLON__V1__RETRY_POLICY__BACKOFF__EXPONENTIAL = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__RETRY_POLICY__BACKOFF)
 } Carillon__V1__RetryPolicy__Backoff;
+typedef enum _Carillon__V1__RetryPolicy__OnLost {
+  CARILLON__V1__RETRY_POLICY__ON_LOST__ON_LOST_UNSPECIFIED = 0,
+  CARILLON__V1__RETRY_POLICY__ON_LOST__REPEAT = 1,
+  CARILLON__V1__RETRY_POLICY__ON_LOST__FAIL = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__RETRY_POLICY__ON_LOST)
+} Carillon__V1__RetryPolicy__OnLost;
 typedef enum _Carillon__V1__Deduplication__Conflict {
   CARILLON__V1__DEDUPLICATION__CONFLICT__CONFLICT_UNSPECIFIED = 0,
   CARILLON__V1__DEDUPLICATION__CONFLICT__KEEP = 1,
@@ -139,6 +145,7 @@ struct  Carillon__V1__RetryPolicy
   uint32_t lost_limit;
   size_t n_final_exit_codes;
   int32_t *final_exit_codes;
+  Carillon__V1__RetryPolicy__OnLost on_lost;
   Carillon__V1__RetryPolicy__RetriesPresenceCase retries_presence_case;
   union {
     uint32_t retries;
@@ -146,7 +153,7 @@ struct  Carillon__V1__RetryPolicy
 };
 #define CARILLON__V1__RETRY_POLICY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__retry_policy__descriptor) \
-    , CARILLON__V1__RETRY_POLICY__BACKOFF__BACKOFF_UNSPECIFIED, NULL, NULL, 0, 0, 0, 0,NULL, CARILLON__V1__RETRY_POLICY__RETRIES_PRESENCE__NOT_SET, {0} }
+    , CARILLON__V1__RETRY_POLICY__BACKOFF__BACKOFF_UNSPECIFIED, NULL, NULL, 0, 0, 0, 0,NULL, CARILLON__V1__RETRY_POLICY__ON_LOST__ON_LOST_UNSPECIFIED, CARILLON__V1__RETRY_POLICY__RETRIES_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__Timeouts
@@ -158,10 +165,11 @@ struct  Carillon__V1__Timeouts
   Google__Protobuf__Duration *start_within;
   Google__Protobuf__Duration *finish_within;
   Google__Protobuf__Duration *kill_grace;
+  Google__Protobuf__Duration *without_contact;
 };
 #define CARILLON__V1__TIMEOUTS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__timeouts__descriptor) \
-    , NULL, NULL, NULL, NULL, NULL, NULL }
+    , NULL, NULL, NULL, NULL, NULL, NULL, NULL }
 
 
 struct  Carillon__V1__Concurrency
@@ -279,16 +287,26 @@ struct  Carillon__V1__Retention__Rule
     , NULL, 0, 0 }
 
 
+typedef enum {
+  CARILLON__V1__RETENTION__KEEP_LAST_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__RETENTION__KEEP_LAST_PRESENCE_KEEP_LAST = 4
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__RETENTION__KEEP_LAST_PRESENCE__CASE)
+} Carillon__V1__Retention__KeepLastPresenceCase;
+
 struct  Carillon__V1__Retention
 {
   ProtobufCMessage base;
   Carillon__V1__Retention__Rule *completed;
   Carillon__V1__Retention__Rule *failed;
   Carillon__V1__Retention__Rule *cancelled;
+  Carillon__V1__Retention__KeepLastPresenceCase keep_last_presence_case;
+  union {
+    uint32_t keep_last;
+  };
 };
 #define CARILLON__V1__RETENTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__retention__descriptor) \
-    , NULL, NULL, NULL }
+    , NULL, NULL, NULL, CARILLON__V1__RETENTION__KEEP_LAST_PRESENCE__NOT_SET, {0} }
 
 
 typedef enum {
@@ -544,6 +562,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_note__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__time_range__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__retry_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__retry_policy__backoff__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__retry_policy__on_lost__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__timeouts__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__concurrency__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__rate_limit__descriptor;

@@ -195,10 +195,12 @@ struct  Carillon__V1__Welcome
   protobuf_c_boolean draining;
   uint64_t log_budget_bytes;
   Carillon__V1__Capabilities *capabilities;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__WELCOME__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__welcome__descriptor) \
-    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, 0, 0, NULL }
+    , {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0,NULL, 0, 0, NULL, 0, 0, NULL, 0,NULL }
 
 
 struct  Carillon__V1__Lease__LabelsEntry
@@ -253,10 +255,11 @@ struct  Carillon__V1__Lease
   ProtobufCBinaryData handler_path;
   ProtobufCBinaryData schedule;
   ProtobufCBinaryData correlation;
+  Google__Protobuf__Duration *without_contact;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL} }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__ChildResult
