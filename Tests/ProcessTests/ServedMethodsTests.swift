@@ -10,14 +10,14 @@ import TestKit
 import Testing
 import Units
 
-/// The methods that a node does not serve are those that `docs/behaviour.md` lists.
+/// The methods that a node does not serve are those that `docs/unsupported.md` lists.
 extension ProcessTests {
   @Suite struct ServedMethodsTests {
     /// The paths of the methods in the page's table. Its rows have the name of a service, and the
     /// names of methods or `all`.
     private func methodsInTheManual() throws -> Set<String> {
       let page = URL(filePath: #filePath).deletingLastPathComponent()
-        .appending(path: "../../docs/behaviour.md")
+        .appending(path: "../../docs/unsupported.md")
       var paths: Set<String> = []
       for line in try String(contentsOf: page, encoding: .utf8).split(separator: "\n") {
         let names = line.split(separator: "`").filter { $0.allSatisfy(\.isLetter) }

@@ -3,7 +3,7 @@ internal import Units
 
 /// Checks that compare the members.
 extension Findings {
-  /// A leader that is further from the voters' median fires nothing (docs/behaviour.md).
+  /// A leader that is further from the voters' median fires nothing (docs/schedules.md).
   static let badClock = Timeout.milliseconds(500)
   static let doubtfulClock = Timeout.milliseconds(100)
   /// By default a leader keeps 16,384 entries for members that lag.
