@@ -69,7 +69,8 @@ stage_documents() {
   filled $from/carillon-start.8 | gzip -9n >"$share/man/man8/carillon-start.8.gz"
 
   cp -r docs/. "$doc"
-  sed 's#](docs/#](#g' README.md >"$doc/README.md"
+  # README.md is the manual's index there. Links to the sources, which are not shipped, become text.
+  sed -E 's#\[([^]]*)\]\((Sources/|CONTRIBUTING)[^)]*\)#\1#g; s#\]\(docs/#](#g' README.md >"$doc/overview.md"
   cp $from/debian/copyright "$doc"
   # The Apache License asks that these accompany the programs.
   for notice in "$bin"/../../checkouts/*/NOTICE.txt; do
