@@ -30,6 +30,10 @@ import Units
       (.module, "The module"), (.handler, "A job: an item of `capabilities.jobs.handlers`"),
       (.listener, "A listener: an item of `capabilities.events.listeners`"),
       (.emitter, "An event that it publishes: an item of `capabilities.events.emitters`"),
+      (.schedule, "A schedule: an item of `schedules`"),
+      (.retry, "Waits between attempts: `retry` of a job or a listener"),
+      (.retention, "History: `retention` of a job or a listener"),
+      (.retentionRule, "A rule: `completed`, `failed` or `cancelled` of `retention`"),
       (.resources, "Limits: `resources` of a job or a listener"),
       (.indexedLabel, "An indexed label: an item of `indexedLabels`"),
     ]
@@ -50,6 +54,10 @@ import Units
     case .span(let most): "a span, up to \(most)"
     case .flag: "`true` or `false`"
     case .json(let most): "any JSON, up to \(ByteCount(UInt64(most)))"
+    case .choice(let words): words.map { "`\($0)`" }.joined(separator: ", ")
+    case .time: "a time: `2027-03-01T08:00:00+01:00`"
+    case .interval: "a number with `s`, `m`, `h`, `d`, `w`, `mo` or `y`"
+    case .labels: "an object of texts"
     case .object: "an object"
     case .list: "a list"
     }

@@ -46,21 +46,46 @@ extension Checks {
         {
           add(found.field, failure.reason, found.description)
         }
-        guard let text = handler["schedule"]?.text, !text.isEmpty else { continue }
-        do throws(Failure) {
-          _ = try recurrence(text, anchor: .epoch, at: "schedule")
-        } catch {
-          add("\(path)/schedule", error.reason, error.message)
-        }
-        do throws(Failure) {
-          _ = try zone(handler["timezone"]?.text ?? "", at: "timezone")
-        } catch {
-          add("\(path)/timezone", error.reason, error.message)
-        }
+        let failures = timingFailures(of: handler) { ([path] + $0).joined(separator: "/") }
+        for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
     if response.problems.isEmpty { response.module = check.module }
     return response
+  }
+
+  /// What is wrong with the expressions and zones of a manifest's job, which apply cannot read.
+  /// - Parameter field: makes the place of a mistake from the keys that lead to it.
+  func timingFailures(
+    of handler: JSON, field: ([String]) -> String
+  ) -> [(field: String, failure: Failure)] {
+    var failures: [(field: String, failure: Failure)] = []
+    func check(_ keys: [String], _ read: (String, String) throws(Failure) -> Void) {
+      let pointer = ([""] + keys).joined(separator: "/")
+      guard let text = handler.value(at: pointer)?.text, !text.isEmpty else { return }
+      do { try read(text, field(keys)) } catch { failures.append((field(keys), error)) }
+    }
+    func expression(_ text: String, _ field: String) throws(Failure) {
+      _ = try recurrence(text, anchor: .epoch, at: field)
+    }
+    func interval(_ text: String, _ field: String) throws(Failure) {
+      try expression("@every \(text)", field)
+    }
+    func zoneName(_ text: String, _ field: String) throws(Failure) { _ = try zone(text, at: field) }
+
+    var schedules: [JSON] = []
+    if case .array(let items) = handler["schedules"] { schedules = items }
+    check(["schedule"], expression)
+    // Release 0.2.0 accepted any zone of a job without a schedule.
+    if handler["schedule"]?.text?.isEmpty == false || !schedules.isEmpty {
+      check(["timezone"], zoneName)
+    }
+    for index in schedules.indices.prefix(ManifestCheck.maxItems) {
+      check(["schedules", "\(index)", "cron"], expression)
+      check(["schedules", "\(index)", "every"], interval)
+      check(["schedules", "\(index)", "timezone"], zoneName)
+    }
+    return failures
   }
 
   /// A schema does not suit the manifest's schedule unless it takes an empty payload. That is left to

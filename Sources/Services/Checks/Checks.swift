@@ -87,16 +87,7 @@ struct Checks: Sendable {
 
   /// The expression for an interval.
   static func text(_ interval: Messages.Interval, at path: String) throws(Failure) -> String {
-    let unit: String
-    switch interval.unit {
-    case .second: unit = "s"
-    case .minute: unit = "m"
-    case .hour: unit = "h"
-    case .day: unit = "d"
-    case .week: unit = "w"
-    case .month: unit = "mo"
-    case .year: unit = "y"
-    case .unspecified, .unrecognized:
+    guard let unit = interval.unit.ending else {
       throw Failure.field("\(path).unit", .fieldInvalid, "a unit from SECOND to YEAR is missing")
     }
     guard interval.every > 0 else {

@@ -126,10 +126,12 @@ extension Checks {
           "a unit is understood once all nodes run the newer release: write a whole number of "
             + "milliseconds")
       }
-      guard let text = handler["schedule"]?.text, !text.isEmpty else { continue }
-      let path = "manifest.capabilities.jobs.handlers[\(place)]"
-      _ = try recurrence(text, anchor: .epoch, at: "\(path).schedule")
-      _ = try zone(handler["timezone"]?.text ?? "", at: "\(path).timezone")
+      let failures = timingFailures(of: handler) { pointer in
+        pointer.reduce("manifest.capabilities.jobs.handlers[\(place)]") {
+          Int($1) == nil ? "\($0).\($1)" : "\($0)[\($1)]"
+        }
+      }
+      if let first = failures.first { throw first.failure }
     }
   }
 
@@ -156,7 +158,10 @@ extension Checks {
       case .array(let elements):
         for (place, element) in elements.enumerated() { visit(element, under: "\(place)") }
       case .object(let members):
-        for member in members where member.key != "config" && member.key != "payloadSchema" {
+        for member in members
+        where !["config", "payloadSchema", "payload"].contains(member.key)
+          || path.last == "labels"
+        {
           if member.key.containsNUL { report() } else { visit(member.value, under: member.key) }
         }
       case .null, .bool, .number: break

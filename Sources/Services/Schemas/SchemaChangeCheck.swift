@@ -26,7 +26,9 @@ struct SchemaChangeCheck {
         $0.schedulePayloads(ofJob: job, from: from, limit: SchemaChangeCheck.partSize)
       }
     }
-    let payloads = (part?.payloads ?? []).filter { !change.removesSchedule || $0.name != "default" }
+    let payloads =
+      (part?.payloads ?? []).filter { !change.replacedSchedules.contains($0.name) }
+      + (from == .none ? change.newPayloads : [])
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
     context.checkOffLoop(bytes: size, refused: done) { (failure: Failure?, left: WorkBudget) in
       if let failure { return done(failure) }
@@ -59,8 +61,11 @@ struct SchemaChangeCheck {
       let payload = Payload(bytes: schedule.payload, contentType: schedule.contentType)
       guard let refusal = schema.finalRefusal(of: payload, &budget) else { continue }
       let name = "\(change.name)/\(schedule.name)"
-      var failure = Failure.field(
-        field, .schemaMismatch, "change or delete the schedule '\(name)' first: \(refusal.message)")
+      let remedy =
+        change.replacedSchedules.contains(schedule.name)
+        ? "the payload of the schedule '\(name)' does not satisfy it"
+        : "change or delete the schedule '\(name)' first"
+      var failure = Failure.field(field, .schemaMismatch, "\(remedy): \(refusal.message)")
       failure.metadata = [Failure.Entry("job", change.name), Failure.Entry("schedule", name)]
       return failure
     }

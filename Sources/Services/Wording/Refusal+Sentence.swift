@@ -244,6 +244,9 @@ extension Refusal.JSONKind {
     case .string: "a string"
     case .flag: "true or false"
     case .span: "a span such as \"60s\", or a whole number of milliseconds from 1 up,"
+    case .time: "a time such as \"2027-03-01T08:00:00+01:00\""
+    case .interval: "a whole number with one of s, m, h, d, w, mo and y, such as \"90m\","
+    case .timing: "one of the keys cron, every and at"
     }
   }
 }

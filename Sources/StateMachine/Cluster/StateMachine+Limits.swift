@@ -25,13 +25,34 @@ extension StateMachine {
     let items = plan.items.filter { isEnabled || $0.slot != nil }
     var added = 0
     for item in items {
-      switch item.scheduleChange {
-      case .keep: break
-      case .set: if lacksDefaultSchedule(item.slot) { added += 1 }
-      case .remove: added -= 1
+      for change in item.schedules {
+        if case .set(let schedule) = change, UInt64(schedule.payload.count) > settings.payloadLimit
+        {
+          throw .tooLarge(
+            "manifest: the payload of '\(item.definition.name)/\(schedule.name)'",
+            bytes: UInt64(schedule.payload.count), most: settings.payloadLimit)
+        }
+        if case .remove = change {
+          added -= 1
+        } else if item.slot.flatMap({ schedulePlace(of: $0, change.name) }) == nil {
+          added += 1
+        }
       }
     }
+    // `checkRegistration` has counted only one schedule for each job.
+    let further = items.reduce(0) { $0 + $1.schedules.count { $0.name != "default" } }
+    let records = (further + 2 * (plan.items.count + plan.omitted.count)) * recordsPerJobChange
+    guard further == 0 || entry.room >= StateMachine.margin + records else {
+      throw .entryFull
+    }
     try checkLimits(queues: items.map(\.definition.queue), schedules: added)
+  }
+
+  /// The most records that the event about a job or its schedule makes.
+  var recordsPerJobChange: Int {
+    recordsPerEvent(
+      of: "job.created", "job.updated", "job.deleted", "schedule.created", "schedule.updated",
+      "schedule.deleted")
   }
 
   /// Whether `setDefaultSchedule` would create a schedule and not change one.

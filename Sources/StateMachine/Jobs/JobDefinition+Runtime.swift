@@ -9,7 +9,7 @@ extension JobDefinition {
     guard HandlerFunction(named: handler) ?? HandlerFunction(defaultOf: handler) != nil else {
       return nil
     }
-    return (try? Job(decoding: resource[...])).flatMap { HandlerRuntime(rawValue: $0.runtime) }
+    return HandlerRuntime(rawValue: message.runtime)
   }
 
   /// The limits of an attempt, as a lease has them.

@@ -54,7 +54,10 @@ public struct JobDefinition: Hashable, Sendable {
   /// Hash of the module's bundle at this version.
   public var bundle = ContentHash.zero
   /// The encoded `carillon.v1.Job` without the fields that change by themselves.
-  public var resource: Bytes = []
+  public var resource: Bytes = [] {
+    didSet { policy = JobPolicy(message) }
+  }
+  public internal(set) var policy = JobPolicy()
 
   public init() {}
 
@@ -106,5 +109,6 @@ public struct JobDefinition: Hashable, Sendable {
     config = record.blob()
     bundle = record.content()
     resource = record.blob()
+    policy = JobPolicy(message)
   }
 }

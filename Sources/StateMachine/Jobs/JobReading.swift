@@ -1,20 +1,16 @@
 import Messages
 import Units
 
-/// Converts job messages to definitions and checks everything that needs no state.
+/// Checks job messages for everything that needs no state.
 enum JobReading {
   static let mostSchemaBytes = 256 << 10
 
-  /// The definition in `job`, with defaults filled in. `ScheduleReading` reads its schedule.
+  /// The definition in `job`, with defaults filled in. `ScheduleReading` reads its schedule. The order
+  /// of the checks is released behaviour; a new field has its check in `FieldTable.job`.
   static func definition(
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
-    var definition = JobDefinition()
-    definition.name = job.name
-    definition.module = job.module
-    definition.handler = job.handler
-    definition.isEnabled = job.enabled ?? true
     guard !job.handler.isEmpty else {
       throw .required("\(path).handler")
     }
@@ -23,51 +19,20 @@ enum JobReading {
     if !job.module.isEmpty, let refusal = Names.refuse(job.module, "\(path).module") {
       throw refusal
     }
-    if !job.queue.isEmpty {
-      if let refusal = Names.refuse(job.queue, "\(path).queue") { throw refusal }
-      definition.queue = job.queue
-    }
-    definition.priority = try priority(job.priority, "\(path).priority") ?? 5
+    if !job.queue.isEmpty, let refusal = Names.refuse(job.queue, "\(path).queue") { throw refusal }
+    _ = try priority(job.priority, "\(path).priority")
     guard job.config.count <= Bounds.config else {
       throw .tooLarge(
         "\(path).config", bytes: UInt64(job.config.count), most: UInt64(Bounds.config))
     }
-    definition.config = job.config
     try Bounds.check(labels: job.labels, "\(path).labels")
-    try read(job.retry, "\(path).retry", into: &definition)
-    if let timeouts = job.timeouts {
-      let field = "\(path).timeouts"
-      if let span = try Bounds.check(
-        span: timeouts.attempt, "\(field).attempt", .hours(24 * 30)), span > .zero
-      {
-        definition.timeout = span
-      }
-      definition.startWithin =
-        try Bounds.check(span: timeouts.startWithin, "\(field).start_within", .hours(24 * 366))
-        ?? .zero
-    }
-    // A number of retries alone says nothing about the waits between them.
-    if version >= .functions, job.retry == RetryPolicy(retries: job.retry?.retries) {
-      definition.backoff = Backoff()
-    }
-    definition.concurrency = job.concurrency?.limit ?? 0
-    if let limits = job.resources {
-      definition.limits.memory = limits.memoryBytes
-      definition.limits.cpuMilliseconds = UInt64(
-        max(0, (limits.cpuTime ?? .zero).milliseconds))
-      definition.limits.processes = limits.processes
-      definition.limits.files = limits.openFiles
-      definition.limits.fileSize = limits.fileBytes
-    }
-    var resource = stored(job)
-    if version >= .lists {
-      try checkPayloadFields(of: job, path)
-    } else {
-      // Builds of these versions do not know the field, and drop it.
-      resource.indexedLabels = []
-    }
-    definition.resource = resource.encoded()
-    return definition
+    try check(job.retry.orEmpty, "\(path).retry")
+    _ = try Bounds.check(span: job.timeouts?.attempt, "\(path).timeouts.attempt", .hours(24 * 30))
+    _ = try Bounds.check(
+      span: job.timeouts?.startWithin, "\(path).timeouts.start_within", .hours(24 * 366))
+    if version >= .lists { try checkPayloadFields(of: job, path) }
+    try FieldTable.job.check(job, path, at: version)
+    return JobDefinition(job, at: version)
   }
 
   /// `Services` has checked that the schema is one.
@@ -91,34 +56,19 @@ enum JobReading {
     return UInt8(value)
   }
 
-  private static func read(
-    _ retry: RetryPolicy?, _ path: String, into definition: inout JobDefinition
-  ) throws(Refusal) {
-    guard let retry else { return }
-    if let retries = retry.retries {
-      guard retries <= 1_000 else {
-        throw .outOfRange("\(path).retries", value: Int64(retries), least: 0, most: 1_000)
-      }
-      definition.attempts = retries + 1
+  private static func check(_ retry: RetryPolicy, _ path: String) throws(Refusal) {
+    if let retries = retry.retries, retries > 1_000 {
+      throw .outOfRange("\(path).retries", value: Int64(retries), least: 0, most: 1_000)
     }
-    switch retry.backoff {
-    case .fixed: definition.backoff.kind = .fixed
-    case .exponential, .unspecified: definition.backoff.kind = .exponential
-    case .unrecognized(let value):
+    if case .unrecognized(let value) = retry.backoff {
       throw .unknownValue("\(path).backoff", value: value)
     }
-    if let delay = try Bounds.check(span: retry.delay, "\(path).delay", .hours(24 * 30)) {
-      definition.backoff.initial = delay
-    }
-    if let most = try Bounds.check(span: retry.maxDelay, "\(path).max_delay", .hours(24 * 30)) {
-      definition.backoff.cap = most
-    }
-    definition.backoff.cap = max(definition.backoff.cap, definition.backoff.initial)
+    _ = try Bounds.check(span: retry.delay, "\(path).delay", .hours(24 * 30))
+    _ = try Bounds.check(span: retry.maxDelay, "\(path).max_delay", .hours(24 * 30))
     guard retry.jitterPercent <= 100 else {
       throw .outOfRange(
         "\(path).jitter_percent", value: Int64(retry.jitterPercent), least: 0, most: 100)
     }
-    definition.backoff.jitterPercent = retry.jitterPercent
   }
 
   /// The message without fields that change by themselves, and without the schedule, which has its
@@ -144,65 +94,22 @@ enum JobReading {
     plain.lastSuccess = nil
     plain.lastFailure = nil
     plain.runtime = ""
+    plain.nextRunSkipped = false
     return plain
-  }
-
-  /// The fields that an update may change, by their names in a mask.
-  private enum Field: String, CaseIterable {
-    case module, handler, enabled, description, queue, priority, config, retry, timeouts
-    case concurrency, schedule, zone, labels, resources
-    case payloadSchema = "payload_schema"
-    case indexedLabels = "indexed_labels"
-
-    func exists(at version: UInt32) -> Bool {
-      version >= .lists || self != .payloadSchema && self != .indexedLabels
-    }
-  }
-
-  /// Copies a field of `new` to `job`, and returns whether it differed.
-  @discardableResult
-  private static func copyField(_ field: Field, of new: Job, to job: inout Job) -> Bool {
-    func set<Value: Equatable>(_ old: inout Value, _ new: Value) -> Bool {
-      defer { old = new }
-      return old != new
-    }
-    switch field {
-    case .module: return set(&job.module, new.module)
-    case .handler: return set(&job.handler, new.handler)
-    case .enabled: return set(&job.enabled, new.enabled)
-    case .description: return set(&job.description, new.description)
-    case .queue: return set(&job.queue, new.queue)
-    case .priority: return set(&job.priority, new.priority)
-    case .config: return set(&job.config, new.config)
-    case .retry: return set(&job.retry, new.retry)
-    case .timeouts: return set(&job.timeouts, new.timeouts)
-    case .concurrency: return set(&job.concurrency, new.concurrency)
-    case .schedule: return set(&job.schedule, new.schedule)
-    case .zone: return set(&job.zone, new.zone)
-    case .labels: return set(&job.labels, new.labels)
-    case .resources: return set(&job.resources, new.resources)
-    case .payloadSchema: return set(&job.payloadSchema, new.payloadSchema)
-    case .indexedLabels: return set(&job.indexedLabels, new.indexedLabels)
-    }
   }
 
   /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
   static func merge(
     _ base: Job, _ new: Job, _ mask: [String], at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> Job {
-    if mask.isEmpty { return new }
-    var job = base
-    for path in mask where path != "name" {
-      if let part = JobPart(rawValue: path), version >= part.since {
-        part.copy(from: new, to: &job)
-        continue
-      }
-      guard let field = Field(rawValue: path), field.exists(at: version) else {
-        throw .notUpdatable(.job, path: path)
-      }
-      copyField(field, of: new, to: &job)
+    var base = base
+    let waits = ["retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent"]
+    // A policy that sets any wait has no jitter unless it says so, and a mask keeps what it leaves out.
+    if mask.contains(where: waits.contains), !base.retry.orEmpty.setsWaits {
+      base.retry.orEmpty.backoff = .exponential
+      base.retry.orEmpty.jitterPercent = Backoff().jitterPercent
     }
-    return job
+    return try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version)
   }
 
   /// Names of the fields in which two jobs differ.
@@ -212,7 +119,6 @@ enum JobReading {
     var (job, new) = (left, right)
     job.enabled = left.enabled ?? true
     new.enabled = right.enabled ?? true
-    return Field.allCases.filter { $0.exists(at: version) && copyField($0, of: new, to: &job) }
-      .map(\.rawValue)
+    return FieldTable.job.differences(job, new, at: version)
   }
 }

@@ -125,7 +125,10 @@ struct JobState: Sendable {
     if disableRecord == nil && lastDeclaration == nil { return record.bytes }
     // The epoch stands for a job that nobody disabled.
     (disableRecord ?? DisableRecord(since: .epoch)).write(to: &record)
-    if let lastDeclaration { lastDeclaration.write(to: &record) }
+    if let lastDeclaration {
+      lastDeclaration.write(to: &record)
+      if !lastDeclaration.schedules.isEmpty { lastDeclaration.writeSchedules(to: &record) }
+    }
     return record.bytes
   }
 
@@ -154,6 +157,7 @@ struct JobState: Sendable {
       let disableRecord = DisableRecord(from: &record)
       if disableRecord.since != .epoch { job.disableRecord = disableRecord }
       if !record.isAtEnd { job.lastDeclaration = ModuleState.Handler(from: &record) }
+      if !record.isAtEnd { job.lastDeclaration?.readSchedules(from: &record) }
     }
     return record.isDamaged ? nil : (job, definition)
   }

@@ -11,6 +11,9 @@ extension Rendering {
     var job = (try? Job(decoding: definition.resource[...])) ?? Job(name: state.name)
     job.name = state.name
     job.enabled = definition.isEnabled
+    if machine.version >= .functions, job.resources == nil, definition.limits != AttemptLimits() {
+      job.resources = definition.resourceLimits
+    }
     if let place = machine.schedulePlace(of: slot, "default") {
       job.schedule = machine.schedules[place].expression
       let zone = machine.schedules[place].zone

@@ -52,17 +52,11 @@ extension StateMachine {
     try expect(request.expectedVersion, of: slot)
     let before = Rendering.jobSource(self, slot)
     let old = jobs[version: jobs[job: slot].current].definition
-    var base = before
-    // The message of a module's job lacks its limits, which a change of one of them must keep.
-    if base.resources == nil, request.updateMask.contains(where: JobPart.isOfResources) {
-      base.resources = Rendering.limits(old.limits)
-    }
-    var merged = try JobReading.merge(base, new, request.updateMask, at: version)
+    var merged = try JobReading.merge(before, new, request.updateMask, at: version)
     merged.name = jobs[job: slot].name
     var definition = try JobReading.definition(merged, at: version)
     definition.bundle = old.bundle
-    // The message of a module's job lacks these fields, so they only change if the request changes
-    // them.
+    // Earlier versions derived these values otherwise, so they only change if the request changes them.
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
     let schedule = try ScheduleReading.ofJob(merged, "job")

@@ -28,11 +28,8 @@ extension StateMachine {
     for slot in pruned where jobs[job: slot].live > 0 {
       throw .jobHasLiveExecutions(job: jobs[job: slot].name, live: jobs[job: slot].live)
     }
-    let each = recordsPerEvent(
-      of: "job.created", "job.updated", "job.deleted", "schedule.created", "schedule.updated",
-      "schedule.deleted")
     let schedules = pruned.reduce(0) { $0 + jobs[job: $1].schedules.count }
-    let records = (plans.count * 2 + pruned.count + schedules) * each
+    let records = (plans.count * 2 + pruned.count + schedules) * recordsPerJobChange
     guard entry.room >= StateMachine.margin + records else { throw .entryFull }
     var added = plans.count { $0.schedule != nil && lacksDefaultSchedule($0.slot) }
     // A schedule may move from one job of the set to another.

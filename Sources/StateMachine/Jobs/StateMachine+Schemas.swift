@@ -24,8 +24,10 @@ public struct SchemaChange: Hashable, Sendable {
   public var changedJob: RecordID?
   /// Whether the command creates the schedule named `default`, which has no payload then.
   public var addsSchedule: Bool
-  /// Whether it deletes that schedule.
-  public var removesSchedule: Bool
+  /// The schedules whose payloads it replaces, or that it deletes.
+  public var replacedSchedules: [String]
+  /// The payloads that a manifest gives to schedules.
+  public var newPayloads: [SchedulePayload]
 }
 
 /// The payload of a schedule.
@@ -55,12 +57,8 @@ extension StateMachine {
   /// The job's name and its schema; nil if it has none.
   public func payloadSchema(ofJob id: RecordID) -> (job: String, schema: Bytes)? {
     guard let slot = jobs.slot(of: id) else { return nil }
-    let schema = StateMachine.schema(in: jobs[version: jobs[job: slot].current].definition)
+    let schema = jobs[version: jobs[job: slot].current].definition.message.payloadSchema
     return schema.isEmpty ? nil : (jobs[job: slot].name, schema)
-  }
-
-  private static func schema(in definition: JobDefinition) -> Bytes {
-    (try? Job(decoding: definition.resource[...]))?.payloadSchema ?? []
   }
 
   /// Whether a report is about an attempt that runs. Any other creates no follow-ups.
@@ -175,7 +173,7 @@ extension StateMachine {
     let shown = slot.flatMap { schedulePlace(of: $0, "default") }.map { schedules[$0].expression }
     return change(
       job.name, path, job.payloadSchema, replacing: slot, setsSchedule: !job.schedule.isEmpty,
-      removesSchedule: job.schedule.isEmpty && shown?.isEmpty == false)
+      replaced: job.schedule.isEmpty && shown?.isEmpty == false ? ["default"] : [])
   }
 
   private func changes(by manifest: Manifest) -> [SchemaChange] {
@@ -184,27 +182,32 @@ extension StateMachine {
     module.apply(manifest, bundle: old.bundle, bytes: [])
     let items = planRegistration(of: module, since: old).items.prefix(manifest.handlers.count)
     return items.enumerated().compactMap { place, item in
-      var (sets, removes) = (false, false)
-      if case .set = item.scheduleChange { sets = true }
-      if case .remove = item.scheduleChange { removes = true }
+      var (sets, replaced, payloads) = (false, [String](), [SchedulePayload]())
+      for change in item.schedules {
+        if case .setDefault = change { sets = true } else { replaced.append(change.name) }
+        guard case .set(let new) = change else { continue }
+        payloads.append(
+          SchedulePayload(
+            job: .none, name: new.name, payload: new.payload, contentType: new.contentType))
+      }
       return change(
         item.definition.name, "manifest/capabilities/jobs/handlers/\(place)",
-        StateMachine.schema(in: item.definition), replacing: item.slot, setsSchedule: sets,
-        removesSchedule: removes)
+        item.definition.message.payloadSchema, replacing: item.slot, setsSchedule: sets,
+        replaced: replaced, payloads: payloads)
     }
   }
 
   private func change(
     _ name: String, _ path: String, _ schema: Bytes, replacing slot: Int32?, setsSchedule: Bool,
-    removesSchedule: Bool
+    replaced: [String], payloads: [SchedulePayload] = []
   ) -> SchemaChange? {
     guard !schema.isEmpty, schema.count <= JobReading.mostSchemaBytes else { return nil }
     let isNew = slot.flatMap { payloadSchema(ofJob: jobs[job: $0].id) }?.schema != schema
     let adds = setsSchedule && slot.flatMap { schedulePlace(of: $0, "default") } == nil
-    guard isNew || adds else { return nil }
+    guard isNew || adds || !payloads.isEmpty else { return nil }
     return SchemaChange(
       name: slot.map { jobs[job: $0].name } ?? name, path: path, schema: schema,
       changedJob: isNew ? slot.map { jobs[job: $0].id } : nil, addsSchedule: adds,
-      removesSchedule: removesSchedule)
+      replacedSchedules: replaced, newPayloads: payloads)
   }
 }

@@ -9,81 +9,29 @@ extension JobDefinition {
   /// - Parameters:
   ///   - current: the job's current definition.
   ///   - base: the definition in the manifest that was applied last.
-  func deployed(over current: JobDefinition, since base: JobDefinition) -> JobDefinition {
-    var merged = self
-    func keep<Value: Equatable>(_ path: WritableKeyPath<JobDefinition, Value>) {
-      if self[keyPath: path] == base[keyPath: path] {
-        merged[keyPath: path] = current[keyPath: path]
-      }
+  func deployed(
+    over current: JobDefinition, since base: JobDefinition, at version: UInt32
+  ) -> JobDefinition {
+    guard version >= .functions else { return deployedUpToVersion8(over: current, since: base) }
+    let (new, present) = (effectiveMessage, current.effectiveMessage)
+    var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
+    job.module = module
+    // Up to machine version 2 every update of a module's job dropped its limits, so absent limits are
+    // not an operator's choice.
+    if present.resources == nil { job.resources = new.resources }
+    // A stored message that has these values stays, so that an equal job gets no new version.
+    let same = [(current, present), (self, new)].first {
+      FieldTable.job.differencesInValues($1, job).isEmpty
     }
-    keep(\.handler)
-    keep(\.isEnabled)
-    keep(\.queue)
-    keep(\.priority)
-    keep(\.timeout)
-    keep(\.startWithin)
-    keep(\.attempts)
-    keep(\.backoff)
-    keep(\.concurrency)
-    keep(\.config)
-    // Up to machine version 2 every update of a module's job dropped its limits, so empty limits
-    // are not an operator's choice.
-    if current.limits != AttemptLimits() { keep(\.limits) }
-    merged.resource = resource(of: merged, over: current, since: base)
+    var merged = same?.0 ?? JobDefinition(job, at: version)
+    merged.bundle = bundle
     return merged
   }
 
-  /// The message that is stored with a merged definition. Some fields, such as labels, exist only
-  /// in it.
-  private func resource(
-    of merged: JobDefinition, over current: JobDefinition, since base: JobDefinition
-  ) -> Bytes {
-    // This module stored them, so they can be read.
-    guard current.resource != base.resource, var job = try? Job(decoding: current.resource[...]),
-      let new = try? Job(decoding: resource[...]), let old = try? Job(decoding: base.resource[...])
-    else { return resource }
-    job.name = name
-    job.module = module
-    job.handler = merged.handler
-    job.queue = merged.queue
-    job.priority = UInt32(merged.priority)
-    job.config = merged.config
-    if new.description != old.description { job.description = new.description }
-    if new.payloadSchema != old.payloadSchema { job.payloadSchema = new.payloadSchema }
-    if new.indexedLabels != old.indexedLabels { job.indexedLabels = new.indexedLabels }
-    if attempts != base.attempts {
-      job.retry = job.retry ?? RetryPolicy()
-      job.retry?.retries = attempts - 1
-    }
-    if timeout != base.timeout {
-      job.timeouts = job.timeouts ?? Timeouts()
-      job.timeouts?.attempt = timeout
-    }
-    if concurrency != base.concurrency { job.concurrency = new.concurrency }
-    if limits != base.limits { job.resources = new.resources }
-    return JobReading.stored(job).encoded()
-  }
-
   /// Names of the fields that differ, as in an update mask; `bundle` stands for the module's files.
-  func differences(from other: JobDefinition) -> [String] {
-    var names: [String] = []
-    func compare(_ name: String, _ isSame: Bool) { if !isSame { names.append(name) } }
-    let (own, others) = resource == other.resource ? (Job(), Job()) : (message, other.message)
-    compare("handler", handler == other.handler)
-    compare("enabled", isEnabled == other.isEnabled)
-    compare("description", own.description == others.description)
-    compare("queue", queue == other.queue)
-    compare("priority", priority == other.priority)
-    compare("config", config == other.config)
-    compare("retry", attempts == other.attempts && backoff == other.backoff)
-    compare("timeouts", timeout == other.timeout && startWithin == other.startWithin)
-    compare("concurrency", concurrency == other.concurrency)
-    compare("resources", limits == other.limits)
-    compare("payload_schema", own.payloadSchema == others.payloadSchema)
-    compare("indexed_labels", own.indexedLabels == others.indexedLabels)
-    compare("bundle", bundle == other.bundle)
-    return names
+  func differences(from other: JobDefinition, at version: UInt32) -> [String] {
+    guard version >= .functions else { return differencesUpToVersion8(from: other) }
+    return FieldTable.job.differencesInValues(effectiveMessage, other.effectiveMessage)
+      + (bundle == other.bundle ? [] : ["bundle"])
   }
-
-  private var message: Job { (try? Job(decoding: resource[...])) ?? Job() }
 }

@@ -13,6 +13,8 @@ public struct ManifestCheck: Sendable {
 
   /// The most mistakes that are reported.
   public static let most = 100
+  /// The most items of a list.
+  public static let maxItems = Manifest.most
 
   /// Nil unless the manifest is too large to be read at all.
   public static func sizeRefusal(_ manifest: Bytes) -> Refusal? {
@@ -64,13 +66,14 @@ public struct ManifestCheck: Sendable {
     switch tree {
     case .array(var items):
       guard let place = Int(key), items.indices.contains(place) else { return nil }
-      let needed = list == "indexedLabels" ? ["key"] : ["name", "handler", "event"]
+      let needed = ["key", "name", "handler", "event", "cron", "every", "at"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
       let item = isWhole ? nil : without(path.dropFirst(), in: items[place], number)
       var right = [
         JSON.Member("name", .string("mended-\(number)")), JSON.Member("handler", .string("x")),
       ]
       if list == "listeners" { right.append(JSON.Member("event", .string("x"))) }
+      if list == "schedules" { right[1] = JSON.Member("cron", .string("@daily")) }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
       if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
       items[place] = item ?? .object(right)

@@ -9,6 +9,14 @@ public struct ManifestKey: Sendable {
     /// A text with a unit, or whole milliseconds.
     case span(most: Timeout)
     case flag
+    /// One of these words.
+    case choice([String])
+    /// RFC 3339.
+    case time
+    /// A number with a unit from seconds to years.
+    case interval
+    /// An object of texts.
+    case labels
     /// Any JSON.
     case json(most: Int)
     case object(ManifestPart)
@@ -23,7 +31,7 @@ public struct ManifestKey: Sendable {
   /// The machine version from which the key is allowed.
   public var since: MachineVersion
 
-  fileprivate init(
+  init(
     _ name: String, _ value: Value, _ defaultValue: String, _ meaning: String,
     since: MachineVersion = .first
   ) {
@@ -38,6 +46,7 @@ public struct ManifestKey: Sendable {
 /// An object of a manifest.
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
+  case retry, retention, retentionRule, schedule
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -67,39 +76,19 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
       ManifestKey("listeners", .list(.listener), "none", "jobs that answer events"),
       ManifestKey("emitters", .list(.emitter), "none", "events that its handlers publish"),
     ],
-    .handler: [
-      ManifestKey("name", .text(most: 255), "", "of the job"), program,
-      ManifestKey(
-        "schedule", .text(most: ScheduleReading.mostExpression), "none",
-        "when it runs by itself: cron, `@every 10m`, `@daily`"),
-      ManifestKey("timezone", .text(most: 255), "UTC", "in which the schedule is read"),
-      ManifestKey(
-        "enabled", .flag, "true",
-        "whether it may run; what an operator switched off stays so through later applies"),
-    ] + job + [
-      ManifestKey(
-        "payloadSchema", .json(most: JobReading.mostSchemaBytes), "none",
-        "the [JSON Schema](schemas.md) that each payload has to satisfy",
-        since: .lists)
-    ],
-    .listener: [
-      ManifestKey(
-        "event", .text(most: 255), "",
-        "the name of the events: `vm.created`, `vm.*` for one part, `vm.**` for all below"),
-      program,
-      ManifestKey("name", .text(most: 255), "the handler file's", "of the job that answers"),
-    ] + job,
+    .handler: ([ManifestKey("name", .text(most: 255), "", "of the job")] + job + [schedules])
+      .sorted(by: ["name", "handler", "schedule", "timezone", "enabled"] + sharedKeys) { $0.name },
+    .listener: (listenerKeys + listenerJob)
+      .sorted(by: ["event", "handler", "name"] + sharedKeys) { $0.name },
     .emitter: [
       ManifestKey("event", .text(most: 255), "", "the name of the event"), description,
     ],
-    .resources: [
-      ManifestKey("memoryBytes", .number(1...(1 << 50)), "no limit", "of all its processes"),
-      ManifestKey(
-        "cpuMilliseconds", .span(most: .hours(24 * 30)), "no limit", "CPU time of each process"),
-      ManifestKey("processes", .number(1...1_000_000), "256", "processes and threads at a time"),
-      ManifestKey("openFiles", .number(1...1_000_000), "1024", "of each process"),
-      ManifestKey("fileBytes", .number(1...(1 << 50)), "1 GiB", "size of a file that it writes"),
-    ],
+    .resources: FieldTable.job.manifestKeys(in: ["resources"]),
+    .retry: FieldTable.job.manifestKeys(in: ["retry"]),
+    .retention: FieldTable.job.manifestKeys(in: ["retention"]),
+    .retentionRule: FieldTable.job.manifestKeys(in: ["retention", "completed"]),
+    .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))
+      .sorted(by: ["name", "cron", "every", "anchorTime"]) { $0.name },
     .indexedLabel: [
       ManifestKey("key", .text(most: Bounds.labelKey), "", "of the label"),
       ManifestKey(
@@ -110,32 +99,31 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
 
   private static let description = ManifestKey(
     "description", .text(most: Bounds.text), "none", "for people")
-  private static let program = ManifestKey(
-    "handler", .text(most: 1_024), "",
-    "a file in the module's folder, or a function in one: `jobs/sync.py#run`")
+  private static let job = FieldTable.job.manifestKeys(in: [])
+  /// A refusal lists the allowed keys and is replicated, so those of release 0.2.0 keep its order.
+  private static let sharedKeys = [
+    "description", "timeout", "retries", "queue", "priority", "concurrency", "config", "resources",
+    "indexedLabels", "payloadSchema",
+  ]
 
-  /// Keys that every job may have.
-  private static var job: [ManifestKey] {
-    let defaults = JobDefinition()
-    return [
-      description,
-      ManifestKey(
-        "timeout", .span(most: .hours(24 * 30)), "\(defaults.timeout)",
-        "how long an attempt may run"),
-      ManifestKey(
-        "retries", .number(0...1_000), "\(defaults.attempts - 1)", "attempts after the first one"),
-      ManifestKey("queue", .text(most: 255), defaults.queue, "where its executions wait"),
-      ManifestKey("priority", .number(1...9), "\(defaults.priority)", "1 is the first to run"),
-      ManifestKey(
-        "concurrency", .number(0...1_000_000), "0", "how many run at a time; 0 is no limit"),
-      ManifestKey(
-        "config", .json(most: Bounds.config), "none",
-        "given to the handler as the file `CARILLON_CONFIG`"),
-      ManifestKey("resources", .object(.resources), "none", "limits of an attempt"),
-      ManifestKey(
-        "indexedLabels", .list(.indexedLabel), "none",
-        "up to four labels by which lists find its executions through an index",
-        since: .lists),
-    ]
+  private static let listenerKeys = [
+    ManifestKey(
+      "event", .text(most: 255), "",
+      "the name of the events: `vm.created`, `vm.*` for one part, `vm.**` for all below"),
+    ManifestKey("name", .text(most: 255), "the handler file's", "of the job that answers"),
+  ]
+  /// Events start a listener, and their payloads are not checked against a job's schema.
+  private static let listenerJob: [ManifestKey] = job.compactMap { key in
+    var key = key
+    if key.name == "enabled" { key.since = .functions }
+    return ["schedule", "timezone", "payloadSchema"].contains(key.name) ? nil : key
   }
+
+  private static let schedules = ManifestKey(
+    "schedules", .list(.schedule), "none", "further schedules, or `default` with more than a time",
+    since: .functions)
+  private static let scheduleKeys = [
+    ManifestKey("name", .text(most: 255), "default", "`default` is the job's own `schedule`"),
+    ManifestKey("anchorTime", .time, "`startTime`, or its creation", "a due time of `every`"),
+  ]
 }

@@ -13,7 +13,7 @@ struct ModulePlan {
     var slot: Int32?
     /// Who disabled the job, if it stays disabled.
     var disableRecord: DisableRecord?
-    var scheduleChange = ScheduleChange.keep
+    var schedules: [ScheduleChange] = []
     /// The event pattern, for a listener.
     var pattern: String?
   }
@@ -24,11 +24,20 @@ struct ModulePlan {
     var lastDeclaration: ModuleState.Handler?
   }
 
-  /// What happens to the schedule named `default`.
   enum ScheduleChange {
-    case keep
-    case set(expression: String, zone: String)
-    case remove
+    /// Sets expression and zone of the schedule named `default`, as a job's `schedule` does.
+    case setDefault(expression: String, zone: String)
+    /// Creates the schedule of that name, or replaces its definition.
+    case set(ScheduleState)
+    case remove(name: String)
+
+    var name: String {
+      switch self {
+      case .setDefault: "default"
+      case .set(let schedule): schedule.name
+      case .remove(let name): name
+      }
+    }
   }
 
   var items: [Item] = []
@@ -45,7 +54,7 @@ extension StateMachine {
     var plan = ModulePlan()
     for handler in module.handlers {
       var item = planJob(handler.definition, module, old, &plan.changes)
-      planSchedule(handler, &item, old, &plan.changes)
+      planSchedules(handler, &item, old, &plan.changes)
       plan.items.append(item)
     }
     var listeners = old.isEnabled ? old.listeners : []
@@ -73,7 +82,7 @@ extension StateMachine {
 
   /// How the last manifest declared a job; nil for a job that was deleted by hand, which is created
   /// again.
-  private func lastDeclaration(of slot: Int32, in old: ModuleState) -> ModuleState.Handler? {
+  func lastDeclaration(of slot: Int32, in old: ModuleState) -> ModuleState.Handler? {
     let job = jobs[job: slot]
     guard job.deletion == .none || job.isSuspended else { return nil }
     return old.jobs.contains(job.id) ? old.declaration(of: job.name) : job.lastDeclaration
@@ -105,7 +114,9 @@ extension StateMachine {
     let current = jobs[version: job.current].definition
     let declared = lastDeclaration(of: slot, in: old)?.definition
     var item = ModulePlan.Item(definition: definition, slot: slot)
-    if let declared { item.definition = definition.deployed(over: current, since: declared) }
+    if let declared {
+      item.definition = definition.deployed(over: current, since: declared, at: version)
+    }
     // The merge may have kept an operator's handler.
     if version >= .functions { item.definition.useFiles(of: module) }
     item.disableRecord = disableRecord(of: slot, declared: declared)
@@ -120,62 +131,11 @@ extension StateMachine {
     case .moduleDisabled: change.change = "enabled"
     case .omitted, .orphaning, .cancelling, .deletedWithModule: break
     }
-    if isChanged { change.changedFields = item.definition.differences(from: current) }
-    change.keptFields = item.definition.differences(from: definition)
+    if isChanged { change.changedFields = item.definition.differences(from: current, at: version) }
+    change.keptFields = item.definition.differences(from: definition, at: version)
     change.disabled = item.disableRecord?.message
     changes.append(change)
     return item
-  }
-
-  private func planSchedule(
-    _ handler: ModuleState.Handler, _ item: inout ModulePlan.Item, _ old: ModuleState,
-    _ changes: inout [ModulePlan.Change]
-  ) {
-    let wanted = ModulePlan.ScheduleChange.set(expression: handler.schedule, zone: handler.zone)
-    var change = ModulePlan.Change(
-      kind: "schedule", name: "\(handler.definition.name)/default", change: "unchanged")
-    let declared = item.slot.flatMap { lastDeclaration(of: $0, in: old) }
-    // If the manifest's schedule has not changed, the job's current schedule stays as it is.
-    let isSame = declared?.schedule == handler.schedule && declared?.zone == handler.zone
-    guard let slot = item.slot, let place = schedulePlace(of: slot, "default") else {
-      guard !handler.schedule.isEmpty else { return }
-      guard item.slot != nil else {
-        // The schedule is created together with its job, whose change reports it.
-        changes[changes.count - 1].changedFields = ["schedule"]
-        item.scheduleChange = wanted
-        return
-      }
-      if isSame {
-        change.change = "absent"
-      } else {
-        change.change = "created"
-        item.scheduleChange = wanted
-      }
-      return changes.append(change)
-    }
-    let schedule = schedules[place]
-    if schedule.isPaused {
-      change.disabled = Pause(
-        note: schedule.note, author: schedule.pausedBy,
-        startTime: Rendering.time(schedule.pausedSince))
-    }
-    var differing: [String] = []
-    if schedule.expression != handler.schedule { differing.append("cron") }
-    if schedule.zone != handler.zone { differing.append("zone") }
-    if isSame {
-      // The manifest never declared this schedule, so it belongs to an operator.
-      if handler.schedule.isEmpty { return }
-      change.keptFields = differing
-    } else if handler.schedule.isEmpty {
-      change.change = "deleted"
-      item.scheduleChange = .remove
-    } else if !differing.isEmpty {
-      change.change = "updated"
-      change.changedFields = differing
-      item.scheduleChange = wanted
-    }
-    if !schedule.isEnabled && change.change != "deleted" { change.keptFields.append("enabled") }
-    changes.append(change)
   }
 
   private func planOmittedJobs(

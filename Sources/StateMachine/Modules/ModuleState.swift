@@ -43,6 +43,8 @@ public struct ModuleState: Sendable, Hashable {
     /// The expression of the schedule named `default`; empty for none.
     public var schedule: String
     public var zone: String
+    /// The items of `schedules`. Their record is not part of the handler's.
+    public var schedules: [Schedule] = []
 
     public init(definition: JobDefinition, schedule: String, zone: String) {
       self.definition = definition
@@ -61,6 +63,18 @@ public struct ModuleState: Sendable, Hashable {
       schedule = record.text()
       zone = record.text()
     }
+
+    func writeSchedules(to record: inout RecordWriter) {
+      record.number(schedules.count)
+      for schedule in schedules { record.blob(schedule.encoded()) }
+    }
+
+    mutating func readSchedules(from record: inout RecordReader) {
+      for _ in 0..<record.items() {
+        guard let schedule = try? Schedule(decoding: record.blob()) else { return record.fail() }
+        schedules.append(schedule)
+      }
+    }
   }
 
   /// A listener of the manifest.
@@ -78,7 +92,9 @@ public struct ModuleState: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
-    record.byte(1)
+    // In format 2 each handler is followed by its schedules.
+    let hasSchedules = handlers.contains { !$0.schedules.isEmpty }
+    record.byte(hasSchedules ? 2 : 1)
     record.text(name)
     record.number(number)
     record.flag(isEnabled)
@@ -89,7 +105,10 @@ public struct ModuleState: Sendable, Hashable {
     record.text(description)
     record.content(bundle)
     record.number(handlers.count)
-    for handler in handlers { handler.write(to: &record) }
+    for handler in handlers {
+      handler.write(to: &record)
+      if hasSchedules { handler.writeSchedules(to: &record) }
+    }
     record.number(subscriptions.count)
     for subscription in subscriptions {
       record.text(subscription.pattern)
@@ -124,7 +143,8 @@ public struct ModuleState: Sendable, Hashable {
 
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     self.id = id
     name = record.text()
     number = record.number()
@@ -135,7 +155,11 @@ public struct ModuleState: Sendable, Hashable {
     release = record.text()
     description = record.text()
     bundle = record.content()
-    for _ in 0..<record.items() { handlers.append(Handler(from: &record)) }
+    for _ in 0..<record.items() {
+      var handler = Handler(from: &record)
+      if format == 2 { handler.readSchedules(from: &record) }
+      handlers.append(handler)
+    }
     for _ in 0..<record.items() {
       subscriptions.append(
         Subscription(pattern: record.text(), definition: JobDefinition(from: &record)))

@@ -150,10 +150,7 @@ extension StateMachine {
         throw .keptWhileLive(job: definition.name, id: jobs[job: slot].id)
       }
     }
-    let each = recordsPerEvent(
-      of: "job.created", "job.updated", "job.deleted", "schedule.created", "schedule.updated",
-      "schedule.deleted")
-    let records = (module.definitions.count + module.jobs.count) * 2 * each
+    let records = (module.definitions.count + module.jobs.count) * 2 * recordsPerJobChange
     guard entry.room >= StateMachine.margin + records else {
       throw .entryFull
     }

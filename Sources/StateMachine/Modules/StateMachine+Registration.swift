@@ -56,14 +56,20 @@ extension StateMachine {
     } else {
       slot = create(item.definition, module: module.id, principal: principal, &output)
     }
-    switch item.scheduleChange {
-    case .keep: break
-    case .set(let expression, let zone):
-      var wanted = ScheduleState()
-      wanted.expression = expression
-      wanted.zone = zone
-      setDefaultSchedule(slot, wanted, principal: principal, &output)
-    case .remove: setDefaultSchedule(slot, nil, principal: principal, &output)
+    for change in item.schedules {
+      switch (change, schedulePlace(of: slot, change.name)) {
+      case (.setDefault(let expression, let zone), _):
+        var wanted = ScheduleState()
+        wanted.expression = expression
+        wanted.zone = zone
+        setDefaultSchedule(slot, wanted, principal: principal, &output)
+      case (.set(let schedule), let place?):
+        updateSchedule(at: place, to: schedule, principal: principal, &output)
+      case (.set(let schedule), nil):
+        createSchedule(schedule, job: slot, principal: principal, &output)
+      case (.remove, let place?): removeSchedule(at: place, principal: principal, &output)
+      case (.remove, nil): break
+      }
     }
     return slot
   }

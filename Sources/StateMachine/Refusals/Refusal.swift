@@ -166,6 +166,10 @@ public enum Refusal: Error, Hashable, Sendable {
     case flag = 4
     /// A number of milliseconds, or a text with a unit.
     case span = 5
+    case time = 6
+    case interval = 7
+    /// An object that says when a schedule is due.
+    case timing = 8
   }
 
   public enum ResourceKind: UInt8, Hashable, Sendable, CaseIterable {

@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 import Units
 
 /// Converts schedule messages to definitions. `Services` checks the expressions, because it knows
@@ -92,16 +92,7 @@ enum ScheduleReading {
       guard interval.every > 0 else {
         throw .outOfRange("\(path).interval.every", value: 0, least: 1, most: Int64(UInt32.max))
       }
-      let unit: String
-      switch interval.unit {
-      case .second: unit = "s"
-      case .minute: unit = "m"
-      case .hour: unit = "h"
-      case .day: unit = "d"
-      case .week: unit = "w"
-      case .month: unit = "mo"
-      case .year: unit = "y"
-      case .unspecified, .unrecognized:
+      guard let unit = interval.unit.ending else {
         throw .unknownValue("\(path).interval.unit", value: interval.unit.rawValue)
       }
       schedule.expression = "@every \(interval.every)\(unit)"
@@ -139,33 +130,23 @@ enum ScheduleReading {
   static func merge(
     _ base: Schedule, _ new: Schedule, _ mask: [String]
   ) throws(Refusal) -> Schedule {
-    if mask.isEmpty { return new }
-    var schedule = base
-    for path in mask {
-      switch path {
-      case "cron", "interval", "at_time": schedule.timing = new.timing
-      case "zone": schedule.zone = new.zone
-      case "enabled": schedule.enabled = new.enabled
-      case "overlap": schedule.overlap = new.overlap
-      case "catch_up": schedule.catchUp = new.catchUp
-      case "catch_up_window": schedule.catchUpWindow = new.catchUpWindow
-      case "catch_up_limit": schedule.catchUpLimit = new.catchUpLimit
-      case "buffer_limit": schedule.bufferLimit = new.bufferLimit
-      case "lateness": schedule.lateness = new.lateness
-      case "payload": schedule.payload = new.payload
-      case "content_type": schedule.contentType = new.contentType
-      case "description": schedule.description = new.description
-      case "labels": schedule.labels = new.labels
-      case "start_time": schedule.startTime = new.startTime
-      case "end_time": schedule.endTime = new.endTime
-      case "max_runs": schedule.maxRuns = new.maxRuns
-      case "jitter": schedule.jitter = new.jitter
-      case "spread": schedule.spread = new.spread
-      case "name", "job": break
-      default:
-        throw .notUpdatable(.schedule, path: path)
-      }
+    try FieldTable.schedule.merge(
+      base, new, mask, keys: ["name", "job"], of: .schedule, at: StateMachine.newestVersion)
+  }
+}
+
+extension Interval.Unit {
+  /// As in `@every 90m`; nil for a value that is no unit.
+  public var ending: String? {
+    switch self {
+    case .second: "s"
+    case .minute: "m"
+    case .hour: "h"
+    case .day: "d"
+    case .week: "w"
+    case .month: "mo"
+    case .year: "y"
+    case .unspecified, .unrecognized: nil
     }
-    return schedule
   }
 }

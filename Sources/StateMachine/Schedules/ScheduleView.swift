@@ -38,15 +38,11 @@ extension StateMachine {
 }
 
 extension Rendering {
-  static func schedule(_ machine: StateMachine, _ place: Int) -> Schedule {
-    let state = machine.schedules[place]
+  /// The fields that clients write, with the values in force.
+  static func definition(of state: ScheduleState) -> Schedule {
     // This module stored the message, so it can be read.
     let stored = (try? Schedule(decoding: state.resource[...])) ?? Schedule()
     var schedule = Schedule(name: state.name)
-    schedule.id = state.id.text
-    schedule.version = state.number
-    let job = machine.jobs.slot(of: state.job)
-    schedule.job = job.map { machine.jobs[job: $0].name } ?? ""
     schedule.timing =
       stored.timing
       ?? (state.expression.isEmpty ? .atTime(state.once) : .cron(state.expression))
@@ -58,9 +54,6 @@ extension Rendering {
     schedule.catchUp = catchUp(state.catchUp)
     schedule.payload = state.payload
     schedule.contentType = state.contentType
-    schedule.createTime = state.created
-    schedule.updateTime = state.updated
-    schedule.creator = state.creator
     schedule.startTime = time(state.start)
     schedule.endTime = time(state.end)
     schedule.maxRuns = state.runs
@@ -70,6 +63,19 @@ extension Rendering {
     schedule.catchUpWindow = state.catchUpWindow
     schedule.catchUpLimit = state.catchUpLimit
     schedule.lateness = state.lateness
+    return schedule
+  }
+
+  static func schedule(_ machine: StateMachine, _ place: Int) -> Schedule {
+    let state = machine.schedules[place]
+    var schedule = definition(of: state)
+    schedule.id = state.id.text
+    schedule.version = state.number
+    let job = machine.jobs.slot(of: state.job)
+    schedule.job = job.map { machine.jobs[job: $0].name } ?? ""
+    schedule.createTime = state.created
+    schedule.updateTime = state.updated
+    schedule.creator = state.creator
     if state.isPaused {
       schedule.pause = Pause(
         note: state.note, author: state.pausedBy, startTime: time(state.pausedSince))

@@ -10,10 +10,13 @@ extension StateMachine {
   mutating func createSchedule(
     _ request: CreateScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard let message = request.schedule else {
+    guard var message = request.schedule else {
       throw .required("schedule")
     }
     let slot = try job(message.job, "schedule.job")
+    if version >= .functions, message.zone.isEmpty, ["", "default"].contains(message.name) {
+      message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
+    }
     let definition = try ScheduleReading.definition(message, settings, "schedule")
     guard schedulePlace(of: slot, definition.name) == nil else {
       throw .scheduleExists(definition.name, job: jobs[job: slot].name)

@@ -1,0 +1,122 @@
+import Messages
+import Units
+
+/// A field that clients write in a job or a schedule. Update masks, comparisons, manifests and deploys
+/// are loops over a table of these.
+struct DefinitionField<Message: WireMessage>: Sendable {
+  /// As in an update mask: `retry.delay`.
+  let path: String
+  /// The machine version from which a mask may name it.
+  let since: MachineVersion
+  let copy: @Sendable (_ from: Message, _ to: inout Message) -> Void
+  let isSame: @Sendable (Message, Message) -> Bool
+  /// Refuses a wrong value, which is at the given place of the request.
+  var check: @Sendable (Message, _ field: String) throws(Refusal) -> Void = { _, _ in }
+  var manifest: InManifest?
+
+  /// Where a manifest has the field.
+  struct InManifest: Sendable {
+    /// The keys of the objects around it, outermost first.
+    let objects: [String]
+    let key: ManifestKey
+    /// Changes nothing if the innermost object lacks the key.
+    let read: @Sendable (ManifestObject, inout Message) throws(Refusal) -> Void
+  }
+
+  /// Whether it is a field of the message itself, and not of one inside it.
+  var isTopLevel: Bool { !path.utf8.contains(UInt8(ascii: ".")) }
+
+  func contains(_ other: Self) -> Bool { other.path.utf8.starts(with: "\(path).".utf8) }
+}
+
+extension DefinitionField {
+  init<Value: Equatable & Sendable>(
+    _ path: String, _ member: any WritableKeyPath<Message, Value> & Sendable,
+    since: MachineVersion = .first, manifest: ManifestEntry<Value>? = nil,
+    check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
+  ) {
+    self.init(
+      path: path, since: since, copy: { $1[keyPath: member] = $0[keyPath: member] },
+      isSame: { $0[keyPath: member] == $1[keyPath: member] })
+    if let check {
+      self.check = { message, field throws(Refusal) in try check(message[keyPath: member], field) }
+    }
+    guard let manifest else { return }
+    self.manifest = InManifest(objects: manifest.objects, key: manifest.key) {
+      object, message throws(Refusal) in
+      guard object.has(manifest.key.name),
+        let value = try manifest.value.read(object, manifest.key.name)
+      else { return }
+      message[keyPath: member] = value
+    }
+  }
+}
+
+/// All fields of one kind of definition.
+struct FieldTable<Message: WireMessage>: Sendable {
+  /// In the order in which answers list them.
+  let fields: [DefinitionField<Message>]
+  /// Those without fields inside them.
+  let leaves: [DefinitionField<Message>]
+
+  init(_ fields: [DefinitionField<Message>]) {
+    self.fields = fields
+    leaves = fields.filter { field in !fields.contains { field.contains($0) } }
+  }
+
+  /// `base` with the fields in `mask` from `new`; all of `new` if the mask is empty.
+  /// - Parameter keys: the paths that say which record is meant, and never change.
+  func merge(
+    _ base: Message, _ new: Message, _ mask: [String], keys: [String],
+    of kind: Refusal.ResourceKind, at version: UInt32
+  ) throws(Refusal) -> Message {
+    if mask.isEmpty { return new }
+    var merged = base
+    for path in mask where !keys.contains(path) {
+      guard let field = fields.first(where: { $0.path == path && version >= $0.since }) else {
+        throw .notUpdatable(kind, path: path)
+      }
+      field.copy(new, &merged)
+    }
+    return merged
+  }
+
+  /// `current` with every value that changed from `base` to `new`. The others may be an operator's.
+  func deploy(_ new: Message, over current: Message, since base: Message) -> Message {
+    var merged = current
+    for field in leaves where !field.isSame(new, base) { field.copy(new, &merged) }
+    return merged
+  }
+
+  /// The top-level fields in which two definitions differ.
+  func differences(_ left: Message, _ right: Message, at version: UInt32) -> [String] {
+    fields.filter { $0.isTopLevel && version >= $0.since && !$0.isSame(left, right) }.map(\.path)
+  }
+
+  /// Like `differences`, but an absent message equals an empty one.
+  func differencesInValues(_ left: Message, _ right: Message) -> [String] {
+    let differing = leaves.filter { !$0.isSame(left, right) }
+    return fields.filter { field in
+      field.isTopLevel && differing.contains { $0.path == field.path || field.contains($0) }
+    }.map(\.path)
+  }
+
+  func check(_ message: Message, _ path: String, at version: UInt32) throws(Refusal) {
+    for field in fields where version >= field.since {
+      try field.check(message, "\(path).\(field.path)")
+    }
+  }
+
+  /// The keys of one object of a manifest.
+  func manifestKeys(in objects: [String]) -> [ManifestKey] {
+    fields.compactMap { $0.manifest?.objects == objects ? $0.manifest?.key : nil }
+  }
+}
+
+extension Optional where Wrapped: WireMessage {
+  /// Lets a key path lead through a message that may be absent.
+  var orEmpty: Wrapped {
+    get { self ?? Wrapped() }
+    set { self = newValue }
+  }
+}

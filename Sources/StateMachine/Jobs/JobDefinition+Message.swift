@@ -1,0 +1,75 @@
+import Messages
+import Units
+
+/// The message is the truth about a job. The definition holds what decisions read of it.
+extension JobDefinition {
+  /// The definition of a job that `JobReading` or `Manifest` has checked.
+  init(_ job: Job, at version: UInt32) {
+    self.init()
+    name = job.name
+    module = job.module
+    handler = job.handler
+    isEnabled = job.enabled ?? true
+    if !job.queue.isEmpty { queue = job.queue }
+    if job.priority != 0 { priority = UInt8(job.priority) }
+    config = job.config
+    if let retry = job.retry {
+      if let retries = retry.retries { attempts = retries + 1 }
+      // A number of retries alone says nothing about the waits between them.
+      if retry.setsWaits || version < .functions { backoff = Backoff(retry) }
+    }
+    if let attempt = job.timeouts?.attempt, attempt > .zero { timeout = attempt }
+    startWithin = job.timeouts?.startWithin ?? .zero
+    concurrency = job.concurrency?.limit ?? 0
+    let resources = job.resources.orEmpty
+    limits.memory = resources.memoryBytes
+    limits.cpuMilliseconds = UInt64(max(0, (resources.cpuTime ?? .zero).milliseconds))
+    limits.processes = resources.processes
+    limits.files = resources.openFiles
+    limits.fileSize = resources.fileBytes
+    var stored = JobReading.stored(job)
+    // Builds of earlier versions do not know the field, and drop it.
+    if version < .lists { stored.indexedLabels = [] }
+    // The zone waits here for a schedule.
+    if version >= .functions, job.schedule.isEmpty { stored.zone = job.zone }
+    resource = stored.encoded()
+    policy = JobPolicy(stored)
+  }
+
+  /// The stored message. This module wrote it, so it can be read.
+  var message: Job { (try? Job(decoding: resource[...])) ?? Job() }
+
+  /// The message with every value that is in force, defaults included, so that two can be compared.
+  var effectiveMessage: Job {
+    var job = message
+    job.name = name
+    job.module = module
+    job.handler = handler
+    job.enabled = isEnabled
+    job.queue = queue
+    job.priority = UInt32(priority)
+    job.retry = RetryPolicy(
+      retries: attempts - 1, backoff: backoff.kind == .fixed ? .fixed : .exponential,
+      delay: backoff.initial, maxDelay: job.retry?.maxDelay ?? Backoff().cap,
+      jitterPercent: backoff.jitterPercent, onLost: policy.failsOnLost ? .fail : .unspecified)
+    job.timeouts.orEmpty.attempt = timeout
+    if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
+    return job
+  }
+}
+
+extension RetryPolicy {
+  var setsWaits: Bool {
+    backoff != .unspecified || delay != nil || maxDelay != nil || jitterPercent != 0
+  }
+}
+
+extension Backoff {
+  fileprivate init(_ retry: RetryPolicy) {
+    self.init()
+    if retry.backoff == .fixed { kind = .fixed }
+    if let delay = retry.delay { initial = delay }
+    cap = max(retry.maxDelay ?? cap, initial)
+    jitterPercent = retry.jitterPercent
+  }
+}

@@ -1,0 +1,20 @@
+public import Messages
+public import Units
+
+/// The fields of a job that its definition's record has no place for. They are read from the stored
+/// message once, so that no decision decodes it.
+public struct JobPolicy: Hashable, Sendable {
+  /// How long an attempt goes on without a renewal; zero leaves it to the session's time to live.
+  public var withoutContact = Timeout.zero
+  /// Whether an attempt that was cut off ends its execution.
+  public var failsOnLost = false
+  public var retention: Retention?
+
+  init() {}
+
+  init(_ job: Job) {
+    withoutContact = job.timeouts?.withoutContact ?? .zero
+    failsOnLost = job.retry?.onLost == .fail
+    retention = job.retention
+  }
+}

@@ -1,0 +1,121 @@
+import Messages
+import Units
+
+/// Reads jobs and schedules by their tables of fields.
+extension Manifest {
+  /// The first mistake decides the refusal, and refusals are replicated. So the keys of release 0.2.0
+  /// are read in its order, and all others after them.
+  private static let jobFields: [JobField] = {
+    let order = [
+      "handler", "timeout", "retries", "queue", "priority", "concurrency", "resources", "config",
+      "name", "enabled", "schedule", "timezone", "description", "indexedLabels", "payloadSchema",
+    ]
+    let name = JobField("name", \.name, manifest: .init("name", .text(max: 255), "", ""))
+    return (FieldTable.job.fields + [name]).sorted(by: order) {
+      $0.manifest?.objects.first ?? $0.manifest?.key.name
+    }
+  }()
+
+  func job(_ item: ManifestObject) throws(Refusal) -> Job {
+    let defaults = JobDefinition()
+    var job = Job(module: name, queue: defaults.queue, priority: UInt32(defaults.priority))
+    job.retry = RetryPolicy(retries: defaults.attempts - 1)
+    job.timeouts = Timeouts(attempt: defaults.timeout)
+    for field in Manifest.jobFields {
+      try item.read(field, into: &job)
+      if field.path == "handler" { try Manifest.check(path: job.handler, item.field("handler")) }
+      if field.path == "name", !job.name.isEmpty,
+        let refusal = Names.refuse(job.name, item.field("name"))
+      {
+        throw refusal
+      }
+    }
+    if job.concurrency?.limit == 0 { job.concurrency = nil }
+    // In a message, a jitter of 0 and an absent one are the same.
+    if let retry = try item.object("retry") {
+      if retry.gives("jitterPercent") {
+        if job.retry?.backoff == .unspecified { job.retry?.backoff = .exponential }
+      } else if job.retry?.setsWaits == true {
+        job.retry?.jitterPercent = defaults.backoff.jitterPercent
+      }
+    }
+    return job
+  }
+
+  func definition(of job: Job) -> JobDefinition {
+    var definition = JobDefinition(job, at: StateMachine.newestVersion)
+    if version < .functions {
+      // Earlier versions keep the limits of a module's job out of its message.
+      var stored = JobReading.stored(job)
+      stored.resources = nil
+      definition.resource = stored.encoded()
+    }
+    return definition
+  }
+
+  static func schedules(of job: Job, in item: ManifestObject) throws(Refusal) -> [Schedule] {
+    var schedules: [Schedule] = []
+    for object in try item.objects("schedules") {
+      let schedule = try schedule(object, zone: job.zone)
+      guard !schedules.contains(where: { $0.name == schedule.name }),
+        schedule.name != "default" || job.schedule.isEmpty
+      else { throw .givenTwice(object.field("name"), name: schedule.name) }
+      schedules.append(schedule)
+    }
+    return schedules
+  }
+
+  private static func schedule(_ object: ManifestObject, zone: String) throws(Refusal) -> Schedule {
+    var schedule = Schedule(name: try object.text("name") ?? "default", zone: zone)
+    if let refusal = Names.refuse(schedule.name, object.field("name")) { throw refusal }
+    let timings = ["cron", "every", "at"].filter { object.gives($0) }
+    guard let timing = timings.first else { throw .wrongType(object.field, expected: .timing) }
+    if let second = timings.dropFirst().first {
+      throw .exclusive(object.field(second), other: timing)
+    }
+    if timing != "every", object.gives("anchorTime") {
+      throw .meaningless(object.field("anchorTime"))
+    }
+    for field in FieldTable.schedule.fields { try object.read(field, into: &schedule) }
+    if schedule.timing == .cron("") { throw .emptyExpression(object.field("cron")) }
+    if let start = schedule.startTime, let end = schedule.endTime, end < start {
+      throw .endsBeforeStart(object.field("endTime"))
+    }
+    if !object.gives("payload") {
+      schedule.payload = []
+    } else if !schedule.contentType.isEmpty, schedule.contentType != "application/json" {
+      schedule.payload = Bytes((try object.string("payload") ?? "").utf8)
+    }
+    // A plan cannot refuse, so nothing may pass here that a request could not have.
+    _ = try ScheduleReading.definition(schedule, MachineSettings().forManifests, object.field)
+    return schedule
+  }
+
+  /// Refuses a path that is empty or leaves the bundle.
+  private static func check(path: String, _ field: String) throws(Refusal) {
+    let parts = path.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
+    let isPlain = parts.allSatisfy {
+      !$0.isEmpty && !$0.elementsEqual("..".utf8) && !$0.elementsEqual(".".utf8)
+    }
+    guard !path.isEmpty, isPlain else {
+      throw .badPath(field, path: path)
+    }
+  }
+}
+
+extension MachineSettings {
+  /// Without the limit on payloads, which `checkLimits(of:)` applies to a whole plan.
+  var forManifests: MachineSettings {
+    var settings = self
+    settings.payloadLimit = .max
+    return settings
+  }
+}
+
+extension Array {
+  /// The elements whose names are in `order` first, in that order, and then the others as they were.
+  func sorted(by order: [String], name: (Element) -> String?) -> [Element] {
+    order.flatMap { wanted in filter { name($0) == wanted } }
+      + filter { !order.contains(name($0) ?? "") }
+  }
+}

@@ -1,0 +1,164 @@
+import Messages
+import Units
+
+/// An object of a manifest, with its path.
+struct ManifestObject {
+  private let members: [JSON.Member]
+  private let path: String
+  private let part: ManifestPart
+  private let version: UInt32
+
+  init(_ json: JSON, _ path: String, _ part: ManifestPart, _ version: UInt32) throws(Refusal) {
+    guard case .object(let members) = json else {
+      throw .wrongType("manifest\(path)", expected: .object)
+    }
+    let allowed = part.keys.filter { version >= $0.since }.map(\.name)
+    for member in members where !allowed.contains(member.key) {
+      throw .unknownMember("manifest\(path)/\(member.key)", allowed: allowed)
+    }
+    self.members = members
+    self.path = path
+    self.part = part
+    self.version = version
+  }
+
+  var field: String { "manifest\(path)" }
+
+  func field(_ name: String) -> String { "manifest\(path)/\(name)" }
+
+  func has(_ name: String) -> Bool { member(name) != nil }
+
+  /// Whether the key has a value other than `null`.
+  func gives(_ name: String) -> Bool { value(name) != nil }
+
+  private func member(_ name: String) -> JSON? { members.first { $0.key == name }?.value }
+
+  /// Programs that write manifests put `null` for what is absent, and `300000.0` for a whole number.
+  private func value(_ name: String) -> JSON? {
+    let value = member(name)
+    guard version >= .functions else { return value }
+    guard case .number(let text) = value else { return value == .null ? nil : value }
+    let parts = text.utf8.split(separator: UInt8(ascii: "."))
+    guard parts.count == 2, parts[1].allSatisfy({ $0 == UInt8(ascii: "0") }) else { return value }
+    return .number(String(decoding: parts[0], as: UTF8.self))
+  }
+
+  /// A string of any length.
+  func string(_ name: String) throws(Refusal) -> String? {
+    guard let value = value(name) else { return nil }
+    guard case .string(let text) = value else {
+      throw .wrongType(field(name), expected: .string)
+    }
+    return text
+  }
+
+  func text(_ name: String) throws(Refusal) -> String? {
+    guard case .text(let most) = part.value(of: name), let text = try string(name) else {
+      return nil
+    }
+    try Bounds.check(text: text, field(name), most)
+    return text
+  }
+
+  func time(_ name: String) throws(Refusal) -> Instant? {
+    guard let value = value(name) else { return nil }
+    guard let time = value.text.flatMap({ Instant(rfc3339: $0) }), time > .epoch else {
+      throw .wrongType(field(name), expected: .time)
+    }
+    return time
+  }
+
+  /// Sorted by key, as a decoded message has them.
+  func labels(_ name: String) throws(Refusal) -> [Label]? {
+    guard let value = value(name) else { return nil }
+    guard case .object(let members) = value else {
+      throw .wrongType(field(name), expected: .object)
+    }
+    var labels: [Label] = []
+    for member in members {
+      guard let text = member.value.text else {
+        throw .wrongType("\(field(name))/\(member.key)", expected: .string)
+      }
+      try Bounds.check(text: text, "\(field(name))/\(member.key)", Bounds.labelValue)
+      labels.append(Label(member.key, text))
+    }
+    try Bounds.check(labels: labels, field(name))
+    labels.sort { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
+    for (first, second) in zip(labels, labels.dropFirst())
+    where first.key.utf8.elementsEqual(second.key.utf8) {
+      throw .givenTwice(field(name), name: first.key)
+    }
+    return labels
+  }
+
+  func flag(_ name: String) throws(Refusal) -> Bool? {
+    guard let value = value(name) else { return nil }
+    guard case .bool(let flag) = value else {
+      throw .wrongType(field(name), expected: .flag)
+    }
+    return flag
+  }
+
+  func number(_ name: String) throws(Refusal) -> Int64? {
+    guard case .number(let range) = part.value(of: name), let value = value(name) else {
+      return nil
+    }
+    guard let number = value.integer, range.contains(number) else {
+      throw .numberExpected(field(name), least: range.lowerBound, most: range.upperBound)
+    }
+    return number
+  }
+
+  /// A whole number of milliseconds, or a text with its unit: `60s`.
+  func span(_ name: String, min: Timeout) throws(Refusal) -> Timeout? {
+    guard case .span(let most) = part.value(of: name), let value = value(name) else { return nil }
+    let span = value.integer.map { .milliseconds($0) } ?? value.text.flatMap { Timeout(text: $0) }
+    guard let span, span >= min else { throw .wrongType(field(name), expected: .span) }
+    guard span <= most else { throw .spanOutOfRange(field(name), value: span, most: most) }
+    return span
+  }
+
+  func json(_ name: String) throws(Refusal) -> Bytes {
+    guard case .json(let most) = part.value(of: name), let value = member(name) else { return [] }
+    var writer = JSONWriter()
+    value.write(to: &writer)
+    guard writer.bytes.count <= most else {
+      throw .tooLarge(field(name), bytes: UInt64(writer.bytes.count), most: UInt64(most))
+    }
+    return writer.bytes
+  }
+
+  func object(_ name: String) throws(Refusal) -> ManifestObject? {
+    guard case .object(let part) = part.value(of: name), let value = value(name) else {
+      return nil
+    }
+    return try ManifestObject(value, "\(path)/\(name)", part, version)
+  }
+
+  /// Sets the field in `message` if this object, or one inside it, has its key.
+  func read<Message>(_ field: DefinitionField<Message>, into message: inout Message) throws(Refusal)
+  {
+    guard let manifest = field.manifest else { return }
+    var holder = self
+    for key in manifest.objects {
+      guard holder.has(key), let inner = try holder.object(key) else { return }
+      holder = inner
+    }
+    try manifest.read(holder, &message)
+  }
+
+  func objects(_ name: String) throws(Refusal) -> [ManifestObject] {
+    guard case .list(let part) = part.value(of: name), let value = value(name) else { return [] }
+    guard case .array(let items) = value else {
+      throw .wrongType(field(name), expected: .list)
+    }
+    guard items.count <= Manifest.most else {
+      throw .tooMany(field(name), count: items.count, most: Manifest.most)
+    }
+    var objects: [ManifestObject] = []
+    for (place, item) in items.enumerated() {
+      objects.append(try ManifestObject(item, "\(path)/\(name)/\(place)", part, version))
+    }
+    return objects
+  }
+}

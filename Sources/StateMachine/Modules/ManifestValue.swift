@@ -1,0 +1,151 @@
+import Messages
+import Units
+
+/// How a value of some type is written in a manifest.
+struct ManifestValue<Value>: Sendable {
+  let kind: ManifestKey.Value
+  /// Nil if the key holds `null`, or an object whose keys are read by themselves.
+  let read: @Sendable (ManifestObject, _ key: String) throws(Refusal) -> Value?
+}
+
+/// A key of a manifest with the way to read it.
+struct ManifestEntry<Value>: Sendable {
+  let objects: [String]
+  let key: ManifestKey
+  let value: ManifestValue<Value>
+
+  /// - Parameter path: the key, behind those of the objects around it: `retry/delay`.
+  init(
+    _ path: String, _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
+    since: MachineVersion = .first
+  ) {
+    let keys = path.split(separator: "/").map { String($0) }
+    objects = keys.dropLast()
+    key = ManifestKey(keys.last ?? path, value.kind, defaultValue, meaning, since: since)
+    self.value = value
+  }
+}
+
+extension ManifestValue {
+  static func object(_ part: ManifestPart) -> Self {
+    Self(kind: .object(part)) { _, _ in nil }
+  }
+
+  static func optional<Wrapped>(_ value: ManifestValue<Wrapped>) -> Self where Value == Wrapped? {
+    Self(kind: value.kind) { object, key throws(Refusal) in
+      try value.read(object, key).map { Value.some($0) }
+    }
+  }
+}
+
+extension ManifestValue<String> {
+  static func text(max: Int) -> Self {
+    Self(kind: .text(most: max)) { object, key throws(Refusal) in try object.text(key) }
+  }
+
+  static var name: Self {
+    Self(kind: .text(most: 255)) { object, key throws(Refusal) in
+      guard let name = try object.text(key) else { return nil }
+      if let refusal = Names.refuse(name, object.field(key)) { throw refusal }
+      return name
+    }
+  }
+}
+
+extension ManifestValue<Bool> {
+  static var flag: Self {
+    Self(kind: .flag) { object, key throws(Refusal) in try object.flag(key) }
+  }
+}
+
+extension ManifestValue where Value: FixedWidthInteger & SendableMetatype {
+  static func number(_ range: ClosedRange<Int64>) -> Self {
+    Self(kind: .number(range)) { object, key throws(Refusal) in
+      try object.number(key).map { Value($0) }
+    }
+  }
+
+  static var bytes: Self { number(1...(1 << 50)) }
+}
+
+extension ManifestValue where Value: WireEnum {
+  /// `buffer-one` stands for `BUFFER_ONE`, and either is taken.
+  static var choice: Self {
+    @Sendable func word(_ name: String) -> String {
+      String(name.lowercased().map { $0 == "_" ? "-" : $0 })
+    }
+    let choices = Value.allCases.filter { $0.rawValue != 0 }
+    let words = choices.map { word($0.protoName ?? "") }
+    return Self(kind: .choice(words)) { object, key throws(Refusal) in
+      guard let text = try object.string(key) else { return nil }
+      guard text.utf8.allSatisfy({ $0 < 0x80 }), let index = words.firstIndex(of: word(text)) else {
+        throw .unknownMember(object.field(key), allowed: words)
+      }
+      return choices[index]
+    }
+  }
+}
+
+extension ManifestValue<Timeout?> {
+  static func span(max: Timeout) -> Self { span(min: .milliseconds(1), max: max) }
+
+  static func spanOrZero(max: Timeout) -> Self { span(min: .zero, max: max) }
+
+  private static func span(min: Timeout, max: Timeout) -> Self {
+    .optional(
+      ManifestValue<Timeout>(kind: .span(most: max)) { object, key throws(Refusal) in
+        try object.span(key, min: min)
+      })
+  }
+}
+
+extension ManifestValue<Instant?> {
+  static var time: Self {
+    .optional(
+      ManifestValue<Instant>(kind: .time) { object, key throws(Refusal) in try object.time(key) })
+  }
+}
+
+extension ManifestValue<Interval?> {
+  /// `90m`, with the anchor beside it.
+  static var interval: Self {
+    Self(kind: .interval) { object, key throws(Refusal) in
+      guard let text = try object.string(key) else { return nil }
+      let digits = text.utf8.prefix { (UInt8(ascii: "0")...UInt8(ascii: "9")).contains($0) }
+      let ending = text.utf8.dropFirst(digits.count)
+      guard let count = UInt32(String(decoding: digits, as: UTF8.self)), count > 0,
+        let unit = Interval.Unit.allCases.first(where: {
+          $0.ending?.utf8.elementsEqual(ending) == true
+        })
+      else { throw .wrongType(object.field(key), expected: .interval) }
+      return Interval(every: count, unit: unit, anchorTime: try object.time("anchorTime"))
+    }
+  }
+}
+
+extension ManifestValue<Bytes> {
+  static func json(max: Int) -> Self {
+    Self(kind: .json(most: max)) { object, key throws(Refusal) in try object.json(key) }
+  }
+}
+
+extension ManifestValue<[Label]> {
+  static var labels: Self {
+    Self(kind: .labels) { object, key throws(Refusal) in try object.labels(key) }
+  }
+}
+
+extension ManifestValue<[IndexedLabel]> {
+  static var indexedLabels: Self {
+    Self(kind: .list(.indexedLabel)) { object, key throws(Refusal) in
+      var labels: [IndexedLabel] = []
+      for label in try object.objects(key) {
+        labels.append(
+          IndexedLabel(key: try label.text("key") ?? "", pointer: try label.text("pointer") ?? ""))
+      }
+      let field = object.field(key)
+      try IndexedLabelReading.check(labels, field) { "\(field)/\($0)/\($1)" }
+      return labels
+    }
+  }
+}

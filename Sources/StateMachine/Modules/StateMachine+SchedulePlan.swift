@@ -1,0 +1,136 @@
+import Messages
+import Units
+
+/// What a manifest changes in the schedules of one job. As with the job, it decides the values that it
+/// changed since its last apply.
+extension StateMachine {
+  func planSchedules(
+    _ handler: ModuleState.Handler, _ item: inout ModulePlan.Item, _ old: ModuleState,
+    _ changes: inout [ModulePlan.Change]
+  ) {
+    let before = item.slot.flatMap { lastDeclaration(of: $0, in: old) }
+    var names = handler.schedules.map(\.name)
+    names += (before?.schedules ?? []).map(\.name).filter { !names.contains($0) }
+    if !names.contains("default") { planPlainSchedule(handler, since: before, &item, &changes) }
+    for name in names {
+      var change = ModulePlan.Change(kind: "schedule", name: "\(item.definition.name)/\(name)")
+      let place = item.slot.flatMap { schedulePlace(of: $0, name) }
+      if let step = plan(handler.schedule(name), since: before?.schedule(name), place, &change) {
+        item.schedules.append(step)
+      }
+      if !change.change.isEmpty { changes.append(change) }
+    }
+  }
+
+  private func plan(
+    _ declared: Schedule?, since before: Schedule?, _ place: Int?, _ change: inout ModulePlan.Change
+  ) -> ModulePlan.ScheduleChange? {
+    guard let place else {
+      guard let declared else { return nil }
+      // An operator has deleted it, and the manifest says nothing new.
+      let isAbsent = declared == before
+      change.change = isAbsent ? "absent" : "created"
+      return isAbsent ? nil : .set(definition(of: declared))
+    }
+    change.disabled = pause(of: place)
+    guard let declared else {
+      change.change = "deleted"
+      return .remove(name: schedules[place].name)
+    }
+    let table = FieldTable.schedule
+    let current = Rendering.definition(of: schedules[place])
+    var merged = table.deploy(
+      declared, over: current, since: before ?? Schedule(zone: current.zone))
+    // The manifest's end may lie before an operator's start.
+    if (try? ScheduleReading.definition(merged, settings.forManifests, "")) == nil {
+      merged = declared
+    }
+    let wanted = definition(of: merged)
+    merged = Rendering.definition(of: wanted)
+    var plain = declared
+    // Where the manifest is silent, the settings of the day of its creation have decided.
+    plain.lateness = declared.lateness ?? merged.lateness
+    plain.catchUpWindow = declared.catchUpWindow ?? merged.catchUpWindow
+    change.changedFields = table.differencesInValues(merged, current)
+    change.keptFields = table.differencesInValues(
+      merged, Rendering.definition(of: definition(of: plain)))
+    change.change = change.changedFields.isEmpty ? "unchanged" : "updated"
+    return change.changedFields.isEmpty ? nil : .set(wanted)
+  }
+
+  private func definition(of declared: Schedule) -> ScheduleState {
+    guard let schedule = try? ScheduleReading.definition(declared, settings.forManifests, "") else {
+      preconditionFailure(
+        "a manifest has the schedule '\(declared.name)', which a request could not")
+    }
+    return schedule
+  }
+
+  private func pause(of place: Int) -> Pause? {
+    let schedule = schedules[place]
+    guard schedule.isPaused else { return nil }
+    return Pause(
+      note: schedule.note, author: schedule.pausedBy,
+      startTime: Rendering.time(schedule.pausedSince))
+  }
+
+  /// For the keys `schedule` and `timezone`, which leave all other fields to operators.
+  private func planPlainSchedule(
+    _ handler: ModuleState.Handler, since declared: ModuleState.Handler?,
+    _ item: inout ModulePlan.Item, _ changes: inout [ModulePlan.Change]
+  ) {
+    let wanted = ModulePlan.ScheduleChange.setDefault(
+      expression: handler.schedule, zone: handler.zone)
+    var change = ModulePlan.Change(
+      kind: "schedule", name: "\(handler.definition.name)/default", change: "unchanged")
+    // If the manifest's schedule has not changed, the job's current schedule stays as it is. A zone
+    // alone declares none.
+    let isSame =
+      declared?.schedule == handler.schedule
+      && (declared?.zone == handler.zone || version >= .functions && handler.schedule.isEmpty)
+    guard let slot = item.slot, let place = schedulePlace(of: slot, "default") else {
+      guard !handler.schedule.isEmpty else { return }
+      guard item.slot != nil else {
+        // The schedule is created together with its job, whose change reports it.
+        changes[changes.count - 1].changedFields = ["schedule"]
+        return item.schedules.append(wanted)
+      }
+      if isSame {
+        change.change = "absent"
+      } else {
+        change.change = "created"
+        item.schedules.append(wanted)
+      }
+      return changes.append(change)
+    }
+    let schedule = schedules[place]
+    change.disabled = pause(of: place)
+    var differing: [String] = []
+    if schedule.expression != handler.schedule { differing.append("cron") }
+    if schedule.zone != handler.zone { differing.append("zone") }
+    if isSame {
+      // The manifest never declared this schedule, so it belongs to an operator.
+      if handler.schedule.isEmpty { return }
+      change.keptFields = differing
+    } else if handler.schedule.isEmpty {
+      change.change = "deleted"
+      item.schedules.append(.remove(name: "default"))
+    } else if !differing.isEmpty {
+      change.change = "updated"
+      change.changedFields = differing
+      item.schedules.append(wanted)
+    }
+    if !schedule.isEnabled && change.change != "deleted" { change.keptFields.append("enabled") }
+    changes.append(change)
+  }
+}
+
+extension ModuleState.Handler {
+  /// The schedule of that name, in either of the forms that a manifest has.
+  fileprivate func schedule(_ name: String) -> Schedule? {
+    if name == "default", !schedule.isEmpty {
+      return Schedule(name: name, timing: .cron(schedule), zone: zone == "UTC" ? "" : zone)
+    }
+    return schedules.first { $0.name == name }
+  }
+}
