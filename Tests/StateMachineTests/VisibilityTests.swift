@@ -52,6 +52,8 @@ import Units
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `OperationTests` has these.
     case .getOperation, .listOperations, .operationCount: []
+    // It leaves out what it does not find, and comes after `requeueSource`.
+    case .matchingExecutions: []
     case .listJobs, .listQueues, .listEvents, .listModules, .listWorkers, .getWorker, .eventRange,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
       .listAudit, .listFreezes, .barrier:

@@ -50,9 +50,11 @@ extension StateMachine {
         Denial(
           principal, rights, method: method.name, needs: role, for: item.kind, named: item.name))
     }
-    return scope.subject.map {
-      AuditRecord(principal: principal, origin: command.origin, method: method.name, subject: $0)
-    }
+    guard let subject = scope.subject else { return nil }
+    var record = AuditRecord(
+      principal: principal, origin: command.origin, method: method.name, subject: subject)
+    record.note = try auditNote(of: command)
+    return record
   }
 
   /// The grant that gives a role over one record, for `CheckAccess`.

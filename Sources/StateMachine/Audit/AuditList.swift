@@ -10,6 +10,7 @@ struct AuditList: Sendable {
   private var response = ListAuditEventsResponse()
   private var scanned: UInt64 = 0
   private var work = 0
+  private var bytes = 0
 
   private static let batch = 500
 
@@ -50,7 +51,8 @@ struct AuditList: Sendable {
       last = id.rawValue
       guard matches(record) else { continue }
       response.events.append(record.message(id))
-      if response.events.count == page.size { return answer(next: last) }
+      bytes += stored.value.count
+      if response.events.count == page.size || bytes > Page.mostBytes { return answer(next: last) }
     }
     guard records.count == AuditList.batch else { return answer(next: nil) }
     guard scanned >= Page.mostExamined || work >= Filter.mostWorkElsewhere else {

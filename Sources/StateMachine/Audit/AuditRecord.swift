@@ -12,6 +12,8 @@ public struct AuditRecord: Hashable, Sendable {
   public var code = StatusCode.ok
   /// The raw value of a refusal's `Reason`, or `requested`.
   public var reason = ""
+  /// The request's own `note` or `reason`; from machine version 9 on.
+  var note = ""
   /// How many calls it stands for.
   public var count: UInt64 = 1
   /// Of its entry.
@@ -29,7 +31,7 @@ public struct AuditRecord: Hashable, Sendable {
   }
 
   func write(to record: inout RecordWriter) {
-    record.byte(1)
+    record.byte(note.isEmpty ? 1 : 2)
     record.time(time)
     record.text(principal)
     record.text(origin)
@@ -38,10 +40,12 @@ public struct AuditRecord: Hashable, Sendable {
     record.byte(code.rawValue)
     record.text(reason)
     record.number(count)
+    if !note.isEmpty { record.text(note) }
   }
 
   init?(from record: inout RecordReader) {
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     time = record.time()
     principal = record.text()
     origin = record.text()
@@ -50,6 +54,7 @@ public struct AuditRecord: Hashable, Sendable {
     code = StatusCode(rawValue: record.byte()) ?? .unknown
     reason = record.text()
     count = record.number()
+    if format == 2 { note = record.text() }
     if record.isDamaged { return nil }
   }
 
@@ -61,7 +66,7 @@ public struct AuditRecord: Hashable, Sendable {
   func message(_ id: RecordID) -> AuditEvent {
     AuditEvent(
       id: id.text, time: time, principal: principal, method: method, subject: subject.withoutNUL,
-      code: UInt32(code.rawValue), reason: reason, peer: origin, count: count)
+      code: UInt32(code.rawValue), reason: reason, peer: origin, note: note, count: count)
   }
 }
 

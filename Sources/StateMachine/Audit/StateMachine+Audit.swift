@@ -1,3 +1,4 @@
+import Messages
 import OrderedCollections
 import Units
 
@@ -18,6 +19,25 @@ extension StateMachine {
     guard needed <= UInt16.max else { throw .entryFull }
     for record in command.records { entry.audit.add(record) }
     return .success([])
+  }
+
+  /// Why a principal made a change, in its own words.
+  func auditNote(of command: Invocation) throws(Refusal) -> String {
+    guard version >= .functions else { return "" }
+    let note: String =
+      switch command.kind {
+      case .cancelExecution: try (command.request() as CancelExecutionRequest).reason
+      case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
+      case .closeSession: try (command.request() as CloseSessionRequest).reason
+      case .drainWorker: try (command.request() as DrainWorkerRequest).note
+      case .disableJob: try (command.request() as DisableJobRequest).note
+      case .disableModule: try (command.request() as DisableModuleRequest).note
+      case .pauseSchedule: try (command.request() as PauseScheduleRequest).note
+      case .pauseQueue: try (command.request() as PauseQueueRequest).note
+      case .freeze: try (command.request() as FreezeRequest).note
+      default: ""
+      }
+    return note.prefix(bytes: Bounds.text)
   }
 
   func writeAudit(_ output: inout ApplyOutput) {

@@ -13,7 +13,8 @@ extension StateMachine {
     if let refusal = refuse(events: newEvents, followUps: [], chain: []) { throw refusal }
     if request.validateOnly { return answer(output) { PublishEventsResponse().encoded() } }
     let principal = command.principal
-    let origin = EventOrigin(source: principal.isEmpty ? "api" : principal, principal: principal)
+    let source = principal.isEmpty ? "api" : defaultSource(principal, kind: "principal")
+    let origin = EventOrigin(source: source, principal: principal)
     var response = PublishEventsResponse()
     for new in newEvents {
       let offset = events.next

@@ -116,7 +116,9 @@ extension StateMachine {
   ) {
     guard let job = jobs.slot(of: listener.job), !jobs[job: job].isDeleting else { return }
     var stop: String?
-    if chain.contains(listener.job) {
+    if isImitation(event, for: listener) {
+      stop = "NOT_FROM_RUNTIME"
+    } else if chain.contains(listener.job) {
       stop = "REENTRY"
     } else if UInt64(chain.count) >= settings.chainDepth {
       stop = "CHAIN_DEPTH"
@@ -200,6 +202,7 @@ extension StateMachine {
     text.member("job", job)
     text.member("state", state.name)
     text.member("attempt", UInt64(execution.attempt))
+    if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
     var new = NewEvent()
     new.name = state.eventName
     new.key = job

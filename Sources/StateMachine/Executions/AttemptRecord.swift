@@ -17,6 +17,7 @@ public struct AttemptRecord: Hashable, Sendable {
   public var exitCode: Int32 = 0
   public var logged: UInt64 = 0
   public var logDropped: UInt64 = 0
+  var details = AttemptDetails()
 
   public init() {}
 
@@ -27,11 +28,14 @@ public struct AttemptRecord: Hashable, Sendable {
     record.text(worker)
     record.time(started)
     record.signed((ended - started).microseconds)
-    record.byte(outcome.rawValue | end.rawValue << 4 | (fault == nil ? 0 : AttemptFault.mark))
+    let hasDetails = !details.isEmpty
+    let marks = (fault == nil ? 0 : AttemptFault.mark) | (hasDetails ? AttemptDetails.mark : 0)
+    record.byte(outcome.rawValue | end.rawValue << 4 | marks)
     if let fault { fault.write(to: &record) } else { record.text(error) }
     record.signed(Int64(exitCode))
     record.number(logged)
     record.number(logDropped)
+    if hasDetails { details.write(to: &record) }
   }
 
   init(from record: inout RecordReader) {
@@ -52,6 +56,7 @@ public struct AttemptRecord: Hashable, Sendable {
     exitCode = Int32(truncatingIfNeeded: record.signed())
     logged = record.number()
     logDropped = record.number()
+    if end & AttemptDetails.mark != 0 { details = AttemptDetails(from: &record) }
   }
 
   func encoded() -> Bytes {

@@ -24,6 +24,7 @@ extension Rendering {
     }
     if live.phase == .running {
       execution.attempts = [running(live, worker: execution.worker)]
+      execution.attempts[0].handlerVersion = machine.handlerVersion(of: slot)
     } else {
       execution.waiting = waiting(machine, slot)
     }
@@ -41,6 +42,7 @@ extension Rendering {
     execution.priority = UInt32(live.priority)
     execution.attempt = UInt32(live.attempt)
     execution.cancelling = live.cancelling != nil
+    execution.cancelReason = live.cancelNote ?? ""
     execution.createTime = live.created
     execution.dueTime = live.due
     execution.startByTime = self.time(live.startBy)
@@ -103,6 +105,7 @@ extension Rendering {
     execution.endTime = ended.ended
     if ended.isIndexed { execution.priority = UInt32(ended.priority) }
     execution.endReason = ended.reason
+    execution.cancelReason = ended.cancelNote
     execution.deadLetter = ended.isDeadLetter
     execution.resultBytes = ended.resultSize
     execution.resultContentType = ended.resultType
@@ -143,6 +146,7 @@ extension Rendering {
     attempt.error = error(of: record)
     attempt.exitCode = record.exitCode
     attempt.logEnd = record.logged
+    record.details.fill(&attempt)
     return attempt
   }
 
@@ -206,6 +210,11 @@ extension StateMachine {
   /// The state of a live execution; nil if it has ended or never existed.
   public func liveState(of execution: RecordID) -> ExecutionState? {
     executions.slot(of: execution).map { executions[$0].state(at: time) }
+  }
+
+  /// The reason that a client gave for cancelling a running execution.
+  public func cancelNote(of execution: RecordID) -> String? {
+    executions.slot(of: execution).flatMap { executions[$0].cancelNote }
   }
 
   /// A live execution as it is in memory, with the reason why it waits or the worker that runs it.

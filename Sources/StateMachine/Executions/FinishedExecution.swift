@@ -14,6 +14,7 @@ public struct FinishedExecution: Hashable, Sendable {
   /// The last attempt; its number is 0 if the execution never started.
   public var last = AttemptRecord()
   public var isDeadLetter = false
+  var cancelNote = ""
   public var progress: UInt8 = 0
   public var progressMessage = ""
   static let inlineLimit = 4_096
@@ -42,7 +43,8 @@ public struct FinishedExecution: Hashable, Sendable {
     record.number(UInt64(used))
     record.number(UInt64(last.number))
     if last.number > 0 { last.write(to: &record) }
-    record.flag(isDeadLetter)
+    record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2))
+    if !cancelNote.isEmpty { record.text(cancelNote) }
     record.byte(progress)
     record.text(progressMessage)
     record.number(resultSize)
@@ -76,7 +78,9 @@ public struct FinishedExecution: Hashable, Sendable {
     root = record.id()
     used = UInt16(truncatingIfNeeded: record.number())
     if record.number() > 0 { last = AttemptRecord(from: &record) }
-    isDeadLetter = record.flag()
+    let marks = record.byte()
+    isDeadLetter = marks & 1 != 0
+    if marks & 2 != 0 { cancelNote = record.text() }
     progress = record.byte()
     progressMessage = record.text()
     resultSize = record.number()

@@ -47,6 +47,9 @@ struct LiveExecution: Sendable, Hashable {
   var deadline = Instant.epoch
   /// Why the worker was asked to end the attempt: the state is still RUNNING, marked CANCELLING.
   var cancelling: CancelReason?
+  /// The reason in a client's request to cancel it. It is also set, if only to nothing, when that
+  /// request comes after the timeout.
+  var cancelNote: String?
   /// Bytes of log that the attempt has sent so far.
   var logged: UInt64 = 0
   /// Bytes of log that were dropped.
@@ -136,7 +139,8 @@ struct LiveExecution: Sendable, Hashable {
       record.id(session)
       record.signed((granted - created).microseconds)
       record.signed((deadline - granted).microseconds)
-      record.byte(cancelling?.rawValue ?? 0)
+      record.byte((cancelling?.rawValue ?? 0) | (cancelNote == nil ? 0 : 0x80))
+      if let cancelNote { record.text(cancelNote) }
       record.number(logged)
       record.number(logDropped)
       record.byte(progress)
@@ -188,7 +192,9 @@ struct LiveExecution: Sendable, Hashable {
       live.session = record.id()
       live.granted = live.created + record.span()
       live.deadline = live.granted + record.span()
-      live.cancelling = CancelReason(rawValue: record.byte())
+      let cancelling = record.byte()
+      live.cancelling = CancelReason(rawValue: cancelling & 0x7F)
+      if cancelling & 0x80 != 0 { live.cancelNote = record.text() }
       live.logged = record.number()
       live.logDropped = record.number()
       live.progress = record.byte()

@@ -57,6 +57,7 @@ extension StateMachine {
     executions[slot].token = .none
     executions[slot].session = .none
     executions[slot].cancelling = nil
+    executions[slot].cancelNote = nil
     executions[slot].notBefore = max(notBefore, executions[slot].due)
     queues[executions[slot].queue].waiting += 1
     counts.waiting += 1
@@ -69,7 +70,7 @@ extension StateMachine {
   /// The record of the attempt in `slot`, if it ends now.
   func record(
     of slot: Int32, _ outcome: AttemptOutcome, by end: AttemptEnd = .cluster, error: String = "",
-    exitCode: Int32 = 0, fault: AttemptFault? = nil
+    exitCode: Int32 = 0, fault: AttemptFault? = nil, details: AttemptDetails = AttemptDetails()
   ) -> AttemptRecord {
     let execution = executions[slot]
     var attempt = AttemptRecord()
@@ -86,10 +87,15 @@ extension StateMachine {
     attempt.exitCode = exitCode
     attempt.logged = execution.logged
     attempt.logDropped = execution.logDropped
+    if version >= .functions {
+      attempt.details = details
+      attempt.details.handlerVersion = handlerVersion(of: slot)
+    }
     return attempt
   }
 
-  /// Ends an attempt whose end was requested. A timeout uses up an attempt and may be retried.
+  /// Ends an attempt whose end was requested. A timeout uses up an attempt and may be retried,
+  /// unless a client has cancelled the execution since.
   mutating func endCancelled(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) {
@@ -97,6 +103,9 @@ extension StateMachine {
     if executions[slot].cancelling == .timeout {
       attempt.outcome = .timeout
       if attempt.error.isEmpty && attempt.fault == nil { attempt.fault = .timeout }
+      guard executions[slot].cancelNote == nil else {
+        return finish(slot, .cancelled, last: attempt, &output)
+      }
       endAttempt(slot, attempt, retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
     } else {
       attempt.outcome = .cancelled

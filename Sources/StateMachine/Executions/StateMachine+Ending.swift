@@ -36,6 +36,7 @@ extension StateMachine {
     ended.ended = time
     ended.used = before.used
     if let last { ended.last = last }
+    ended.cancelNote = before.cancelNote ?? ""
     ended.progress = before.progress
     ended.progressMessage = before.progressMessage
     ended.resultSize = UInt64(result.count)
@@ -95,5 +96,17 @@ extension StateMachine {
     } else {
       finish(slot, .cancelled, &output)
     }
+  }
+
+  /// Cancels at a client's request. The first reason that is given stays.
+  mutating func cancel(_ slot: Int32, because note: String, _ output: inout ApplyOutput) {
+    let before = executions[slot]
+    if version >= .functions, !note.isEmpty || before.cancelling == .timeout,
+      before.cancelNote ?? "" == ""
+    {
+      executions[slot].cancelNote = note
+      if before.cancelling != nil { putLive(slot, &output) }
+    }
+    cancel(slot, .requested, &output)
   }
 }

@@ -85,12 +85,13 @@ extension StateMachine {
     let id = try id(request.execution, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, request.execution) }
     var answered = Rendering.live(self, id)
-    cancel(slot, .requested, &output)
+    cancel(slot, because: request.reason, &output)
     if executions.slot(of: id) != nil {
       answered = Rendering.live(self, id)
     } else {
       answered.state = .cancelled
       answered.endTime = time
+      if version >= .functions { answered.cancelReason = request.reason }
     }
     return answer(output) { visibility(for: command.principal).view(of: answered).encoded() }
   }

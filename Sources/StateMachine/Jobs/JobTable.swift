@@ -50,8 +50,7 @@ struct JobTable: Sendable {
 
   var count: Int { names.count }
 
-  /// Hashing normalizes a text first, which is slow for megabytes. All names are far below the bound.
-  func slot(named name: String) -> Int32? { name.utf8.count <= 4_096 ? names[name] : nil }
+  func slot(named name: String) -> Int32? { names[name] }
   func slot(of id: RecordID) -> Int32? { ids[id] }
 
   /// By name or by the text of an id.

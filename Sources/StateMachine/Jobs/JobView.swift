@@ -51,6 +51,8 @@ extension Rendering {
         return schedule.isActive && schedule.next != .distantFuture ? schedule.next : nil
       }
     }.min()
+    // The due times of a disabled job are skipped.
+    if !definition.isEnabled, machine.version >= .functions { job.nextRunTime = nil }
     job.counts = counts(of: state)
     job.usualDuration = state.counts.figures.usualDuration
     job.lastSuccess = state.counts.figures.lastSuccess.message

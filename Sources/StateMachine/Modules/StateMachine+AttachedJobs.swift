@@ -1,5 +1,5 @@
 import Messages
-import Units
+public import Units
 
 /// A job that a request creates with a `module` is attached to it. It runs the module's newest files,
 /// is out of service while the module is disabled, and is deleted with it.
@@ -60,6 +60,12 @@ extension StateMachine {
     attachedJobs(of: name).map {
       (jobs[job: $0].name, jobs[version: jobs[job: $0].current].definition.handler)
     }
+  }
+
+  /// The files that a module's jobs run; nil if there is no such module, or it has no files.
+  public func bundle(ofModule text: String) -> ContentHash? {
+    let bundle = modules.place(nameOrID: text).map { modules.modules[$0].bundle }
+    return bundle == .zero ? nil : bundle
   }
 
   /// O(jobs), like every change of a module.

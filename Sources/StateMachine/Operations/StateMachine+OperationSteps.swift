@@ -82,7 +82,7 @@ extension StateMachine {
     if operation.spec.kind == .reprioritize {
       setPriority(slot, operation.spec.priority, &output)
     } else {
-      cancel(slot, .requested, &output)
+      cancel(slot, because: operation.spec.reason, &output)
     }
     operation.done += 1
     return nil

@@ -27,6 +27,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case operationCount
   /// A `GetExecutionRequest`; answers a `RequeueCandidate`.
   case requeueSource
+  /// A `Selection` of ended executions; answers it with only the ids that match its filter.
+  case matchingExecutions
   /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.
   case deletion
   case getQueue, listQueues, listFreezes

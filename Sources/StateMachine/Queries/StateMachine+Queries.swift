@@ -59,6 +59,8 @@ extension StateMachine {
       return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
         try query.kind == .deletion ? deletion(request) : requeueSource(request)
       }
+    case .matchingExecutions:
+      return try matchingExecutions(Selection(decoding: query.body), visibility)
     case .getQueue:
       let request = try GetQueueRequest(decoding: query.body)
       guard let slot = queues.slot(named: request.queue), visibility.shows(queue: request.queue)

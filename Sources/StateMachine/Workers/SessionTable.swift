@@ -11,6 +11,8 @@ public struct SessionState: Sendable, Hashable {
   public internal(set) var opened = Instant.epoch
   public internal(set) var capacity: UInt32 = 1
   public internal(set) var isDraining = false
+  public internal(set) var drain = DrainOrder()
+  var builds = HandlerBuilds()
   /// Queues that it serves; empty means all.
   public internal(set) var queues: [String] = []
   /// `module/handler`, or `handler` if it belongs to no module. `module/*` stands for all handlers
@@ -44,7 +46,10 @@ public struct SessionState: Sendable, Hashable {
     record.text(principal)
     record.time(opened)
     record.number(UInt64(capacity))
-    record.flag(isDraining)
+    let hasOrder = drain != DrainOrder()
+    record.byte((isDraining ? 1 : 0) | (hasOrder ? 2 : 0) | (builds.isEmpty ? 0 : 4))
+    if hasOrder { drain.write(to: &record) }
+    if !builds.isEmpty { builds.write(to: &record) }
     record.number(queues.count)
     for queue in queues { record.text(queue) }
     record.number(handlers.count)
@@ -69,7 +74,10 @@ public struct SessionState: Sendable, Hashable {
     principal = record.text()
     opened = record.time()
     capacity = UInt32(truncatingIfNeeded: record.number())
-    isDraining = record.flag()
+    let marks = record.byte()
+    isDraining = marks & 1 != 0
+    if marks & 2 != 0 { drain = DrainOrder(from: &record) }
+    if marks & 4 != 0 { builds = HandlerBuilds(from: &record) }
     for _ in 0..<record.items() { queues.append(record.text()) }
     for _ in 0..<record.items() { handlers.append(record.text()) }
     for _ in 0..<record.items() { labels.append(Label(record.text(), record.text())) }

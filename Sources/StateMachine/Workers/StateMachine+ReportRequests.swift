@@ -24,6 +24,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
+    report.details = AttemptDetails(message.report)
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)
       report.contentType = message.contentType
@@ -79,7 +80,8 @@ extension StateMachine {
     report.error =
       version >= .longWork
       ? message.error.prefix(bytes: FailureReport.mostError) : FailureReport.truncate(message.error)
-    // There is no separate field for a signal's number, so it becomes an exit code as in shells.
+    report.details = AttemptDetails(message.report, signal: message.signal, reason: message.reason)
+    // A signal is also an exit code, as in shells.
     report.exitCode =
       message.exitCode ?? (message.signal == 0 ? 0 : 128 + Int32(min(message.signal, 127)))
     switch message.outcome {

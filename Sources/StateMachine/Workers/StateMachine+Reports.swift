@@ -12,14 +12,16 @@ extension StateMachine {
     let execution = executions[slot]
     if execution.cancelling == .timeout {
       // An attempt that exceeded its timeout ends as TIMEOUT, even if the handler completed.
-      endCancelled(slot, record(of: slot, .timeout, by: .complete), &output)
+      endCancelled(
+        slot, record(of: slot, .timeout, by: .complete, details: report.details), &output)
       return result(of: report.execution)
     }
     guard UInt64(report.result.count) <= settings.resultLimit else {
       let fault = AttemptFault.resultTooLarge(
         bytes: UInt64(report.result.count), most: settings.resultLimit)
       endAttempt(
-        slot, record(of: slot, .failed, by: .complete, fault: fault), retryAfter: nil,
+        slot, record(of: slot, .failed, by: .complete, fault: fault, details: report.details),
+        retryAfter: nil,
         isFinal: true, reason: "RESULT_TOO_LARGE", &output)
       return result(of: report.execution)
     }
@@ -32,11 +34,12 @@ extension StateMachine {
     }
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
-      source: jobs[job: execution.job].name, principal: "")
+      source: defaultSource(jobs[job: execution.job].name, kind: "job"), principal: "")
     // Found before `finish`, which deletes a deleted job together with its last live execution.
     let followUps = report.followUps.map { jobs.slot(nameOrID: $0.job) }
     finish(
-      slot, .completed, last: record(of: slot, .completed, by: .complete), result: report.result,
+      slot, .completed, last: record(of: slot, .completed, by: .complete, details: report.details),
+      result: report.result,
       contentType: report.contentType, &output)
     for event in report.events { created.append(publish(event, origin, &output)) }
     for (place, followUp) in report.followUps.enumerated() {
@@ -85,7 +88,8 @@ extension StateMachine {
   ) -> ReportResult? {
     guard let slot = lease(report.execution, report.token, session) else { return nil }
     let attempt = record(
-      of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode)
+      of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode,
+      details: report.details)
     if executions[slot].cancelling != nil {
       endCancelled(slot, attempt, &output)
       return result(of: report.execution)

@@ -35,6 +35,7 @@ extension StateMachine {
     if version >= .functions, let capabilities = hello.capabilities {
       session.runtimes = try StateMachine.runtimes(of: capabilities, "hello.capabilities")
     }
+    if version >= .functions { session.builds = HandlerBuilds(hello.handlers) }
     session.host = hello.host
     session.process = hello.process
     guard !hello.handlers.isEmpty || hello.anyHandler else {
@@ -88,7 +89,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     // A repeated close succeeds, because the first answer may have been lost.
     if let place = sessions.place(of: try sessionID(command, request.session)) {
-      closeSession(at: place, &output)
+      closeSession(at: place, reason: version >= .functions ? request.reason : "", &output)
     }
     return answer(output) { Empty().encoded() }
   }
@@ -110,7 +111,8 @@ extension StateMachine {
     let place = try workerPlace(request.worker)
     let span = try Bounds.check(span: request.deadline, "deadline", .hours(24 * 30))
     try Bounds.check(text: request.note, "note")
-    drain(at: place, deadline: span.map { time + $0 }, undo: request.undo, &output)
+    let order = DrainOrder(deadline: span.map { time + $0 }, note: request.note)
+    drain(at: place, order, undo: request.undo, &output)
     return answer(output) { Rendering.worker(self, place).encoded() }
   }
 

@@ -21,8 +21,9 @@ extension StateMachine {
   }
 
   /// Closes a session. Its executions return to the queue, and their attempts do not count.
-  mutating func closeSession(at place: Int, _ output: inout ApplyOutput) {
-    endSession(at: place, .interrupted, "worker.disconnected", &output)
+  mutating func closeSession(at place: Int, reason: String, _ output: inout ApplyOutput) {
+    let details = AttemptDetails(nil, reason: reason)
+    endSession(at: place, .interrupted, "worker.disconnected", details: details, &output)
   }
 
   /// Ends a session that the leader declared lost. The command is void if its entry has another
@@ -42,7 +43,8 @@ extension StateMachine {
   /// Ends the attempts of a session, and then the session. If the entry has no room for all of
   /// them, the session stays and drains, and the command that ends it has to be repeated.
   private mutating func endSession(
-    at place: Int, _ outcome: AttemptOutcome, _ event: String, _ output: inout ApplyOutput
+    at place: Int, _ outcome: AttemptOutcome, _ event: String,
+    details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
   ) {
     let session = sessions[place]
     for id in session.leases where !mutations.contains(.keepsLostLeases) {
@@ -52,7 +54,7 @@ extension StateMachine {
         return
       }
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
-      let attempt = record(of: slot, outcome)
+      let attempt = record(of: slot, outcome, details: details)
       output.notices.append(
         .leaseEnded(session: session.id, execution: id, token: executions[slot].token))
       if executions[slot].cancelling != nil {
@@ -68,29 +70,39 @@ extension StateMachine {
     sessions.remove(at: place)
     output.delete(Keys.key(.session, session.id))
     output.notices.append(.sessionClosed(session.id))
-    announceWorker(event, session, &output)
+    announceWorker(event, session, reason: details.reason, &output)
   }
 
-  /// Lets a worker finish its attempts without new ones, or undoes that.
-  mutating func drain(
-    at place: Int, deadline: Instant?, undo: Bool, _ output: inout ApplyOutput
-  ) {
-    guard sessions[place].isDraining == undo else { return }
+  /// Lets a worker finish its attempts without new ones, or undoes that. A second drain changes
+  /// what it names of the first.
+  mutating func drain(at place: Int, _ order: DrainOrder, undo: Bool, _ output: inout ApplyOutput) {
+    let before = sessions[place].drain
+    var (deadline, note) = (order.deadline, "")
+    if version >= .functions {
+      (deadline, note) = (deadline ?? before.deadline, order.note)
+      sessions[place].drain =
+        undo
+        ? DrainOrder() : DrainOrder(deadline: deadline, note: note.isEmpty ? before.note : note)
+    }
+    guard sessions[place].isDraining == undo || sessions[place].drain != before else { return }
     sessions[place].isDraining = !undo
     let session = sessions[place]
     output.put(Keys.key(.session, session.id), session.encoded())
     output.notices.append(
       undo ? .sessionResumed(session.id) : .sessionDrained(session.id, deadline: deadline))
-    announceWorker(undo ? "worker.resumed" : "worker.draining", session, &output)
+    announceWorker(undo ? "worker.resumed" : "worker.draining", session, note: note, &output)
   }
 
   private mutating func announceWorker(
-    _ event: String, _ session: SessionState, _ output: inout ApplyOutput
+    _ event: String, _ session: SessionState, reason: String = "", note: String = "",
+    _ output: inout ApplyOutput
   ) {
     var text = JSONText()
     text.member("worker", session.name)
     text.member("session", session.id)
     text.member("version", session.version)
+    if !reason.isEmpty { text.member("reason", reason) }
+    if !note.isEmpty { text.member("note", note) }
     announce(event, key: session.name, text, principal: session.principal, &output)
   }
 

@@ -18,6 +18,7 @@ struct CompletionReport: Sendable {
   var contentType = ""
   var events: [NewEvent] = []
   var followUps: [FollowUp] = []
+  var details = AttemptDetails()
 }
 
 /// A worker's report that an attempt ended without success.
@@ -30,6 +31,7 @@ struct FailureReport: Sendable {
   var retryAfter: Timeout?
   /// Not to be retried.
   var isFinal = false
+  var details = AttemptDetails()
 
   /// Longer errors are truncated to this many bytes.
   static let mostError = 8_192

@@ -81,6 +81,8 @@ extension Rendering {
       return HandlerName(
         name: String(named[named.utf8.index(after: slash)...]), module: String(named[..<slash]))
     }
+    worker.handlers = session.builds.added(to: worker.handlers)
+    if session.drain != DrainOrder() { worker.drain = session.drain.message }
     worker.capacity = session.capacity
     worker.busy = UInt32(clamping: session.leases.count)
     worker.leases = machine.leases(of: session.id).map {

@@ -1,0 +1,44 @@
+import Units
+
+/// Keeps the events of clients and handlers from passing for the runtime's own.
+enum RuntimeEvents {
+  /// The last parts of the names that the runtime publishes, by their first part.
+  private static let endings: [String: [String]] = [
+    "cluster": ["recovered", "released", "restored"],
+    "execution": ["cancelled", "completed", "expired", "failed", "timeout"],
+    "freeze": ["ended", "started"],
+    "job": ["created", "deleted", "disabled", "enabled", "updated"],
+    "listener": ["stopped"],
+    "module": ["applied", "deleted", "disabled", "enabled"],
+    "node": ["added", "announced", "removed", "updated"],
+    "operation": ["ended", "started"],
+    "queue": ["paused", "resumed", "updated"],
+    "schedule": [
+      "created", "deleted", "fired", "missed", "paused", "resumed", "skipped", "unreadable",
+      "updated",
+    ],
+    "settings": ["updated"],
+    "worker": ["connected", "disconnected", "draining", "lost", "resumed"],
+    "zones": ["updated"],
+  ]
+
+  static func contains(_ name: String) -> Bool {
+    guard let dot = name.utf8.firstIndex(of: UInt8(ascii: ".")) else { return false }
+    return endings[String(name[..<dot])]?.contains(String(name[name.utf8.index(after: dot)...]))
+      ?? false
+  }
+}
+
+extension StateMachine {
+  /// Whether a listener is for the runtime's own events, and this one only has the name of one. A
+  /// pattern that begins with a wildcard is for the events of everybody.
+  func isImitation(_ event: EventRecord, for listener: Listener) -> Bool {
+    version >= .functions && event.source != StateMachine.systemSource
+      && listener.pattern.utf8.first != UInt8(ascii: "*") && RuntimeEvents.contains(event.name)
+  }
+
+  /// The source of an event that names none. A job or a principal may have the runtime's name.
+  func defaultSource(_ name: String, kind: String) -> String {
+    version >= .functions && name == StateMachine.systemSource ? "\(kind):\(name)" : name
+  }
+}

@@ -1,0 +1,75 @@
+import Messages
+import Units
+
+/// What a worker says about an attempt besides its outcome; from machine version 9 on.
+struct AttemptDetails: Hashable, Sendable {
+  var signal: UInt32 = 0
+  var reason = ""
+  var handlerVersion = ""
+  var duration = Timeout.zero
+  var cpuTime = Timeout.zero
+  var peakMemory: UInt64 = 0
+  var unenforced: [String] = []
+  var logBytes: UInt64 = 0
+  var logDroppedBytes: UInt64 = 0
+
+  /// A bit in the byte of an attempt's outcome: the details follow at the end of the attempt.
+  static let mark: UInt8 = 0x80
+  /// Longer texts and lists are cut, because a refused report would lose the attempt's outcome.
+  static let maxTextBytes = 256
+  static let maxUnenforced = 16
+
+  init() {}
+
+  init(_ report: AttemptReport?, signal: UInt32 = 0, reason: String = "") {
+    self.signal = signal
+    self.reason = reason.prefix(bytes: AttemptDetails.maxTextBytes)
+    guard let report else { return }
+    duration = max(report.duration ?? .zero, .zero)
+    cpuTime = max(report.cpuTime ?? .zero, .zero)
+    peakMemory = report.peakMemoryBytes
+    unenforced = report.unenforced.prefix(AttemptDetails.maxUnenforced).map {
+      $0.prefix(bytes: AttemptDetails.maxTextBytes)
+    }
+    logBytes = report.logBytes
+    logDroppedBytes = report.logDroppedBytes
+  }
+
+  var isEmpty: Bool { self == AttemptDetails() }
+
+  func write(to record: inout RecordWriter) {
+    record.number(UInt64(signal))
+    record.text(reason)
+    record.text(handlerVersion)
+    record.span(duration)
+    record.span(cpuTime)
+    record.number(peakMemory)
+    record.texts(unenforced)
+    record.number(logBytes)
+    record.number(logDroppedBytes)
+  }
+
+  init(from record: inout RecordReader) {
+    signal = UInt32(truncatingIfNeeded: record.number())
+    reason = record.text()
+    handlerVersion = record.text()
+    duration = record.span()
+    cpuTime = record.span()
+    peakMemory = record.number()
+    unenforced = record.texts()
+    logBytes = record.number()
+    logDroppedBytes = record.number()
+  }
+
+  func fill(_ attempt: inout Attempt) {
+    attempt.signal = signal
+    attempt.reason = reason
+    attempt.handlerVersion = handlerVersion
+    attempt.handlerDuration = duration == .zero ? nil : duration
+    attempt.cpuTime = cpuTime == .zero ? nil : cpuTime
+    attempt.peakMemoryBytes = peakMemory
+    attempt.unenforced = unenforced
+    attempt.logBytes = logBytes
+    attempt.logDroppedBytes = logDroppedBytes
+  }
+}

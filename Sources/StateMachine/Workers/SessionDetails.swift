@@ -1,0 +1,115 @@
+public import Messages
+public import Units
+
+/// What an operator said when draining a worker; from machine version 9 on.
+public struct DrainOrder: Hashable, Sendable {
+  /// When the attempts that still run are interrupted.
+  public internal(set) var deadline: Instant?
+  public internal(set) var note = ""
+
+  init(deadline: Instant? = nil, note: String = "") {
+    self.deadline = deadline
+    self.note = note
+  }
+
+  public var message: WorkResponse.Drain { WorkResponse.Drain(deadlineTime: deadline, note: note) }
+
+  func write(to record: inout RecordWriter) {
+    record.time(deadline ?? .epoch)
+    record.text(note)
+  }
+
+  init(from record: inout RecordReader) {
+    let time = record.time()
+    self.init(deadline: time == .epoch ? nil : time, note: record.text())
+  }
+}
+
+/// The handlers of a session that its worker named with a version or a bundle; from machine version 9
+/// on.
+struct HandlerBuilds: Hashable, Sendable {
+  private var handlers: [HandlerName] = []
+
+  init() {}
+
+  /// Texts are cut and not refused, because earlier releases accepted them at any length.
+  init(_ named: [HandlerName]) {
+    let max = AttemptDetails.maxTextBytes
+    handlers = named.filter { !$0.version.isEmpty || !$0.bundle.isEmpty }.map {
+      HandlerName(
+        name: $0.name.prefix(bytes: 1_024), version: $0.version.prefix(bytes: max),
+        module: $0.module.prefix(bytes: max), bundle: $0.bundle.prefix(bytes: max))
+    }
+  }
+
+  var isEmpty: Bool { handlers.isEmpty }
+
+  /// The handler's own entry goes before a wildcard.
+  func version(of name: String, in module: String) -> String {
+    let found =
+      handlers.first { $0.name == name && $0.module == module }
+      ?? handlers.first { $0.name == "*" && ($0.module.isEmpty || $0.module == module) }
+    return found?.version ?? ""
+  }
+
+  /// A worker's list of handlers with their versions and bundles. An empty list stands for any.
+  func added(to listed: [HandlerName]) -> [HandlerName] {
+    guard !isEmpty else { return listed }
+    guard !listed.isEmpty else { return handlers + [HandlerName(name: "*")] }
+    // A session stores `module/name` as one text, and a name may have a slash of its own.
+    func key(_ one: HandlerName) -> String {
+      one.module.isEmpty ? one.name : "\(one.module)/\(one.name)"
+    }
+    let builds = Dictionary(handlers.map { (key($0), $0) }) { first, _ in first }
+    return listed.map { builds[key($0)] ?? $0 }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.number(handlers.count)
+    for handler in handlers {
+      for text in [handler.name, handler.version, handler.module, handler.bundle] {
+        record.text(text)
+      }
+    }
+  }
+
+  init(from record: inout RecordReader) {
+    for _ in 0..<record.items() {
+      handlers.append(
+        HandlerName(
+          name: record.text(), version: record.text(), module: record.text(), bundle: record.text())
+      )
+    }
+  }
+}
+
+extension StateMachine {
+  /// The version that the worker of a running execution has named for its handler.
+  func handlerVersion(of slot: Int32) -> String {
+    guard let place = sessions.place(of: executions[slot].session), !sessions[place].builds.isEmpty
+    else { return "" }
+    let definition = jobs[version: executions[slot].version].definition
+    return sessions[place].builds.version(of: definition.handler, in: definition.module)
+  }
+}
+
+extension SessionState {
+  /// The fields in which a `Hello` that continues this session names something else than it has.
+  public func differences(from hello: Hello) -> [String] {
+    let named = hello.handlers.map { $0.module.isEmpty ? $0.name : "\($0.module)/\($0.name)" }
+    let hasOtherBuilds = !builds.isEmpty && builds != HandlerBuilds(hello.handlers)
+    let fields: KeyValuePairs<String, Bool> = [
+      "name": !hello.name.isEmpty && hello.name != name,
+      "version": !hello.version.isEmpty && hello.version != version,
+      "queues": !hello.queues.isEmpty && hello.queues != queues,
+      "handlers": !named.isEmpty && (!hello.anyHandler && named != handlers || hasOtherBuilds),
+      "any_handler": hello.anyHandler && !handlers.isEmpty,
+      "capacity": hello.capacity != 0 && hello.capacity != capacity,
+      "labels": !hello.labels.isEmpty && hello.labels != labels,
+      "isolation": !hello.isolation.isEmpty && hello.isolation != isolation,
+      "host": !hello.host.isEmpty && hello.host != host,
+      "process": hello.process != 0 && hello.process != process,
+    ]
+    return fields.filter(\.value).map(\.key)
+  }
+}
