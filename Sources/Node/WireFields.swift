@@ -112,6 +112,9 @@ struct FieldReader {
     return !isDamaged
   }
 
+  /// Whether the field has a length: bytes, a text, a message or a packed list.
+  var isBlob: Bool { wire == 2 }
+
   mutating func number() -> UInt64 {
     guard wire == 0 else { return mistyped() }
     isUnread = false

@@ -4,15 +4,17 @@ internal import Units
 
 /// Converts a batch request to the command that apply takes.
 enum BatchConversion {
-  /// Nil if the machine version in force takes the request as it is.
   static func convert(
     _ body: Bytes, _ version: UInt32
-  ) throws(Failure) -> ServiceContext.ConvertedRequest? {
+  ) throws(Failure) -> ServiceContext.ConvertedRequest {
+    var warnings = BatchWarnings()
     guard version >= .longWork else {
       for (place, request) in try EnqueueBatchRequest(decoding: body).requests.enumerated() {
         try check(request, place)
+        warnings.add(request, at: place)
       }
-      return nil
+      return ServiceContext.ConvertedRequest(
+        kind: .enqueueBatch, body: body, warnings: warnings.forAnswer)
     }
     guard let items = EnqueueBatchRequest.items(in: body[...]) else { throw fault(of: body) }
     var writer = try convertingRefusals { () throws(Refusal) in
@@ -25,6 +27,7 @@ enum BatchConversion {
     for (place, bytes) in items.enumerated() {
       guard let request = try? decoder.decode(bytes) else { throw fault(of: body) }
       try check(request, place)
+      warnings.add(request, at: place)
       if request.job != lastJob {
         lastJob = request.job
         jobs.insert(request.job)
@@ -37,7 +40,8 @@ enum BatchConversion {
       Payloads.items((try? EnqueueBatchRequest(decoding: body))?.requests ?? [], at: "requests")
     }
     return ServiceContext.ConvertedRequest(
-      kind: .enqueueItems, body: writer.finished(), payloads: payloads)
+      kind: .enqueueItems, body: writer.finished(), payloads: payloads, warnings: warnings.forAnswer
+    )
   }
 
   private static func check(_ request: EnqueueRequest, _ place: Int) throws(Failure) {

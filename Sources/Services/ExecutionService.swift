@@ -75,7 +75,8 @@ struct ExecutionService {
       try Checks.json(request.payload, request.contentType, at: "payload")
       let payload = Payload(bytes: request.payload, contentType: request.contentType)
       return ServiceContext.ConvertedRequest(
-        kind: .enqueue, body: body, payloads: Payloads(payload, for: [.nameOrID(request.job)]))
+        kind: .enqueue, body: body, payloads: Payloads(payload, for: [.nameOrID(request.job)]),
+        warnings: AnswerWarnings(request.idleFieldWarnings(), in: \EnqueueResponse.warnings))
     }
   }
 
@@ -166,13 +167,12 @@ struct ExecutionService {
     _ header: CommandHeader, _ call: NodeCall
   ) {
     guard let id = ids.first else {
-      let command = ExecutionService.command(found, request, version: context.node.machineVersion)
-      // A payload that is not edited runs again as it was accepted.
-      let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
-      let payload = Payload(bytes: request.payload, contentType: request.contentType)
-      return context.submit(
-        Command(header, body: command.encoded()), call, Payloads(payload, for: jobs.map { .id($0) })
-      )
+      return RequeueFilter.apply(of: request, call, context.node) { result in
+        switch result {
+        case .success(let filter): submit(found, filter, request, header, call)
+        case .failure(let failure): context.finish(call, .failure(failure), header)
+        }
+      }
     }
     let get = GetExecutionRequest(execution: id)
     context.node.query(Query(.requeueSource, get.encoded()), for: call) { answer in
@@ -195,18 +195,33 @@ struct ExecutionService {
     }
   }
 
+  private func submit(
+    _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
+    _ header: CommandHeader, _ call: NodeCall
+  ) {
+    let version = context.node.machineVersion
+    let command = ExecutionService.command(found, filter, request, version: version)
+    // A payload that is not edited runs again as it was accepted.
+    let jobs = request.payload.isEmpty ? [] : Set(command.sources.map(\.job)).sorted()
+    let payload = Payload(bytes: request.payload, contentType: request.contentType)
+    context.submit(
+      Command(header, body: command.encoded()), call, Payloads(payload, for: jobs.map { .id($0) }),
+      warnings: filter.warnings(about: request))
+  }
+
   private static func command(
-    _ found: [RequeueCandidate], _ request: RequeueExecutionsRequest, version: UInt32
+    _ found: [RequeueCandidate], _ filter: RequeueFilter, _ request: RequeueExecutionsRequest,
+    version: UInt32
   ) -> RequeueCommand {
     guard version >= .decisions else {
-      return RequeueCommand(sources: found.map(\.source))
+      return RequeueCommand(sources: found.map(\.source).filter { filter.keeps($0.execution) })
     }
     var command = RequeueCommand(sources: [])
     var options = RequeueCommand.Options(
       isDryRun: request.validateOnly, keepsDefinition: request.keepDefinition)
     for finding in found {
       let hasFailed = [.failed, .timeout, .expired].contains(finding.state)
-      if request.failedOnly && !hasFailed {
+      if request.failedOnly && !hasFailed || !filter.keeps(finding.source.execution) {
         options.leftOut.append(
           RequeueCommand.Options.SkippedExecution(
             execution: finding.source.execution, state: finding.state))

@@ -10,25 +10,10 @@ struct JobService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.JobService
-    context.registerWrite(&router, Method.createJob, .createJob) { (body, checks) throws(Failure) in
-      try checks.job(try CreateJobRequest(decoding: body).job, at: "job")
-    }
-    context.registerWrite(&router, Method.updateJob, .updateJob) { (body, checks) throws(Failure) in
-      let request = try UpdateJobRequest(decoding: body)
-      try checks.job(request.job, at: "job")
-      // The zone may be meant for the schedule that the job has.
-      if request.updateMask.contains("zone"), let zone = request.job?.zone {
-        _ = try checks.zone(zone, at: "job.zone")
-      }
-    }
+    JobWrites(context: context).register(into: &router)
     context.registerWrite(&router, Method.deleteJob, .deleteJob)
     context.registerWrite(&router, Method.enableJob, .enableJob)
     context.registerWrite(&router, Method.disableJob, .disableJob)
-    context.registerWrite(&router, Method.applyJobs, .applyJobs) { (body, checks) throws(Failure) in
-      for (place, job) in try ApplyJobsRequest(decoding: body).jobs.enumerated() {
-        try checks.job(job, at: "jobs[\(place)]")
-      }
-    }
     context.registerRead(&router, Method.getJob, .getJob)
     context.registerRead(&router, Method.listJobs, .listJobs)
     executeJob(&router, Method.executeJob)
@@ -45,12 +30,15 @@ struct JobService {
         let payloads = Payloads(
           Payload(bytes: request.payload, contentType: request.contentType),
           for: [.nameOrID(request.job)])
-        guard request.wait else { return context.submit(command, call, payloads) }
+        let warnings = AnswerWarnings(request.idleFieldWarnings(), in: \Execution.warnings)
+        guard request.wait, !request.validateOnly else {
+          return context.submit(command, call, payloads, warnings: warnings)
+        }
         context.submit(command, after: context.stateCheck(of: payloads), for: call) { answer in
           guard case .success(let bytes) = answer.result,
             let made = try? Execution(decoding: bytes)
           else { return call.finish(answer) }
-          Waiter.await(made.id, call, context)
+          Waiter.await(made.id, call, context, warnings: warnings)
         }
       } catch {
         call.fail(error, at: node.appliedPosition)

@@ -16,10 +16,7 @@ struct ScheduleService {
       (body, checks) throws(Failure) in
       try checks.schedule(try CreateScheduleRequest(decoding: body).schedule, at: "schedule")
     }
-    context.registerWrite(&router, Method.updateSchedule, .updateSchedule) {
-      (body, checks) throws(Failure) in
-      try checks.schedule(try UpdateScheduleRequest(decoding: body).schedule, at: "schedule")
-    }
+    update(&router, Method.updateSchedule)
     context.registerWrite(&router, Method.deleteSchedule, .deleteSchedule)
     context.registerWrite(&router, Method.pauseSchedule, .pauseSchedule)
     context.registerWrite(&router, Method.resumeSchedule, .resumeSchedule)
@@ -40,6 +37,18 @@ struct ScheduleService {
     context.registerRead(&router, Method.listSchedules, .listSchedules)
     context.registerRead(&router, Method.listSkips, .listSkips)
     preview(&router, Method.previewSchedule)
+  }
+
+  private func update(_ router: inout Router, _ method: Messages.Method) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let checks = Checks(context.node)
+      context.handle(call, method, .updateSchedule) { (body, _) throws(Failure) in
+        let request = try UpdateScheduleRequest(decoding: body)
+        try checks.schedule(request.schedule, at: "schedule")
+        return ServiceContext.ConvertedRequest(
+          kind: .updateSchedule, body: body, warnings: request.renamingWarnings)
+      }
+    }
   }
 
   /// Previews the next due times of a stored schedule or of an expression, with the effect of clock

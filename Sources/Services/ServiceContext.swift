@@ -10,6 +10,12 @@ internal import Units
 struct ServiceContext {
   let node: Node
   let schemas = SchemaCache()
+  let bundles: BundleInspector
+
+  init(node: Node) {
+    self.node = node
+    bundles = BundleInspector(node: node)
+  }
 
   /// Checks a request's bytes, on any thread.
   typealias Check = @Sendable (Bytes) throws(Failure) -> Void
@@ -21,6 +27,9 @@ struct ServiceContext {
     var body: Bytes
     /// Those that are to be checked against their jobs' schemas.
     var payloads: Payloads?
+    var warnings: AnswerWarnings?
+    /// Whether the answer has jobs whose handlers are to be looked up.
+    var checksHandlers = false
   }
 
   /// Makes a command from a request's bytes for the machine version in force, on any thread. Nil if
@@ -81,7 +90,7 @@ struct ServiceContext {
       let converted = try convert(call.request, node.machineVersion)
       let header = try header(converted?.kind ?? kind, call, method)
       let command = Command(header, body: converted?.body ?? call.request)
-      if let proceed { proceed(command) } else { submit(command, call, converted?.payloads) }
+      if let proceed { proceed(command) } else { submit(command, call, from: converted) }
     } catch {
       call.fail(error, at: node.appliedPosition)
     }
@@ -112,7 +121,7 @@ struct ServiceContext {
         if let proceed {
           proceed(command)
         } else {
-          submit(command, call, result.converted?.payloads)
+          submit(command, call, from: result.converted)
         }
       } catch {
         call.fail(error, at: node.appliedPosition)
@@ -139,6 +148,7 @@ struct ServiceContext {
       if method != Methods.ExecutionService.enqueueBatch {
         try method.requestRules.checkFieldCount(request)
       }
+      try TextBound.check(request, of: method)
       let converted = try convert(request, version)
       return LargeRequestResult(
         converted: converted,
@@ -183,12 +193,25 @@ struct ServiceContext {
     }
   }
 
-  func submit(_ command: Command, _ call: NodeCall, _ payloads: Payloads? = nil) {
+  private func submit(_ command: Command, _ call: NodeCall, from converted: ConvertedRequest?) {
+    guard let converted, converted.checksHandlers else {
+      return submit(command, call, converted?.payloads, warnings: converted?.warnings)
+    }
+    submit(command, after: stateCheck(of: command), for: call) { answer in
+      JobWrites(context: self).finish(
+        call, answer.with(converted.warnings), converted.kind)
+    }
+  }
+
+  func submit(
+    _ command: Command, _ call: NodeCall, _ payloads: Payloads? = nil,
+    warnings: AnswerWarnings? = nil
+  ) {
     let check = if let payloads { stateCheck(of: payloads) } else { stateCheck(of: command) }
     switch command.header.kind {
     case .executeJob, .cancelExecution:
-      submit(command, after: check, for: call) { call.finish(withWaitingDetail($0)) }
-    default: submit(command, after: check, for: call) { call.finish($0) }
+      submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
+    default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }
   }
 

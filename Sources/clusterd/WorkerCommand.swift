@@ -43,7 +43,9 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(help: ArgumentHelp("A queue that it serves; may be repeated (default: all)."))
   var queue: [String] = []
 
-  @Option(help: ArgumentHelp("A label, for placement; may be repeated.", valueName: "key=value"))
+  @Option(
+    help: ArgumentHelp(
+      "A label by which lists find the worker; may be repeated.", valueName: "key=value"))
   var label: [String] = []
 
   @Option(

@@ -107,7 +107,7 @@ extension Node {
   ///   node that does not lead, a `.leader` stream is passed through to the leader, both ways, and
   ///   ends with UNAVAILABLE, naming the new leader, when another one is elected.
   /// - Parameter checksLargeRequests: whether the handler bounds the fields of a request itself. Else
-  ///   it gets no request, and no message of a stream, above `FieldCount`.
+  ///   it gets no request, and no message of a stream, above `FieldCount` or `TextBound`.
   public func serve(
     into router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
     checksLargeRequests: Bool = false, _ handler: @escaping (NodeCall) -> Void

@@ -61,7 +61,12 @@ final class ServedMethod {
   /// Why a request, or a message of a stream, must not be decoded; nil if it may.
   func refusal(ofFieldsIn message: Bytes) -> Failure? {
     guard !checksLargeRequests else { return nil }
-    do { try definition.requestRules.checkFieldCount(message) } catch { return error }
+    do {
+      try definition.requestRules.checkFieldCount(message)
+      try TextBound.check(message, of: definition)
+    } catch {
+      return error
+    }
     return nil
   }
 

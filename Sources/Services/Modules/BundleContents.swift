@@ -54,8 +54,21 @@ struct BundleContents: Sendable {
     if isFunction(handler) { return nil }
     guard files.contains(handler) else {
       let file = HandlerFunction(named: handler)?.file ?? handler
-      return "the job '\(job)' runs \(file), which is not in the bundle"
+      let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
+      return "the job '\(job)' runs \(file), which is not in the bundle\(hint)"
     }
     return uncalled[handler].map { ScriptWarning.sentence(file: handler, function: $0) }
+  }
+}
+
+/// What people write for a handler that no worker of Carillon runs.
+enum HandlerText {
+  static func hint(_ handler: String) -> String? {
+    if handler.utf8.first == UInt8(ascii: "/") {
+      return "a handler is a path inside its module or the worker's handlers directory, never an "
+        + "absolute one"
+    }
+    guard handler.utf8.contains(UInt8(ascii: " ")) else { return nil }
+    return "a handler is one file and takes no arguments, so pass values in the job's config"
   }
 }

@@ -25,7 +25,7 @@ struct ModuleService {
       }
     }
     context.registerRead(&router, Method.getBundle, .getBundle)
-    let deploys = ModuleDeploys(context: context, inspector: BundleInspector(node: node))
+    let deploys = ModuleDeploys(context: context, inspector: context.bundles)
     apply(&router, Method.applyModule, deploys)
     context.registerRead(&router, Method.getModule, .getModule)
     context.registerRead(&router, Method.listModules, .listModules)

@@ -19,6 +19,8 @@ final class ExecutionFollower {
   private var hasChanges = true
   private var isOver = false
   private var progress: ExecutionProgress?
+  /// They go with the first message.
+  private var warnings: [String]
 
   /// Chunks of one page.
   static let pageSize: UInt32 = 100
@@ -42,6 +44,7 @@ final class ExecutionFollower {
     self.call = call
     self.node = node
     self.position = position
+    warnings = request.idleFieldWarnings()
   }
 
   private func begin() {
@@ -168,8 +171,11 @@ final class ExecutionFollower {
 
   private func send(_ item: FollowExecutionResponse.Item) {
     call.send(
-      FollowExecutionResponse(position: position.text, item: item, execution: request.execution)
-        .encoded())
+      FollowExecutionResponse(
+        position: position.text, item: item, execution: request.execution, warnings: warnings
+      )
+      .encoded())
+    warnings = []
   }
 
   private func fail(_ failure: Failure, _ position: LogPosition) {

@@ -20,9 +20,12 @@ struct Waiter {
     .microseconds(min(left.microseconds / 4, 50_000 + left.microseconds / 100))
   }
 
-  static func await(_ execution: String, _ call: NodeCall, _ context: ServiceContext) {
+  static func await(
+    _ execution: String, _ call: NodeCall, _ context: ServiceContext,
+    warnings: AnswerWarnings? = nil
+  ) {
     let get = Query(.getExecution, GetExecutionRequest(execution: execution).encoded())
-    Waiter(get: get, call: call, node: context.node).start { bytes in
+    Waiter(get: get, call: call, node: context.node, render: { $0.with(warnings) }).start { bytes in
       (try? Execution(decoding: bytes)).flatMap { $0.hasEnded ? nil : RecordID(text: $0.id) }
     }
   }

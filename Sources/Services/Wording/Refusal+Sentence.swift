@@ -170,9 +170,7 @@ extension Refusal {
 
   /// Users' text for a sentence, truncated if it is long.
   private func quoted(_ text: String) -> String {
-    // Counting the characters of megabytes is slow, and one character may be that long.
-    let start = text.prefix(bytes: 1_024).prefix(80)
-    return start.utf8.count < text.utf8.count ? "'\(start)…'" : "'\(text)'"
+    text.utf8.count > 80 ? "'\(text.prefix(bytes: 80))…'" : "'\(text)'"
   }
 
   private func sentence(_ kind: NameKind, _ name: String) -> String {

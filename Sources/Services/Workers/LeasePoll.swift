@@ -12,6 +12,7 @@ final class LeasePoll {
   private let node: Node
   private let session: RecordID
   private let count: Int
+  private var held: [HeldLease] = []
   private var leases: [Lease] = []
   private var remainingBytes = LeasePoll.byteLimit
   private var timer: Scheduled<Void>?
@@ -64,6 +65,7 @@ final class LeasePoll {
       close()
       call.release()
     }
+    held = request.held
     isDrained = node.isDraining(session: session)
     node.attach(
       session: session, lastGrant: request.lastGrant,
@@ -127,8 +129,8 @@ final class LeasePoll {
       return call.fail(Refusal.foreignSession.clientFailure, at: node.appliedPosition)
     }
     var response = LeaseExecutionsResponse(leases: leases)
-    response.cancels = LeasePoll.cancels(node, session)
-    if node.isDraining(session: session) { response.drain = WorkResponse.Drain() }
+    response.cancels = node.cancelMessages(for: session, held: held)
+    response.drain = node.drainMessage(for: session)
     call.respond(response.encoded(), at: node.appliedPosition)
   }
 
@@ -137,16 +139,5 @@ final class LeasePoll {
     timer?.cancel()
     timer = nil
     node.detach(session: session)
-  }
-
-  /// The executions that the session's worker is asked to cancel.
-  static func cancels(_ node: Node, _ session: RecordID) -> [WorkResponse.Cancel] {
-    node.leases(of: session).compactMap { lease in
-      lease.cancelling.map {
-        WorkResponse.Cancel(
-          execution: lease.execution.text, token: lease.token.rawValue, reason: $0.text,
-          grace: node.settings?.killGracePeriod)
-      }
-    }
   }
 }

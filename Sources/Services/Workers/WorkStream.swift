@@ -80,6 +80,7 @@ final class WorkStream {
   private func decoded(_ bytes: Bytes) throws(Failure) -> WorkRequest? {
     do throws(Failure) {
       try WorkRequest.rules.checkFieldCount(bytes)
+      try TextBound.check(bytes, of: Methods.WorkerService.work)
       return try WorkRequest(decoding: bytes)
     } catch {
       guard session != nil, !isAnsweringHello, let sequence = WorkRequest.sequence(ofReport: bytes)
@@ -110,7 +111,8 @@ final class WorkStream {
         guard isConfirmed else { return }
         send(
           .beat(
-            WorkResponse.Beat(confirmedSequence: sequence, capabilities: capabilities(of: session)))
+            WorkResponse.Beat(
+              confirmedSequence: sequence, capabilities: node.capabilities(of: session)))
         )
       }
     case .capabilities(let capabilities): set(capabilities, of: session)
@@ -141,15 +143,9 @@ final class WorkStream {
     }
   }
 
-  /// Nil while the machine version in force has none.
-  private func capabilities(of session: RecordID) -> Capabilities? {
-    guard node.machineVersion >= .functions else { return nil }
-    return Capabilities(runtimes: node.readMachine { $0.session(session)?.runtimes } ?? [])
-  }
-
   /// Ignores a change while another is in flight. The next beat shows that, and the worker repeats it.
   private func set(_ capabilities: Capabilities, of session: RecordID) {
-    guard !isSettingCapabilities, capabilities != self.capabilities(of: session) else { return }
+    guard !isSettingCapabilities, capabilities != node.capabilities(of: session) else { return }
     isSettingCapabilities = true
     let header = context.header(.setCapabilities, of: call, session: session)
     node.submit(Command(header, body: capabilities.encoded()), for: nil) { [self] answer in
@@ -244,28 +240,14 @@ final class WorkStream {
   private func attach(_ id: RecordID, _ hello: Hello) {
     session = id
     isAnsweringHello = false
-    // Leases that the worker reports and does not own any more are left out, and it must kill them.
-    let owned = node.leases(of: id)
-    let ownedTokens = Set(owned.map(\.token.rawValue))
-    let held = hello.held.filter { ownedTokens.contains($0.token) }
+    let welcome = node.welcome(to: id, hello)
+    let held = Set(welcome.stillHeld.map(\.token))
+    let cancels = node.cancelMessages(for: id, held: hello.held).filter { held.contains($0.token) }
     node.attach(
       session: id, lastGrant: hello.lastGrant, held: hello.held.map { RecordID($0.token) },
       sink: sink)
-    let killGrace = node.settings?.killGracePeriod ?? .zero
-    var welcome = Welcome()
-    welcome.session = id.text
-    welcome.ttl = node.settings?.ttl
-    welcome.killGrace = killGrace
-    welcome.node = node.id.description
-    welcome.leader = node.leaderAddress ?? ""
-    welcome.stillHeld = held
-    welcome.capabilities = capabilities(of: id)
-    welcome.draining = node.isDraining(session: id)
     send(.welcome(welcome))
-    let heldTokens = Set(held.map(\.token))
-    for lease in owned where lease.cancelling != nil && heldTokens.contains(lease.token.rawValue) {
-      cancel(lease.execution, lease.token, lease.cancelling ?? .requested, killGrace)
-    }
+    for cancel in cancels { send(.cancel(cancel)) }
   }
 
   // MARK: To the worker
@@ -282,7 +264,7 @@ final class WorkStream {
         call.send(WorkStream.wrap(node.traced(lease: lease, for: call)))
       },
       cancel: { [self] execution, token, reason, grace in
-        cancel(execution, token, reason, grace)
+        send(.cancel(node.cancelMessage(execution, token, reason, grace: grace)))
       },
       leaseEnded: { [self] execution, token in
         send(
@@ -292,8 +274,10 @@ final class WorkStream {
               void: true)))
       },
       drain: { [self] deadline in
-        hasDeadline = hasDeadline || deadline != nil
-        send(.drain(WorkResponse.Drain(deadlineTime: deadline)))
+        var drain = session.flatMap { node.drainMessage(for: $0) } ?? WorkResponse.Drain()
+        drain.deadlineTime = deadline ?? drain.deadlineTime
+        hasDeadline = hasDeadline || drain.deadlineTime != nil
+        send(.drain(drain))
       },
       resume: { [self] in
         // The worker only has to learn that the deadline is gone, so it is moved beyond every
@@ -303,15 +287,6 @@ final class WorkStream {
         send(.drain(WorkResponse.Drain(deadlineTime: never)))
       },
       ended: { [self] why in ended(why) })
-  }
-
-  private func cancel(
-    _ execution: RecordID, _ token: RecordID, _ reason: CancelReason, _ grace: Timeout
-  ) {
-    send(
-      .cancel(
-        WorkResponse.Cancel(
-          execution: execution.text, token: token.rawValue, reason: reason.text, grace: grace)))
   }
 
   private func ended(_ why: SessionEnd) {
@@ -387,17 +362,6 @@ extension WorkRequest.Message {
     switch self {
     case .complete, .fail, .log, .progress, .extend: true
     case .hello, .credit, .beat, .goodbye, .capabilities: false
-    }
-  }
-}
-
-extension CancelReason {
-  var text: String {
-    switch self {
-    case .requested: "cancelled"
-    case .timeout: "timeout"
-    case .terminatedByOverlap: "another run of its schedule took over"
-    case .jobDeleted: "its job was deleted"
     }
   }
 }

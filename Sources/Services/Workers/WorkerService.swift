@@ -15,7 +15,7 @@ struct WorkerService {
     context.node.serve(into: &router, Method.work, .leader, checksLargeRequests: true) { call in
       WorkStream(call, context).start()
     }
-    context.registerWrite(&router, Method.openSession, .openSession)
+    SessionOpening(context: context).register(&router, Method.openSession)
     sessionWrites(&router)
     keepAlive(&router, Method.keepAlive)
     LeasePoll.register(context, &router, Method.leaseExecutions)
@@ -59,17 +59,14 @@ struct WorkerService {
           held: request.held.map { RecordID($0.token) }
         ) { isConfirmed in
           guard isConfirmed else {
-            return call.fail(
-              Failure(
-                .unavailable, .leaderChanged, "the renewal was not confirmed by a quorum: again",
-                retryAfter: .milliseconds(50)), at: node.appliedPosition)
+            return call.fail(WorkerService.notRenewed, at: node.appliedPosition)
           }
           guard node.hasSession(session) else {
             return call.fail(WorkerService.unknownSession, at: node.appliedPosition)
           }
           var response = KeepAliveResponse(ttl: node.settings?.ttl)
-          response.cancels = LeasePoll.cancels(node, session)
-          if node.isDraining(session: session) { response.drain = WorkResponse.Drain() }
+          response.cancels = node.cancelMessages(for: session, held: request.held)
+          response.drain = node.drainMessage(for: session)
           call.respond(response.encoded(), at: node.appliedPosition)
         }
       } catch {
@@ -77,6 +74,10 @@ struct WorkerService {
       }
     }
   }
+
+  static let notRenewed = Failure(
+    .unavailable, .leaderChanged, "the renewal was not confirmed by a quorum: again",
+    retryAfter: .milliseconds(50))
 
   static let unknownSession = Failure(
     .failedPrecondition, .sessionExpired,

@@ -1,0 +1,125 @@
+internal import GRPC
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+/// The methods that define jobs: their checks, and the warnings in their answers.
+struct JobWrites {
+  let context: ServiceContext
+
+  private typealias Converted = ServiceContext.ConvertedRequest
+
+  func register(into router: inout Router) {
+    typealias Method = Methods.JobService
+    register(&router, Method.createJob, .createJob, JobWrites.create)
+    register(&router, Method.updateJob, .updateJob, JobWrites.update)
+    register(&router, Method.applyJobs, .applyJobs, JobWrites.apply)
+  }
+
+  private func register(
+    _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
+    _ convert: @escaping @Sendable (Bytes, Checks) throws(Failure) -> Converted
+  ) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let checks = Checks(context.node)
+      context.handle(call, method, kind) { (body, _) throws(Failure) in try convert(body, checks) }
+    }
+  }
+
+  // MARK: Requests
+
+  private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
+    let job = try CreateJobRequest(decoding: body).job
+    try checks.job(job, at: "job")
+    let warnings = warnings(about: job ?? Job(), EncodedMessage(body).messages(1))
+    return Converted(
+      kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
+      checksHandlers: true)
+  }
+
+  private static func update(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
+    let request = try UpdateJobRequest(decoding: body)
+    let (job, mask) = (request.job ?? Job(), request.updateMask)
+    try checks.job(request.job, at: "job")
+    // The zone may be meant for the schedule that the job has.
+    if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
+    let warnings =
+      request.idleFieldWarnings() + warnings(about: job, EncodedMessage(body).messages(1), mask)
+    return Converted(
+      kind: .updateJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
+      checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module"))
+  }
+
+  private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
+    let jobs = try ApplyJobsRequest(decoding: body).jobs
+    var found = ItemWarnings()
+    for (place, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
+      try checks.job(job, at: "jobs[\(place)]")
+      found.add(warnings(about: job, [encoded]), about: place)
+    }
+    var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
+    guard !found.isEmpty else { return converted }
+    converted.warnings = AnswerWarnings(ApplyJobsResponse.self) { [found] answer in
+      found.forEach(below: answer.items.count) { answer.items[$0].after?.warnings.append($1) }
+    }
+    return converted
+  }
+
+  /// - Parameter encoded: the job's bytes, which alone show a `resources.network` that is false.
+  private static func warnings(
+    about job: Job, _ encoded: [EncodedMessage], _ mask: [String] = []
+  ) -> [String] {
+    var job = job
+    let isOnWire = encoded.flatMap { $0.messages(24) }.contains { $0.number(8) != nil }
+    if isOnWire { job.resources?.network = true }
+    return job.idleFieldWarnings(mask: mask)
+  }
+
+  // MARK: Handlers
+
+  /// Answers, with a warning for each job whose handler cannot be run.
+  func finish(_ call: NodeCall, _ answer: NodeAnswer, _ kind: CommandKind) {
+    guard case .success(let bytes) = answer.result else { return call.finish(answer) }
+    if kind == .applyJobs, let set = try? ApplyJobsResponse(decoding: bytes) {
+      check(set.items.map(\.after), call) { jobs in
+        var set = set
+        for (place, job) in jobs.enumerated() { set.items[place].after = job }
+        call.respond(set.encoded(), at: answer.position)
+      }
+    } else {
+      check([try? Job(decoding: bytes)], call) { jobs in
+        call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
+      }
+    }
+  }
+
+  /// Reads one bundle after the other. The jobs are stored already, so nothing fails the call.
+  private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
+    var jobs = jobs
+    var places: [ContentHash: [Int]] = [:]
+    for case let (place, job?) in jobs.enumerated() {
+      if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
+        places[bundle, default: []].append(place)
+      } else if let hint = HandlerText.hint(job.handler) {
+        jobs[place]?.warnings.append("the job '\(job.name)' runs \(job.handler): \(hint)")
+      }
+    }
+    func next() {
+      guard let (bundle, users) = places.popFirst() else { return done(jobs) }
+      context.bundles.inspect(bundle, for: call) { result in
+        for place in users {
+          guard let job = jobs[place] else { continue }
+          let warning: String? =
+            switch result {
+            case .success(let contents): contents?.warning(job: job.name, handler: job.handler)
+            case .failure(let failure): "its handler was not looked up: \(failure.message)"
+            }
+          if let warning { jobs[place]?.warnings.append(warning) }
+        }
+        next()
+      }
+    }
+    next()
+  }
+}

@@ -1,0 +1,134 @@
+internal import Messages
+internal import Units
+
+/// A field of a request that is accepted although it has no effect. Earlier releases accepted it, so it
+/// is not refused; the answer warns instead. A field leaves its table when it begins to act.
+struct IdleField<Message>: Sendable {
+  let path: String
+  let why: String
+  let isSet: @Sendable (Message) -> Bool
+
+  init(_ path: String, _ why: String, isSet: @escaping @Sendable (Message) -> Bool) {
+    self.path = path
+    self.why = why
+    self.isSet = isSet
+  }
+
+  var sentence: String { "\(path) has no effect: \(why)" }
+}
+
+/// A request, or a part of one, that has such fields.
+protocol HasIdleFields {
+  static var idleFields: [IdleField<Self>] { get }
+}
+
+extension HasIdleFields {
+  /// One for each idle field that is set. Without any, nothing is allocated.
+  ///
+  /// - Parameter mask: of an update, which reads no other fields.
+  func idleFieldWarnings(mask: [String] = []) -> [String] {
+    var warnings: [String] = []
+    for field in Self.idleFields where field.isSet(self) {
+      if mask.isEmpty
+        || mask.contains(where: { field.path == $0 || field.path.hasPrefix($0 + ".") })
+      {
+        warnings.append(field.sentence)
+      }
+    }
+    return warnings
+  }
+}
+
+private let noFlows = "executions have no children yet"
+private let notEnforced = "Carillon's workers do not enforce it yet"
+
+extension IdleField {
+  fileprivate static func ofTarget(_ target: @escaping @Sendable (Message) -> Target?) -> [Self] {
+    let why = "an execution runs once, on one worker"
+    return [
+      Self("target.count", why) { target($0)?.count ?? 0 > 1 },
+      Self("target.wave", why) { target($0)?.wave ?? 0 != 0 },
+      Self("target.wave_pause", why) { target($0)?.wavePause != nil },
+      Self("target.stop_after", why) { target($0)?.stopAfter ?? 0 != 0 },
+    ]
+  }
+}
+
+extension Job: HasIdleFields {
+  static let idleFields: [IdleField<Job>] =
+    IdleField.ofTarget { $0.target } + [
+      IdleField("concurrency.key_pointer", "the limit is that of the whole job") {
+        $0.concurrency?.keyPointer.isEmpty == false
+      },
+      IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
+      IdleField("resources.scratch_bytes", notEnforced) { $0.resources?.scratchBytes ?? 0 != 0 },
+      IdleField("resources.cpu_permille", notEnforced) { $0.resources?.cpuPermille ?? 0 != 0 },
+      // `JobWrites` also sets it for an explicit false.
+      IdleField("resources.network", "every handler can reach the network") {
+        $0.resources?.network == true
+      },
+    ]
+}
+
+extension EnqueueRequest: HasIdleFields {
+  static let idleFields: [IdleField<EnqueueRequest>] =
+    IdleField.ofTarget { $0.target } + [
+      IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
+      IdleField("deduplication.conflict", "the request has no dedup_key") {
+        $0.dedupKey.isEmpty && $0.deduplication?.conflict ?? .unspecified != .unspecified
+      },
+    ]
+}
+
+extension ExecuteJobRequest: HasIdleFields {
+  static let idleFields: [IdleField<ExecuteJobRequest>] =
+    IdleField.ofTarget { $0.target } + [
+      IdleField("force", "no dedup key or overlap rule holds back a manual run, and limits stay") {
+        $0.force
+      },
+      IdleField("wait", "validate_only starts nothing") { $0.wait && $0.validateOnly },
+    ]
+}
+
+extension FollowExecutionRequest: HasIdleFields {
+  static let idleFields = [IdleField<FollowExecutionRequest>("children", noFlows) { $0.children }]
+}
+
+extension RequeueExecutionsRequest: HasIdleFields {
+  static let idleFields = [
+    IdleField<RequeueExecutionsRequest>("content_type", "the request has no payload") {
+      $0.payload.isEmpty && !$0.contentType.isEmpty
+    }
+  ]
+}
+
+extension UpdateJobRequest: HasIdleFields {
+  static let idleFields = [
+    IdleField<UpdateJobRequest>("name", "a job cannot be renamed, so create another one") {
+      $0.updateMask == ["name"]
+    }
+  ]
+}
+
+extension Hello: HasIdleFields {
+  static let idleFields = [
+    IdleField<Hello>("unanswered", "send those changes again, which applies none of them twice") {
+      !$0.unanswered.isEmpty
+    }
+  ]
+}
+
+extension UpdateScheduleRequest {
+  /// A schedule that is found by its id keeps its name and its job. Only the answer has those.
+  var renamingWarnings: AnswerWarnings? {
+    guard let new = schedule, !new.id.isEmpty else { return nil }
+    let (name, job, mask) = (new.name, new.job, updateMask)
+    let why = "a schedule keeps its name and its job, so create another one"
+    return AnswerWarnings(Schedule.self) { answer in
+      for (path, asked, kept) in [("name", name, answer.name), ("job", job, answer.job)]
+      where !asked.isEmpty && asked != kept && (mask.isEmpty || mask.contains(path)) {
+        answer.warnings.append("\(path) has no effect: \(why)")
+      }
+    }
+  }
+}
