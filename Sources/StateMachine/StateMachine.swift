@@ -178,13 +178,13 @@ public struct StateMachine: Sendable {
       return .success([])
     }
     let command = Invocation(kind: kind, item: item)
-    if !batches.isEmpty, kind.needsFinishedBatches { finishBatches(&output) }
+    if !batches.isEmpty, kind.has(.needsFinishedBatches) { finishBatches(&output) }
     guard let key = item.idempotency else { return perform(command, &output) }
     if let known = idempotency.find(key.scope), !mutations.contains(.forgetsKeys) {
       guard known.body == key.body else {
         return .refused(.idempotencyKeyReused)
       }
-      if kind.namesNewExecutions,
+      if kind.has(.namesNewExecutions),
         let last = batches.last(where: { $0.first.index <= known.record.index })
       {
         delayAnswer(until: last.first, &output)

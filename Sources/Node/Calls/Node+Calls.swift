@@ -11,7 +11,7 @@ extension Node {
   /// The header of a command that a call causes, with who makes it and from where.
   public func header(_ kind: CommandKind, for call: NodeCall) -> CommandHeader {
     var header = CommandHeader(kind, principal: call.requester.principal.name)
-    if pipeline.directory.table.revision > 0 || kind.changesAccess {
+    if pipeline.directory.table.revision > 0 || kind.has(.changesAccess) {
       header.origin = call.requester.origin
     }
     return header

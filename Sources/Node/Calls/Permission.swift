@@ -12,15 +12,8 @@ public struct Permission: Sendable {
   public init(_ method: Messages.Method) {
     role = method.role
     self.method = String(method.name)
-    let aboutOneRecord = [
-      Methods.JobService.deleteJob.path, Methods.ModuleService.deleteModule.path,
-    ]
-    let aboutAll = [
-      Methods.WorkerService.drainWorker.path, Methods.QueueService.freeze.path,
-      Methods.QueueService.unfreeze.path,
-    ]
-    isClusterWide =
-      role == .admin && !aboutOneRecord.contains(method.path) || aboutAll.contains(method.path)
+    // Of the methods that become no command, those for admins are about the cluster.
+    isClusterWide = CommandKind(method: method.name)?.has(.clusterWide) ?? (role == .admin)
   }
 
   /// Why the principal may not call the method; nil if it may.

@@ -57,7 +57,7 @@ struct BatchQueue: Sendable {
     batches[last].tasks.formUnion(tasks)
     batches[last].weight += weight
     batches[last].size += size
-    if command.header.kind.changesDefinitions { batches[last].definitions += 1 }
+    if command.header.kind.has(.changesDefinitions) { batches[last].definitions += 1 }
   }
 
   /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.

@@ -66,7 +66,7 @@ extension Replica {
 
   /// Why the command is refused for lack of disk space; nil if it is accepted.
   func spaceFailure(for command: Command) -> Failure? {
-    guard space.bound == .critical || space.bound == .low && command.header.kind.grows else {
+    guard space.bound == .critical || space.bound == .low && command.header.kind.has(.grows) else {
       return nil
     }
     let what =

@@ -15,7 +15,7 @@ struct Pacing: Sendable {
   /// A call of the ordinary lane has arrived. What is paced does not count, nor do the results that
   /// follow grants: work would yield to itself.
   mutating func called(_ header: CommandHeader, at now: Monotonic) {
-    guard header.session == .none, !header.kind.changesDefinitions else { return }
+    guard header.session == .none, !header.kind.has(.changesDefinitions) else { return }
     yieldsUntil = now + limits.span
   }
 
@@ -43,17 +43,5 @@ struct Pacing: Sendable {
 
   mutating func definitionsProposed(at now: Monotonic) {
     if yields(at: now) { nextDefinitionsAt = now + limits.definitionPause }
-  }
-}
-
-extension CommandKind {
-  /// Not pausing or disabling, which an operator may need at once.
-  var changesDefinitions: Bool {
-    switch self {
-    case .createJob, .updateJob, .deleteJob, .applyJobs, .createSchedule, .updateSchedule,
-      .deleteSchedule:
-      true
-    default: false
-    }
   }
 }

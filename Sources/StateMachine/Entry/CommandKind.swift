@@ -122,28 +122,3 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `OperationStepCommand`, by the leader.
   case operationStep = 207
 }
-
-extension CommandKind {
-  /// Whether a client's command of this kind makes the state larger. Commands that end, delete,
-  /// pause or repair something do not count, however many bytes their records have.
-  public var grows: Bool {
-    switch self {
-    case .createJob, .updateJob, .executeJob, .applyJobs, .createSchedule, .updateSchedule,
-      .triggerSchedule, .enqueue, .enqueueBatch, .enqueueItems, .requeue, .openSession, .appendLogs,
-      .publishEvents, .putBundleChunk, .applyModule, .enableModule, .updateQueue, .setZones,
-      .startRequeue, .startBackfill:
-      true
-    case .deleteJob, .enableJob, .disableJob, .deleteSchedule, .pauseSchedule, .resumeSchedule,
-      .skipDueTimes, .fire, .setNextDue, .cancelExecution, .deleteExecution, .discardExecutions,
-      .grant,
-      .returnLeases, .timeoutAttempts, .retain, .tick, .closeSession, .sessionLost, .complete,
-      .fail, .reportProgress, .extendLease, .drainWorker, .disableModule, .deleteModule,
-      .pauseQueue, .resumeQueue, .updateSettings, .setMember, .recover, .release, .check,
-      .raiseVersion, .claimSession, .createToken, .rotateToken, .revokeToken, .createBinding,
-      .deleteBinding, .enableAccess, .disableAccess, .recordAudit, .startCancel, .startDiscard,
-      .startPurge, .startReprioritize, .cancelOperation, .operationStep, .freeze, .unfreeze,
-      .signIn, .signOut, .setCapabilities:
-      false
-    }
-  }
-}

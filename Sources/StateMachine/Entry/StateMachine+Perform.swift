@@ -12,7 +12,9 @@ extension StateMachine {
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
     do throws(Refusal) {
-      guard access.isOn || command.kind.changesAccess else { return try dispatch(command, &output) }
+      guard access.isOn || command.kind.has(.changesAccess) else {
+        return try dispatch(command, &output)
+      }
       let audit = try authorize(command)
       let before = output.changes.count
       let outcome = try dispatch(command, &output)

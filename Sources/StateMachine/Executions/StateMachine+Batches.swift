@@ -133,14 +133,3 @@ extension StateMachine {
     while !batches.isEmpty { createNext(StateMachine.mostEnqueued, bytes: .max, &output) }
   }
 }
-
-extension CommandKind {
-  /// Whether a command changes the cluster's identity or the rules by which executions are created.
-  /// Only operators send these, so that no client's command creates many executions at once.
-  var needsFinishedBatches: Bool { self == .recover || self == .release || self == .raiseVersion }
-
-  /// Whether an answer may name executions that do not exist yet.
-  var namesNewExecutions: Bool {
-    self == .enqueue || self == .enqueueBatch || self == .enqueueItems
-  }
-}

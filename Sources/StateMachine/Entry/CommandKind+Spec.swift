@@ -1,0 +1,104 @@
+import Messages
+
+extension CommandKind {
+  private typealias Spec = CommandSpec
+
+  /// Describes each kind. The switch has no default, so a new kind does not compile without its row.
+  func describe() -> CommandSpec {
+    switch self {
+    case .createJob: Spec("CreateJob", .operator, Job.rules, [.grows, .changesDefinitions])
+    case .updateJob: Spec("UpdateJob", .operator, Job.rules, [.grows, .changesDefinitions])
+    case .deleteJob: Spec("DeleteJob", .admin, nil, .changesDefinitions)
+    case .enableJob: Spec("EnableJob", .operator, Job.rules, [])
+    case .disableJob: Spec("DisableJob", .operator, Job.rules, [])
+    case .executeJob: Spec("ExecuteJob", .operator, Execution.rules, [.grows, .floods])
+    case .applyJobs:
+      Spec("ApplyJobs", .operator, ApplyJobsResponse.rules, [.grows, .changesDefinitions])
+
+    case .createSchedule:
+      Spec("CreateSchedule", .operator, Schedule.rules, [.grows, .changesDefinitions])
+    case .updateSchedule:
+      Spec("UpdateSchedule", .operator, Schedule.rules, [.grows, .changesDefinitions])
+    case .deleteSchedule: Spec("DeleteSchedule", .operator, nil, .changesDefinitions)
+    case .pauseSchedule: Spec("PauseSchedule", .operator, Schedule.rules, [])
+    case .resumeSchedule: Spec("ResumeSchedule", .operator, Schedule.rules, [])
+    case .triggerSchedule: Spec("TriggerSchedule", .operator, TriggerScheduleResponse.rules, .grows)
+    case .skipDueTimes: Spec("SkipDueTimes", .operator, Schedule.rules, [])
+
+    case .enqueue:
+      Spec("Enqueue", .operator, EnqueueResponse.rules, [.grows, .floods, .namesNewExecutions])
+    case .enqueueBatch:
+      Spec(
+        "EnqueueBatch", .operator, EnqueueBatchResponse.rules,
+        [.grows, .floods, .namesNewExecutions])
+    case .cancelExecution: Spec("CancelExecution", .operator, Execution.rules, [])
+    case .deleteExecution: Spec("DeleteExecution", .operator, nil, [])
+    case .requeue: Spec("RequeueExecutions", .operator, RequeueExecutionsResponse.rules, .grows)
+    case .discardExecutions: Spec("DiscardExecutions", .operator, Operation.rules, [])
+    // `BatchAnswer` writes nothing that the rules would remove.
+    case .enqueueItems:
+      Spec("EnqueueBatch", .operator, nil, [.grows, .floods, .namesNewExecutions])
+
+    case .openSession: Spec("OpenSession", .worker, OpenSessionResponse.rules, .grows)
+    case .closeSession: Spec("CloseSession", .worker, nil, [])
+    case .complete: Spec("CompleteExecution", .worker, CompleteExecutionResponse.rules, .floods)
+    case .fail: Spec("FailExecution", .worker, FailExecutionResponse.rules, .floods)
+    case .appendLogs: Spec("AppendLogs", .worker, AppendLogsResponse.rules, [.grows, .floods])
+    case .reportProgress: Spec("ReportProgress", .worker, ReportProgressResponse.rules, .floods)
+    case .extendLease: Spec("ExtendLease", .worker, ExtendLeaseResponse.rules, .floods)
+    case .drainWorker: Spec("DrainWorker", .operator, Worker.rules, .clusterWide)
+    case .claimSession: Spec("OpenSession", .worker, nil, [])
+    case .setCapabilities: Spec("OpenSession", .worker, nil, [])
+
+    case .publishEvents:
+      Spec("PublishEvents", .publisher, PublishEventsResponse.rules, [.grows, .floods])
+
+    case .putBundleChunk: Spec("UploadBundle", .operator, UploadBundleResponse.rules, .grows)
+    case .applyModule: Spec("ApplyModule", .operator, ApplyModuleResponse.rules, .grows)
+    case .enableModule: Spec("EnableModule", .operator, Module.rules, .grows)
+    case .disableModule: Spec("DisableModule", .operator, Module.rules, [])
+    case .deleteModule: Spec("DeleteModule", .admin, nil, [])
+
+    case .updateQueue: Spec("UpdateQueue", .operator, Queue.rules, .grows)
+    case .pauseQueue: Spec("PauseQueue", .operator, Queue.rules, [])
+    case .resumeQueue: Spec("ResumeQueue", .operator, Queue.rules, [])
+    case .freeze: Spec("Freeze", .operator, FreezeRecord.rules, .clusterWide)
+    case .unfreeze: Spec("Unfreeze", .operator, FreezeRecord.rules, .clusterWide)
+
+    case .updateSettings: Spec("UpdateSettings", .admin, Settings.rules, .clusterWide)
+    case .setZones: Spec("UpdateZones", .admin, nil, [.grows, .clusterWide])
+    case .recover: Spec(proposedByNodes: .needsFinishedBatches)
+    case .release:
+      Spec("Release", .admin, ReleaseResponse.rules, [.clusterWide, .needsFinishedBatches])
+    case .check: Spec("CheckConsistency", .admin, nil, .clusterWide)
+    case .raiseVersion: Spec(proposedByNodes: .needsFinishedBatches)
+
+    case .createToken:
+      Spec("CreateToken", .admin, CreateTokenResponse.rules, [.clusterWide, .changesAccess])
+    case .rotateToken:
+      Spec("RotateToken", .admin, CreateTokenResponse.rules, [.clusterWide, .changesAccess])
+    case .revokeToken: Spec("RevokeToken", .admin, nil, [.clusterWide, .changesAccess])
+    case .createBinding:
+      Spec("CreateBinding", .admin, Binding.rules, [.clusterWide, .changesAccess])
+    case .deleteBinding: Spec("DeleteBinding", .admin, nil, [.clusterWide, .changesAccess])
+    case .enableAccess:
+      Spec("EnableAccess", .admin, AccessStatus.rules, [.clusterWide, .changesAccess])
+    case .disableAccess:
+      Spec("DisableAccess", .admin, AccessStatus.rules, [.clusterWide, .changesAccess])
+    case .signIn: Spec("SignIn", .anyone, Token.rules, .changesAccess)
+    case .signOut: Spec("SignOut", .anyone, nil, .changesAccess)
+
+    case .startCancel: Spec("CancelExecutions", .operator, Operation.rules, [])
+    case .startDiscard: Spec("DiscardExecutions", .operator, Operation.rules, [])
+    case .startRequeue: Spec("RequeueExecutions", .operator, Operation.rules, .grows)
+    case .startPurge: Spec("PurgeQueue", .operator, Operation.rules, [])
+    case .startReprioritize: Spec("ReprioritizeQueue", .operator, Operation.rules, [])
+    case .startBackfill: Spec("BackfillSchedule", .operator, Operation.rules, .grows)
+    case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
+
+    case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost,
+      .setMember, .recordAudit, .operationStep:
+      Spec(proposedByNodes: [])
+    }
+  }
+}
