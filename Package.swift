@@ -129,12 +129,13 @@ let package = Package(
     module("Workload", ["Checkers", "Units", "Messages"]),
 
     // Layer 3: disk, network and processes.
+    module("SystemClock", ["Units"]),
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
     module("HTTP2", ["CNghttp2", "Units"] + nio),
     module("Certificates", ["Units"] + signing),
-    module("GRPC", ["HTTP2", "Certificates", "CZlib", "Units"] + nio + tls),
-    module("Sandbox", ["CLinux", "Units"]),
-    module("Telemetry", ["CLinux", "Units", logging, metrics, http1] + nio + tls),
+    module("GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls),
+    module("Sandbox", ["CLinux", "SystemClock", "Units"]),
+    module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
@@ -143,7 +144,7 @@ let package = Package(
       "Node",
       [
         "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
-        "Telemetry", "Messages", "Cron", "Units", logging, metrics, deque,
+        "Telemetry", "Messages", "Cron", "SystemClock", "Units", logging, metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module(
@@ -156,20 +157,21 @@ let package = Package(
         "Functions", "Telemetry", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
-    module("Client", ["GRPC", "Certificates", "Messages", "Units"] + nio),
+    module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
     module(
       "Gateway",
       [
-        "Client", "GRPC", "Certificates", "Messages", "Units", logging,
+        "Client", "GRPC", "Certificates", "Messages", "SystemClock", "Units", logging, http1,
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Console",
-      ["Gateway", "Client", "Archives", "GRPC", "Messages", "Units"] + http + nio,
+      ["Gateway", "Client", "Archives", "GRPC", "Messages", "SystemClock", "Units"] + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
     module(
       "Worker",
       [
-        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Messages", "Units",
+        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Messages",
+        "SystemClock", "Units",
         logging,
       ] + nio),
 
@@ -185,14 +187,14 @@ let package = Package(
       "Control",
       [
         "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
-        "Certificates", "Messages", "Units", arguments,
+        "Certificates", "Messages", "SystemClock", "Units", arguments,
       ] + nio),
 
     module(
       "FaultLab",
       [
         "CFaultLab", "CLinux", "Client", "GRPC", "Certificates", "Storage", "Checkers", "Messages",
-        "Units", deque,
+        "SystemClock", "Units", deque,
       ] + nio),
 
     // Layer 6: programs.
@@ -213,7 +215,7 @@ let package = Package(
       "bench",
       [
         "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Messages", "Raft",
-        "StateMachine", "Units", arguments,
+        "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
 
@@ -259,6 +261,7 @@ let package = Package(
     tests(
       "SimulatorTests",
       ["Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+    tests("SystemClockTests", ["SystemClock", "Units"]),
     tests("StorageTests", ["TestKit", "Storage", "Journal", "Units"]),
     tests(
       "HTTP2Tests",
@@ -282,7 +285,9 @@ let package = Package(
         "Node", "Raft", "Storage", "Journal", "StateMachine", "Messages", "GRPC", "Units", logging,
       ] + nio,
       path: "Tests/Flips", swiftSettings: strict),
-    tests("TelemetryTests", ["TestKit", "Telemetry", "Units", logging, metrics, http1] + nio),
+    tests(
+      "TelemetryTests",
+      ["TestKit", "Telemetry", "SystemClock", "Units", logging, metrics, http1] + nio),
     tests("FunctionsTests", ["Functions", "Sandbox", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
@@ -301,7 +306,7 @@ let package = Package(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Telemetry", "Units", logging, metrics,
+        "StateMachine", "Cron", "Telemetry", "SystemClock", "Units", logging, metrics,
         "NetworkTestKit", "NodeTestKit",
       ] + nio),
     tests(

@@ -1,6 +1,7 @@
 public import Certificates
 public import GRPC
 internal import Glibc
+internal import SystemClock
 internal import Units
 
 extension ClientOptions {
@@ -48,7 +49,7 @@ extension ClientOptions {
     }
     let set = try CertificateSet(
       reading: CertificateFiles(authority: authority, certificate: certificate, key: key),
-      at: currentTime, node: nil)
+      at: WallClock.now, node: nil)
     let credentials = try TLSCredentials(set)
     var options = ClientOptions()
     options.security = .tls(credentials, expects: .host, orPlaintext: false)
@@ -58,12 +59,5 @@ extension ClientOptions {
   static func environmentVariable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe String(cString: value)
-  }
-
-  private static var currentTime: Instant {
-    var time = timespec()
-    // Cannot fail: the clock exists and the pointer is good (clock_gettime(2)).
-    unsafe _ = clock_gettime(CLOCK_REALTIME, &time)
-    return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
   }
 }

@@ -41,7 +41,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
   public mutating func add(_ key: String, binary value: Bytes) -> Bool {
     let key = Metadata.lowercased(key)
     guard Metadata.isLegal(key: key), key.hasSuffix("-bin") else { return false }
-    block.add(key, bytes: Base64.encode(value), isVolatile: false)
+    block.add(key, bytes: BinaryField.encode(value), isVolatile: false)
     return true
   }
 
@@ -72,7 +72,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
     block.forEach { field in
       guard matches(field, key) else { return }
       for part in block.bytes[field.value].split(separator: UInt8(ascii: ",")) {
-        if let value = Base64.decode(part) { all.append(value) }
+        if let value = BinaryField.decode(part) { all.append(value) }
       }
     }
     return all

@@ -53,7 +53,7 @@ struct ResponseHead {
       }
       return
     case 23 where unsafe name.equals("grpc-status-details-bin"):
-      details = unsafe Base64.decode(ArraySlice(value)) ?? []
+      details = unsafe BinaryField.decode(ArraySlice(value)) ?? []
       return
     default: break
     }

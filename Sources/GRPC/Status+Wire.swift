@@ -17,7 +17,7 @@ extension Status {
       block.add("grpc-message", bytes: text, isVolatile: true)
     }
     if !details.isEmpty {
-      let text = Base64.encode(details)
+      let text = BinaryField.encode(details)
       if text.count <= room {
         block.add("grpc-status-details-bin", bytes: text, isVolatile: true)
       }

@@ -36,7 +36,7 @@ public struct JSONWriter: Sendable {
 
   public mutating func key(_ key: String) {
     separate()
-    quote(key)
+    JSONString.append(key, to: &bytes)
     bytes.append(UInt8(ascii: ":"))
     needsComma = false
   }
@@ -55,14 +55,14 @@ public struct JSONWriter: Sendable {
 
   public mutating func value(_ text: String) {
     separate()
-    quote(text)
+    JSONString.append(text, to: &bytes)
   }
 
   /// Base64 with padding.
   public mutating func value(_ blob: Bytes) {
     separate()
     bytes.append(UInt8(ascii: "\""))
-    base64(blob)
+    Base64.encode(blob[...], into: &bytes)
     bytes.append(UInt8(ascii: "\""))
   }
 
@@ -97,46 +97,6 @@ public struct JSONWriter: Sendable {
   private mutating func raw(_ text: String) {
     separate()
     bytes += text.utf8
-  }
-
-  private mutating func quote(_ text: String) {
-    bytes.append(UInt8(ascii: "\""))
-    for byte in text.utf8 {
-      switch byte {
-      case UInt8(ascii: "\""): bytes += "\\\"".utf8
-      case UInt8(ascii: "\\"): bytes += "\\\\".utf8
-      case 0x0A: bytes += "\\n".utf8
-      case 0x0D: bytes += "\\r".utf8
-      case 0x09: bytes += "\\t".utf8
-      case 0x08: bytes += "\\b".utf8
-      case 0x0C: bytes += "\\f".utf8
-      case 0..<0x20, 0x7F:
-        bytes += "\\u00".utf8
-        bytes.append(JSONWriter.hexDigits[Int(byte >> 4)])
-        bytes.append(JSONWriter.hexDigits[Int(byte & 15)])
-      default: bytes.append(byte)
-      }
-    }
-    bytes.append(UInt8(ascii: "\""))
-  }
-
-  private static let hexDigits = Bytes("0123456789abcdef".utf8)
-  private static let base64Digits = Bytes(
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-
-  private mutating func base64(_ blob: Bytes) {
-    var start = 0
-    while start < blob.count {
-      let count = min(3, blob.count - start)
-      var group = UInt32(blob[start]) << 16
-      if count > 1 { group |= UInt32(blob[start + 1]) << 8 }
-      if count > 2 { group |= UInt32(blob[start + 2]) }
-      for place in 0..<4 {
-        let digit = JSONWriter.base64Digits[Int(group >> (18 - 6 * UInt32(place)) & 63)]
-        bytes.append(place <= count ? digit : UInt8(ascii: "="))
-      }
-      start += 3
-    }
   }
 
   private static func seconds(_ timeout: Timeout) -> String {

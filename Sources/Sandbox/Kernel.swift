@@ -1,5 +1,6 @@
 import CLinux
 import Glibc
+import SystemClock
 import Units
 
 /// The system calls of this target, each with its possible results. All unsafe code of Sandbox is
@@ -22,11 +23,7 @@ enum Kernel {
 
   static func now() -> Monotonic { Monotonic(nanoseconds: carillon_boottime()) }
 
-  static func wall() -> Instant {
-    var time = timespec()
-    _ = unsafe clock_gettime(CLOCK_REALTIME, &time)
-    return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
-  }
+  static func wall() -> Instant { WallClock.now }
 
   // MARK: Descriptors
 

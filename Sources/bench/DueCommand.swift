@@ -4,6 +4,7 @@ import GRPC
 import Messages
 import NIOCore
 import NIOPosix
+import SystemClock
 import Units
 
 /// `bench due`: measures how late executions are granted when many schedules are due at once.
@@ -40,14 +41,14 @@ struct DueCommand: AsyncParsableCommand {
     for job in 0..<DueCommand.jobs {
       try await client.makeJob("due-\(job)", queue: "due", handler: LifeLoad.handler)
     }
-    let due = Instant(seconds: wallClock().seconds + 5 + Int64(schedules / 1_000))
+    let due = Instant(seconds: WallClock.now.seconds + 5 + Int64(schedules / 1_000))
     try await client.each(0..<schedules) { number in
       let schedule = Schedule(
         name: "s\(number)", job: "due-\(number % DueCommand.jobs)", timing: .atTime(due))
       try await client.write(
         Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule).encoded())
     }
-    guard wallClock() < due else {
+    guard WallClock.now < due else {
       throw BenchFailure("the schedules were due before all were there")
     }
     let before = processes.seconds() ?? 0
@@ -80,7 +81,7 @@ struct DueCommand: AsyncParsableCommand {
         done.succeed(late.sorted())
       }
       worker.onLease = { lease in
-        late.append(wallClock() - due)
+        late.append(WallClock.now - due)
         if !seen.insert(lease.schedule).inserted { end("\(lease.schedule) came twice") }
       }
       worker.onCompleted = { _, error in
@@ -89,7 +90,7 @@ struct DueCommand: AsyncParsableCommand {
       }
       worker.open { if let error = $0 { done.fail(BenchFailure(error)) } }
       loop.assumeIsolated().scheduleTask(
-        in: .microseconds((due - wallClock() + DueCommand.completionTimeout).microseconds)
+        in: .microseconds((due - WallClock.now + DueCommand.completionTimeout).microseconds)
       ) { done.fail(BenchFailure("\(late.count) of \(wanted) came")) }
     }
     return try await done.futureResult.get()

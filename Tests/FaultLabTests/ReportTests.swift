@@ -116,7 +116,7 @@ struct ReportTests {
   }
 
   @Test func escapesTextAndShortensNumbers() {
-    #expect(JSONObject.quoted("a\"b\\c\n\u{1}") == #""a\"b\\c\n\u0001""#)
+    #expect(JSONString.quoted("a\"b\\c\n\u{1}") == #""a\"b\\c\n\u0001""#)
     #expect(JSONObject.number(12) == "12")
     #expect(JSONObject.number(0.25) == "0.25")
     #expect(JSONObject.number(-1.5) == "-1.5")

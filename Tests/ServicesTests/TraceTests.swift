@@ -1,6 +1,7 @@
 import GRPC
 import Messages
 import Node
+import SystemClock
 import Telemetry
 import Testing
 import Units

@@ -1,4 +1,5 @@
 import CoreMetrics
+import SystemClock
 import Testing
 import Units
 

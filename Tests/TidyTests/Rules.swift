@@ -56,6 +56,11 @@ struct Rules {
         return "\(word) in a target whose results are replicated: make it an input"
       }
     }
+    if !file.isTest, file.target != "SystemClock" {
+      found += words(["CLOCK_REALTIME", "time(nil)"], in: file, lines) { word, line, _ in
+        contains(word, in: split(line).code) ? "\(word): use WallClock.now" : nil
+      }
+    }
     if file.isTest, !maySleep.contains(where: file.path.hasPrefix) { found += sleeps(in: file) }
     return found
   }

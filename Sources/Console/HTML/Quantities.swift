@@ -1,12 +1,8 @@
-import Glibc
+import SystemClock
 import Units
 
 extension Instant {
-  static var now: Instant {
-    var time = timespec()
-    unsafe clock_gettime(CLOCK_REALTIME, &time)
-    return Instant(seconds: Int64(time.tv_sec)) + .microseconds(Int64(time.tv_nsec / 1_000))
-  }
+  static var now: Instant { WallClock.now }
 
   /// Reads `stamp`, or its beginning down to the minute.
   init?(stamp: String) {

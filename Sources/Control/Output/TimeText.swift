@@ -1,4 +1,5 @@
 internal import Glibc
+internal import SystemClock
 internal import Units
 
 /// Times and spans as people read them.
@@ -58,12 +59,7 @@ enum TimeText {
       + String(repeating: "0", count: 3 - String(thousandths).count) + String(thousandths)
   }
 
-  static func now() -> Instant {
-    var time = timespec()
-    // Cannot fail: the clock exists and the pointer is good (clock_gettime(2)).
-    unsafe _ = clock_gettime(CLOCK_REALTIME, &time)
-    return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
-  }
+  static func now() -> Instant { WallClock.now }
 
   private static let months = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",

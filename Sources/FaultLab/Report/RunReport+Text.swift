@@ -1,4 +1,5 @@
 internal import Messages
+internal import Units
 
 extension RunReport {
   /// The report as text for people.
@@ -138,7 +139,7 @@ extension RunReport {
       "gaps_after_ms",
       raw: "[" + figures.gapStarts.map(JSONObject.number).joined(separator: ",") + "]")
     writer.add(
-      "left_out", raw: "[" + notes.map(JSONObject.quoted).joined(separator: ",") + "]")
+      "left_out", raw: "[" + notes.map(JSONString.quoted).joined(separator: ",") + "]")
     var drawn = JSONObject()
     for (name, draw) in draws {
       var counts = JSONObject()
@@ -159,7 +160,7 @@ extension RunReport {
         "\($0.figure.rawValue) is \(RunReport.text($0.was)), at most \(RunReport.text($0.most))"
       } + violations.prefix(20) + failures.prefix(5)
     writer.add(
-      "complaints", raw: "[" + complaints.map(JSONObject.quoted).joined(separator: ",") + "]")
+      "complaints", raw: "[" + complaints.map(JSONString.quoted).joined(separator: ",") + "]")
     return writer.text
   }
 }
@@ -170,14 +171,14 @@ struct JSONObject {
 
   var text: String { "{" + members.joined(separator: ",") + "}" }
 
-  mutating func add(_ name: String, text: String) { add(name, raw: JSONObject.quoted(text)) }
+  mutating func add(_ name: String, text: String) { add(name, raw: JSONString.quoted(text)) }
 
   mutating func add(_ name: String, number: Double?) {
     add(name, raw: number.map(JSONObject.number) ?? "null")
   }
 
   mutating func add(_ name: String, raw: String) {
-    members.append(JSONObject.quoted(name) + ":" + raw)
+    members.append(JSONString.quoted(name) + ":" + raw)
   }
 
   /// Three decimals, without those that are zero.
@@ -187,24 +188,5 @@ struct JSONObject {
     var digits = String(abs(thousandths % 1_000) + 1_000).dropFirst()
     while digits.hasSuffix("0") { digits = digits.dropLast() }
     return "\(thousandths < 0 ? "-" : "")\(abs(thousandths) / 1_000).\(digits)"
-  }
-
-  static func quoted(_ text: String) -> String {
-    var quoted = "\""
-    for scalar in text.unicodeScalars {
-      switch scalar {
-      case "\"": quoted += "\\\""
-      case "\\": quoted += "\\\\"
-      case "\n": quoted += "\\n"
-      case "\t": quoted += "\\t"
-      case let other where other.value < 0x20: quoted += "\\u00" + hex(UInt8(other.value))
-      default: quoted.unicodeScalars.append(scalar)
-      }
-    }
-    return quoted + "\""
-  }
-
-  private static func hex(_ byte: UInt8) -> String {
-    (byte < 16 ? "0" : "") + String(byte, radix: 16)
   }
 }

@@ -1,6 +1,7 @@
 internal import CFaultLab
 internal import CLinux
 internal import Glibc
+internal import SystemClock
 internal import Units
 
 /// Wraps the operating system's functions that FaultLab uses. Those that block are not called from
@@ -19,11 +20,7 @@ enum System {
       nanoseconds: UInt64(time.tv_sec) * 1_000_000_000 + UInt64(time.tv_nsec))
   }
 
-  static var wallClock: Instant {
-    var time = timespec()
-    unsafe clock_gettime(CLOCK_REALTIME, &time)
-    return Instant(microseconds: Int64(time.tv_sec) * 1_000_000 + Int64(time.tv_nsec) / 1_000)
-  }
+  static var wallClock: Instant { WallClock.now }
 
   static var processID: Int32 { getpid() }
   static var isRoot: Bool { geteuid() == 0 }

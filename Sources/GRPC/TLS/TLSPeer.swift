@@ -1,5 +1,6 @@
 internal import Certificates
 internal import Glibc
+internal import SystemClock
 internal import Units
 
 /// The peer of a TLS connection: whose certificate it has to show, and what is wrong with another.
@@ -97,5 +98,5 @@ struct TLSPeer: Sendable {
   }
 
   /// This machine's clock, by which BoringSSL checks dates too.
-  static var now: Instant { Instant(seconds: Int64(time(nil))) }
+  static var now: Instant { Instant(seconds: WallClock.now.seconds) }
 }

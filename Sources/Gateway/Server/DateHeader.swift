@@ -1,6 +1,6 @@
-import Glibc
 import HTTPTypes
 import Synchronization
+import SystemClock
 import Units
 
 /// The `Date` of answers (RFC 9110, 6.6.1), made once a second.
@@ -12,7 +12,7 @@ enum DateHeader {
     separator: " ")
 
   static var now: HTTPField {
-    let second = time(nil)
+    let second = Int(WallClock.now.seconds)
     return last.withLock { last in
       if last.second != second {
         last = (second, HTTPField(name: .date, value: text(Instant(seconds: Int64(second)))))

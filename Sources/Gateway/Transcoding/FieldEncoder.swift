@@ -71,7 +71,7 @@ struct FieldEncoder {
 
   private func content(_ text: String, _ spelling: Spelling) -> Bytes? {
     switch spelling.field.kind {
-    case .bytes, .json: return ScalarText.base64(text)
+    case .bytes, .json: return Base64.decode(Bytes(text.utf8)[...], allowsURLDigits: true)
     case .timestamp: return ScalarText.timestamp(text)?.encoded
     case .duration where spelling.isMilliseconds:
       guard let count = ScalarText.integer(text, as: UInt64.self),

@@ -5,10 +5,6 @@ import Units
 struct JSONOutput {
   var bytes = Bytes()
 
-  private static let hexDigits = Bytes("0123456789abcdef".utf8)
-  private static let base64Digits = Bytes(
-    "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-
   mutating func put(_ letter: Unicode.Scalar) { bytes.append(UInt8(ascii: letter)) }
   mutating func put(text: String) { bytes.append(contentsOf: text.utf8) }
 
@@ -45,36 +41,10 @@ struct JSONOutput {
     number(value.magnitude)
   }
 
-  mutating func string(_ text: String) { string(Bytes(text.utf8)[...]) }
+  mutating func string(_ text: String) { JSONString.append(text, to: &bytes) }
 
   /// - Parameter text: UTF-8.
-  mutating func string(_ text: ArraySlice<UInt8>) {
-    put("\"")
-    var plain = text.startIndex
-    for index in text.indices {
-      let byte = text[index]
-      guard byte < 0x20 || byte == 0x22 || byte == 0x5C || byte == 0x7F else { continue }
-      bytes.append(contentsOf: text[plain..<index])
-      plain = index + 1
-      escape(byte)
-    }
-    bytes.append(contentsOf: text[plain...])
-    put("\"")
-  }
-
-  private mutating func escape(_ byte: UInt8) {
-    put("\\")
-    switch byte {
-    case 0x22, 0x5C: bytes.append(byte)
-    case 0x0A: put("n")
-    case 0x0D: put("r")
-    case 0x09: put("t")
-    default:
-      put(text: "u00")
-      bytes.append(JSONOutput.hexDigits[Int(byte >> 4)])
-      bytes.append(JSONOutput.hexDigits[Int(byte & 15)])
-    }
-  }
+  mutating func string(_ text: ArraySlice<UInt8>) { JSONString.append(utf8: text, to: &bytes) }
 
   /// A valid JSON text. Its line ends can only stand between tokens, and are dropped.
   mutating func json(_ text: Bytes) {
@@ -84,15 +54,7 @@ struct JSONOutput {
 
   mutating func base64(_ blob: ArraySlice<UInt8>) {
     put("\"")
-    for start in stride(from: blob.startIndex, to: blob.endIndex, by: 3) {
-      let count = min(3, blob.endIndex - start)
-      var group = 0
-      for place in 0..<count { group |= Int(blob[start + place]) << (16 - 8 * place) }
-      for place in 0..<4 {
-        let digit = JSONOutput.base64Digits[group >> (18 - 6 * place) & 63]
-        bytes.append(place <= count ? digit : UInt8(ascii: "="))
-      }
-    }
+    Base64.encode(blob, into: &bytes)
     put("\"")
   }
 

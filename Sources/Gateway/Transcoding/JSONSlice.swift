@@ -18,12 +18,13 @@ struct JSONSlice {
 
   init(validating text: Bytes) throws(JSON.SyntaxError) {
     try JSON.validate(text)
-    self.init(text, at: JSONSlice.skipSpace(text, from: 0))
+    var cursor = JSONCursor(text)
+    self.init(text, cursor.skipValue())
   }
 
-  private init(_ text: Bytes, at start: Int) {
+  private init(_ text: Bytes, _ range: Range<Int>) {
     self.text = text
-    range = start..<JSONSlice.end(ofValueAt: start, in: text)
+    self.range = range
   }
 
   var bytes: ArraySlice<UInt8> { text[range] }
@@ -48,53 +49,22 @@ struct JSONSlice {
   }
 
   /// The elements of an array; of an object, its keys and values in turn.
-  var parts: Parts { Parts(text: text, position: range.lowerBound + 1, end: range.upperBound - 1) }
+  var parts: Parts { Parts(text: text, cursor: JSONCursor(text, at: range.lowerBound + 1)) }
 
   struct Parts {
     fileprivate let text: Bytes
-    fileprivate var position: Int
-    fileprivate let end: Int
+    fileprivate var cursor: JSONCursor
 
     mutating func next() -> JSONSlice? {
-      position = JSONSlice.skipSpace(text, from: position)
-      guard position < end else { return nil }
-      let part = JSONSlice(text, at: position)
-      // Past the comma or the colon.
-      position = JSONSlice.skipSpace(text, from: part.range.upperBound) + 1
-      return part
+      let range = cursor.skipValue()
+      guard !range.isEmpty else { return nil }
+      _ = cursor.consume(":") || cursor.consume(",")
+      return JSONSlice(text, range)
     }
 
     mutating func nextMember() -> (key: String, value: JSONSlice)? {
       guard let key = next(), let value = next() else { return nil }
       return (key.content, value)
     }
-  }
-
-  private static func skipSpace(_ text: Bytes, from start: Int) -> Int {
-    var position = start
-    while position < text.count, text[position] <= 0x20 { position += 1 }
-    return position
-  }
-
-  private static func end(ofValueAt start: Int, in text: Bytes) -> Int {
-    var (position, depth) = (start, 0)
-    while position < text.count {
-      switch text[position] {
-      case UInt8(ascii: "\""):
-        position += 1
-        while text[position] != UInt8(ascii: "\"") {
-          position += text[position] == UInt8(ascii: "\\") ? 2 : 1
-        }
-        if depth == 0 { return position + 1 }
-      case UInt8(ascii: "{"), UInt8(ascii: "["): depth += 1
-      case UInt8(ascii: "}"), UInt8(ascii: "]"):
-        if depth <= 1 { return position + depth }
-        depth -= 1
-      case UInt8(ascii: ","), 0...0x20: if depth == 0 { return position }
-      default: break
-      }
-      position += 1
-    }
-    return position
   }
 }

@@ -74,37 +74,6 @@ enum ScalarText {
     return timestampSeconds.contains(seconds) ? Time(seconds: seconds, nanos: Int32(nanos)) : nil
   }
 
-  /// Either alphabet of RFC 4648, with or without padding.
-  static func base64(_ text: String) -> Bytes? {
-    var letters = Bytes(text.utf8)[...]
-    if letters.count % 4 == 0 {
-      for _ in 0..<2 where letters.last == UInt8(ascii: "=") { letters.removeLast() }
-    }
-    guard letters.count % 4 != 1 else { return nil }
-    var (bytes, word, bits) = (Bytes(), UInt32(0), UInt32(0))
-    bytes.reserveCapacity(letters.count * 3 / 4)
-    for letter in letters {
-      guard let digit = base64Digit(letter) else { return nil }
-      word = word << 6 | UInt32(digit)
-      bits += 6
-      guard bits >= 8 else { continue }
-      bits -= 8
-      bytes.append(UInt8(truncatingIfNeeded: word >> bits))
-    }
-    return bytes
-  }
-
-  private static func base64Digit(_ letter: UInt8) -> UInt8? {
-    switch letter {
-    case UInt8(ascii: "A")...UInt8(ascii: "Z"): letter - UInt8(ascii: "A")
-    case UInt8(ascii: "a")...UInt8(ascii: "z"): letter - UInt8(ascii: "a") + 26
-    case UInt8(ascii: "0")...UInt8(ascii: "9"): letter - UInt8(ascii: "0") + 52
-    case UInt8(ascii: "+"), UInt8(ascii: "-"): 62
-    case UInt8(ascii: "/"), UInt8(ascii: "_"): 63
-    default: nil
-    }
-  }
-
   private static func isDigit(_ byte: UInt8) -> Bool { byte &- UInt8(ascii: "0") < 10 }
 
   private static func take(_ letter: Unicode.Scalar, from rest: inout ArraySlice<UInt8>) -> Bool {

@@ -68,37 +68,8 @@ struct JSONText {
     bytes.append(UInt8(ascii: ":"))
   }
 
-  /// RFC 8259, section 7.
   private static func quote(_ text: String, into bytes: inout Bytes) {
-    bytes.append(UInt8(ascii: "\""))
-    // Few texts have a character to escape, so the text is copied as a whole and then searched.
-    let start = bytes.count
-    bytes.append(contentsOf: text.utf8)
-    var place = start
-    while place < bytes.count, !isEscaped(bytes[place]) { place += 1 }
-    if place < bytes.count {
-      bytes.removeLast(bytes.count - place)
-      for byte in text.utf8.dropFirst(place - start) { escape(byte, into: &bytes) }
-    }
-    bytes.append(UInt8(ascii: "\""))
-  }
-
-  @inline(__always)
-  private static func isEscaped(_ byte: UInt8) -> Bool {
-    byte < 0x20 || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\")
-  }
-
-  private static func escape(_ byte: UInt8, into bytes: inout Bytes) {
-    guard isEscaped(byte) else { return bytes.append(byte) }
-    if byte < 0x20 {
-      let digits = Array("0123456789abcdef".utf8)
-      bytes.append(contentsOf: "\\u00".utf8)
-      bytes.append(digits[Int(byte >> 4)])
-      bytes.append(digits[Int(byte & 15)])
-    } else {
-      bytes.append(UInt8(ascii: "\\"))
-      bytes.append(byte)
-    }
+    JSONString.append(text, style: .minimal, to: &bytes)
   }
 
   /// Writes `Instant.description`, without the many texts from which that is put together.

@@ -250,32 +250,10 @@ extension EventRecord {
       text.raw("payload", payload.isEmpty ? Bytes("null".utf8) : payload)
     } else {
       text.member("content_type", contentType)
-      text.member("payload_base64", Base64.encode(payload))
+      text.member("payload_base64", String(decoding: Base64.encode(payload), as: UTF8.self))
     }
     return text.closed()
   }
 
   var isJSON: Bool { contentType.isEmpty || contentType == "application/json" }
-}
-
-/// RFC 4648, section 4.
-enum Base64 {
-  static func encode(_ bytes: Bytes) -> String {
-    let alphabet = Array("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
-    var text = Bytes()
-    text.reserveCapacity((bytes.count + 2) / 3 * 4)
-    var place = 0
-    while place < bytes.count {
-      let left = bytes.count - place
-      let group =
-        UInt32(bytes[place]) << 16 | (left > 1 ? UInt32(bytes[place + 1]) << 8 : 0)
-        | (left > 2 ? UInt32(bytes[place + 2]) : 0)
-      text.append(alphabet[Int(group >> 18 & 63)])
-      text.append(alphabet[Int(group >> 12 & 63)])
-      text.append(left > 1 ? alphabet[Int(group >> 6 & 63)] : UInt8(ascii: "="))
-      text.append(left > 2 ? alphabet[Int(group & 63)] : UInt8(ascii: "="))
-      place += 3
-    }
-    return String(decoding: text, as: UTF8.self)
-  }
 }

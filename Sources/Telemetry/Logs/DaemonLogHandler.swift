@@ -1,4 +1,5 @@
 public import Logging
+import SystemClock
 
 /// Writes the events that `LogLevels` lets through to a `LogOutput`. All copies of a logger follow a
 /// change of the levels.

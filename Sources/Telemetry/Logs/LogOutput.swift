@@ -1,6 +1,7 @@
 import Glibc
 import Logging
 import Synchronization
+import SystemClock
 import Units
 
 /// Where the log of a process goes.

@@ -1,5 +1,6 @@
 import Glibc
 import Synchronization
+import SystemClock
 import Units
 
 /// The metrics that Prometheus' client libraries give for every process. What cannot be read is left out.
@@ -49,7 +50,8 @@ public enum ProcessMetrics {
   }
 
   /// Computed once: a start time that changes looks like a restart.
-  private static let bootTime = seconds(on: CLOCK_REALTIME) - seconds(on: CLOCK_BOOTTIME)
+  private static let bootTime =
+    Double(WallClock.now.microseconds) / 1e6 - seconds(on: CLOCK_BOOTTIME)
 
   private static func seconds(on clock: clockid_t) -> Double {
     var time = timespec()

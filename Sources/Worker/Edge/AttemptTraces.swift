@@ -1,6 +1,7 @@
 import Logging
 import Messages
 import Sandbox
+import SystemClock
 import Telemetry
 import Units
 

@@ -1,7 +1,7 @@
 import Glibc
 public import Units
 
-/// The time of day, for what is shown to people. Nothing replicated may depend on it.
+/// The one place that reads the time of day. Pure targets get the time as an input instead.
 public enum WallClock {
   public static var now: Instant {
     var time = timespec()

@@ -1,5 +1,5 @@
 import Glibc
-import Telemetry
+import SystemClock
 import Testing
 import Units
 
