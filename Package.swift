@@ -132,7 +132,8 @@ let package = Package(
     module("SystemClock", ["Units"]),
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
     module("HTTP2", ["CNghttp2", "Units"] + nio),
-    module("Certificates", ["Units"] + signing),
+    module(
+      "Certificates", ["Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
     module("GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls),
     module("Sandbox", ["CLinux", "SystemClock", "Units"]),
     module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
@@ -154,7 +155,7 @@ let package = Package(
       "Services",
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Messages",
-        "Functions", "Telemetry", "Units", deque, logging,
+        "Certificates", "Functions", "Telemetry", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),

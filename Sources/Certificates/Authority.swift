@@ -106,7 +106,7 @@ struct Authority: Sendable {
         OrganizationName(holder.isNode ? "Carillon node" : "Carillon client")
         CommonName(holder.name)
       }
-      let issuer = try Certificate(derEncoded: certificate.der)
+      let issuer = try ParsedCertificate.fields(of: certificate.der)
       let issuerKey =
         try issuer.extensions.subjectKeyIdentifier
         ?? SubjectKeyIdentifier(hash: issuer.publicKey)

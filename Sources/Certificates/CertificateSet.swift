@@ -8,8 +8,17 @@ public struct CertificateSet: Hashable, Sendable {
   public let chain: [ParsedCertificate]
   /// The private key of the own certificate in PEM form. Empty without a certificate.
   public let key: Bytes
+  /// What others check of the own certificate: itself, its issuers, and last the authority. Other
+  /// authorities in the file are left out. Empty without a certificate.
+  public let path: [CertificateInUse]
 
   public var own: ParsedCertificate? { chain.first }
+
+  /// Whether paths end at `authority` although another one has issued it. Any authority may be the
+  /// trust anchor (RFC 5280, section 6.1.1), and its issuer is then not trusted.
+  public func isIntermediateAnchor(_ authority: ParsedCertificate) -> Bool {
+    authority.issuer != authority.subject && !authorities.contains { authority.isIssued(by: $0) }
+  }
 
   /// Reads the files and checks that others will accept what is in them. Blocks.
   ///
@@ -28,19 +37,11 @@ public struct CertificateSet: Hashable, Sendable {
         "\(files.authority) holds no certificate of an authority",
         hint: "take authority.pem from the pki directory")
     }
-    // TLS trusts only authorities that lead to one that has signed itself.
-    for authority in authorities
-    where authority.issuer != authority.subject
-      && !authorities.contains(where: { authority.isIssued(by: $0) })
-    {
-      throw CertificateProblem(
-        "\(files.authority) holds '\(authority.subject)', but not '\(authority.issuer)' above it",
-        hint: "add that certificate to the file")
-    }
     guard let certificate = files.certificate, let key = files.key else {
       try CertificateSet.checkNoneIsNeeded(files, node: node)
       chain = []
       self.key = []
+      path = []
       return
     }
     chain = try ParsedCertificate.all(inPEM: FileSystem.read(certificate), of: certificate)
@@ -48,7 +49,7 @@ public struct CertificateSet: Hashable, Sendable {
     let own = chain[0]
     try own.checkDates(at: now, of: certificate)
     try own.checkKey(of: certificate)
-    let between = try CertificateSet.checkIssuer(
+    let (between, trusted) = try CertificateSet.checkIssuers(
       of: chain, authorities, files, certificate, at: now)
     if let node { try own.checkBelongs(to: node, certificate) }
     try own.checkUses(isNode: node != nil, certificate)
@@ -61,6 +62,10 @@ public struct CertificateSet: Hashable, Sendable {
         "\(key) does not belong to \(certificate)", hint: "copy both from the same directory")
     }
     self.key = fitting.text
+    path =
+      [CertificateInUse(.node, own)]
+      + (between + trusted.dropLast()).map { CertificateInUse(.intermediate, $0) }
+      + trusted.suffix(1).map { CertificateInUse(.authority, $0) }
   }
 
   private static func checkNoneIsNeeded(
@@ -82,30 +87,43 @@ public struct CertificateSet: Hashable, Sendable {
   }
 
   /// Follows the chain up to an authority that is trusted and valid. Returns the certificates
-  /// between that and the own one.
-  private static func checkIssuer(
+  /// between that and the own one, and then that authority with those above it in its file.
+  private static func checkIssuers(
     of chain: [ParsedCertificate], _ authorities: [ParsedCertificate], _ files: CertificateFiles,
     _ certificate: String, at now: Instant
-  ) throws(CertificateProblem) -> [ParsedCertificate] {
+  ) throws(CertificateProblem) -> (between: [ParsedCertificate], trusted: [ParsedCertificate]) {
     var last = chain[0]
     var others = chain.dropFirst()
     var between: [ParsedCertificate] = []
-    while true {
-      // A renewed authority has the name and key of the one before it.
-      let issuers = authorities.filter { last.isIssued(by: $0) }
-      if let issuer = issuers.first(where: { $0.isValid(at: now) }) ?? issuers.first {
-        try issuer.checkDates(at: now, of: files.authority)
-        return between
-      }
+    while !authorities.contains(where: { last.isIssued(by: $0) }) {
       guard let next = others.firstIndex(where: { last.isIssued(by: $0) }) else {
-        throw CertificateProblem(
-          "\(certificate) was issued by '\(chain[0].issuer)', which is not in \(files.authority)",
-          hint: "take both from the same pki directory")
+        let name = between.isEmpty ? certificate : "'\(last.subject)' in \(certificate)"
+        throw last.signatureProblem(name)
+          ?? CertificateProblem(
+            "\(certificate) was issued by '\(chain[0].issuer)', which is not in \(files.authority)",
+            hint: "take both from the same pki directory")
       }
       last = others.remove(at: next)
-      try last.checkDates(at: now, of: certificate)
+      try last.checkDates(asIntermediateIn: certificate, at: now)
       between.append(last)
     }
+    var trusted: [ParsedCertificate] = []
+    repeat {
+      // A renewed authority has the name and key of the one before it.
+      let issuers = authorities.filter { !trusted.contains($0) && last.isIssued(by: $0) }
+        .sorted { $0.end > $1.end }
+      guard let issuer = issuers.first(where: { $0.isValid(at: now) }) ?? issuers.first else {
+        break
+      }
+      if issuer.issuer == issuer.subject {
+        try issuer.checkDates(at: now, of: files.authority)
+      } else {
+        try issuer.checkDates(asIntermediateIn: files.authority, at: now)
+      }
+      trusted.append(issuer)
+      last = issuer
+    } while last.issuer != last.subject
+    return (between, trusted)
   }
 }
 

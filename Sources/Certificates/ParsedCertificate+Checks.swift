@@ -25,6 +25,14 @@ extension ParsedCertificate {
     }
   }
 
+  /// `clusterctl cert` makes no intermediate certificates, so it cannot renew one.
+  func checkDates(asIntermediateIn file: String, at now: Instant) throws(CertificateProblem) {
+    let name = "'\(subject)' in \(file)"
+    guard now > end else { return try checkDates(at: now, of: name) }
+    throw CertificateProblem(
+      "\(name) ended on \(end.day)", hint: "have its issuer renew it, and replace it in the file")
+  }
+
   /// Checks that others take signatures by its key. BoringSSL asks its peers for some kinds only. An
   /// authority may have a key of any kind that can be read.
   func checkKey(of file: String) throws(CertificateProblem) {

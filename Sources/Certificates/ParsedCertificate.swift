@@ -26,7 +26,7 @@ public struct ParsedCertificate: Hashable, Sendable {
 
   public init(der: Bytes) throws(CertificateProblem) {
     do {
-      let certificate = try Certificate(derEncoded: der)
+      let certificate = try ParsedCertificate.fields(of: der)
       let names = try AlternativeNames(certificate.extensions.subjectAlternativeNames)
       self.der = der
       subject = certificate.subject.description
@@ -84,10 +84,31 @@ public struct ParsedCertificate: Hashable, Sendable {
 
   /// Whether `authority` may sign certificates and signed this one. Looks at no date.
   public func isIssued(by authority: ParsedCertificate) -> Bool {
-    guard issuer == authority.subject, authority.isAuthority, let certificate = parsed,
-      let signer = authority.parsed
+    guard issuer == authority.subject, authority.isAuthority, let key = authority.parsed?.publicKey
     else { return false }
-    return signer.publicKey.isValidSignature(certificate.signature, for: certificate)
+    guard let certificate = try? Certificate(derEncoded: der) else {
+      return (try? ForeignSignature(der: der))?.isMade(by: key) ?? false
+    }
+    return key.isValidSignature(certificate.signature, for: certificate)
+  }
+
+  /// Why nobody here can check who issued it; nil if its signature is of a known kind.
+  ///
+  /// - Parameter name: what the sentence calls this certificate.
+  public func signatureProblem(_ name: String) -> CertificateProblem? {
+    guard (try? Certificate(derEncoded: der)) == nil,
+      let algorithm = (try? ForeignSignature(der: der))?.unsupportedName
+    else { return nil }
+    return CertificateProblem(
+      "\(name) is signed with \(algorithm)", hint: ForeignSignature.supported)
+  }
+
+  /// A certificate may hold any text, and it goes to terminals and logs.
+  public static func printable(_ text: String) -> String {
+    let scalars = text.prefix(bytes: 100).unicodeScalars.map { scalar in
+      scalar.properties.generalCategory == .control ? "\u{FFFD}" : scalar
+    }
+    return String(String.UnicodeScalarView(scalars))
   }
 
   /// Whether it may sign others. Certificates of version 1 cannot say so, and may if they signed
@@ -101,7 +122,15 @@ public struct ParsedCertificate: Hashable, Sendable {
   }
 
   /// The library's form, which takes several times the memory. It is there, since `der` was read.
-  var parsed: Certificate? { try? Certificate(derEncoded: der) }
+  var parsed: Certificate? { try? ParsedCertificate.fields(of: der) }
+
+  static func fields(of der: Bytes) throws -> Certificate {
+    do {
+      return try Certificate(derEncoded: der)
+    } catch let error as CertificateError where error.code == .unsupportedSignatureAlgorithm {
+      return try ForeignSignature(der: der).fields
+    }
+  }
 
   private static func commonName(of subject: DistinguishedName) -> String {
     // The most specific name comes last.

@@ -12,7 +12,7 @@ struct LastLogged {
   var refusedAt = Monotonic.zero
   /// When there were too many connections.
   var fullAt = Monotonic.zero
-  /// What is wrong with the certificate files in use.
+  /// What is wrong with the certificate files in use, and which certificates end soon.
   var certificateWarnings: [String] = []
   var idleWorkers: Set<RecordID> = []
 }

@@ -1,4 +1,4 @@
-import Certificates
+public import Certificates
 import GRPC
 import Logging
 import NIOCore
@@ -16,6 +16,12 @@ extension Node {
     turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(2)) { [weak self] in
       self?.pollCertificates()
     }
+  }
+
+  /// The console reports its own certificates every few seconds.
+  public func watchConsoleCertificates(_ path: [CertificateInUse]) {
+    consoleCertificates = path
+    logCertificateWarnings()
   }
 
   private func pollCertificates() {
@@ -74,13 +80,18 @@ extension Node {
     return warnings
   }
 
-  /// Logs each warning once, until it has been mended.
+  /// Logs each warning once, until it has been mended. That of a near end changes once a day.
   private func logCertificateWarnings() {
     let warnings = certificateWarnings
     for warning in warnings where !logged.certificateWarnings.contains(warning) {
       logger.warning("certificate files", metadata: ["why": "\(warning)"])
     }
-    logged.certificateWarnings = warnings
+    let now = Clock.now
+    let ends = certificatesInUse.compactMap { $0.warning(of: options.name, at: now) }
+    for end in ends where !logged.certificateWarnings.contains(end) {
+      logger.warning("a certificate needs attention", metadata: ["why": "\(end)"])
+    }
+    logged.certificateWarnings = warnings + ends
   }
 
   /// Finds out what the other members show on new connections. Leaves out those that do not answer

@@ -190,7 +190,8 @@ extension Node {
       members: configuration.configuration.members.map { status(of: $0, replica) },
       announced: announced,
       isDisputed: replica?.isDisputed ?? false, certificateEnd: certificateEnd,
-      transport: transport, certificateProblem: certificates?.problem?.description,
+      certificates: certificatesInUse, transport: transport,
+      certificateProblem: certificates?.problem?.description,
       certificateWarnings: certificateWarnings)
   }
 

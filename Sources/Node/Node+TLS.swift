@@ -40,6 +40,18 @@ extension Node {
 
   var certificateEnd: Instant? { tls?.current.own?.end }
 
+  var certificatesInUse: [CertificateInUse] {
+    ((tls?.current.path ?? []) + consoleCertificates).sorted { $0.end < $1.end }
+  }
+
+  /// Why nobody can open a new connection to this node. The console's certificate does not count: a
+  /// balancer would take the API from the workers too.
+  var invalidCertificate: String? {
+    let now = Clock.now
+    return tls?.current.path.first { $0.urgency(at: now) == .invalid }?
+      .sentence(of: options.name, at: now)
+  }
+
   var transport: NodeStatus.Transport {
     guard tls != nil, let settings = options.tls else { return .plaintext }
     return settings.allowsPlaintext ? .mixed : .tls

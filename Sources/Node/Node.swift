@@ -1,3 +1,4 @@
+import Certificates
 import CoreMetrics
 import Cron
 public import GRPC
@@ -64,6 +65,8 @@ public final class Node {
   var membership = Membership()
   /// Set before the node listens; nil in plain text.
   var certificates: CertificateWatch?
+  /// Empty unless the console has a certificate of its own.
+  var consoleCertificates: [CertificateInUse] = []
 
   // MARK: Clients and workers
 

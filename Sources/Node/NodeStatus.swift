@@ -1,3 +1,4 @@
+public import Certificates
 public import Units
 
 /// What a node knows about itself and its cluster, for `ClusterService.GetStatus`.
@@ -63,6 +64,8 @@ public struct NodeStatus: Sendable {
   public var isDisputed: Bool
   /// When this node's certificate ends; nil without one.
   public var certificateEnd: Instant?
+  /// The paths of this node and of its console, the certificate that ends first at the front.
+  public var certificates: [CertificateInUse]
   public var transport: Transport
   /// Why the certificate files, which have changed, are not used.
   public var certificateProblem: String?

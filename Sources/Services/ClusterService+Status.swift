@@ -200,11 +200,9 @@ extension ClusterService {
         "\(own.name) finds that the voters' states differ and no majority agrees: nothing is written "
           + "until an operator has compared them ('clusterctl cluster check')")
     }
-    if own.transport != .plaintext {
-      status.warnings += ClusterService.certificateWarnings(
-        status.node, end: own.certificateEnd, own.transport, own.certificateProblem, at: now)
-      status.warnings += own.certificateWarnings.map(\.withoutNUL)
-    }
+    status.warnings += ClusterService.certificateWarnings(
+      status.node, own.certificates, own.transport, own.certificateProblem, at: now)
+    status.warnings += own.certificateWarnings.map(\.withoutNUL)
     // Also from a node in plain text: the other one may speak TLS only.
     for member in own.members {
       guard let why = member.connectFailure else { continue }
@@ -242,44 +240,6 @@ extension ClusterService {
       status.lateP99 = node.lateP99
     }
     return withTotals(status)
-  }
-
-  /// How long before its end a certificate is warned of.
-  static let certificateNotice = Timeout.hours(30 * 24)
-
-  /// What a node with certificates says about them.
-  ///
-  /// - Parameter problem: why its changed files are not used.
-  static func certificateWarnings(
-    _ name: String, end: Instant?, _ transport: NodeStatus.Transport, _ problem: String?,
-    at now: Instant
-  ) -> [String] {
-    var warnings: [String] = []
-    if let end, end - now <= certificateNotice {
-      warnings.append(
-        "the certificate of \(name) \(when(end, at: now)): clusterctl cert renew pki \(name), and "
-          + "copy it there")
-    }
-    if let problem {
-      warnings.append("\(name) does not use its changed certificate files: \(problem)")
-    }
-    if transport == .mixed {
-      warnings.append(
-        "\(name) still accepts plain text: restart it without --allow-plaintext once all nodes and "
-          + "clients use TLS")
-    }
-    return warnings
-  }
-
-  /// `ends in 12 days, on 2026-01-02`.
-  private static func when(_ end: Instant, at now: Instant) -> String {
-    let date = end.description.prefix(10)
-    guard end > now else { return "ended on \(date), and no new connection accepts it" }
-    switch (end - now).microseconds / Timeout.hours(24).microseconds {
-    case 0: return "ends within a day, on \(date)"
-    case 1: return "ends in 1 day, on \(date)"
-    case let days: return "ends in \(days) days, on \(date)"
-    }
   }
 
   func describe(_ member: MemberStatus, _ own: NodeStatus) -> ClusterMember {
@@ -326,6 +286,7 @@ extension ClusterService {
     result.workers = UInt32(own.workerSlots)
     result.slowTurns = own.slowTurnCauses.map { Count(name: $0.cause, count: $0.count) }
     result.certificateEndTime = own.certificateEnd
+    result.certificates = own.certificates.map(CertificateTerm.init)
     result.transport = ClusterService.describe(own.transport)
     result.consoleUrl = context.node.consoleURL
     if case .candidate = own.role { result.role = .candidate }

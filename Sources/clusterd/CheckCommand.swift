@@ -3,6 +3,7 @@ import Certificates
 import GRPC
 import Gateway
 import Node
+import Sandbox
 
 /// `clusterd check`: says whether a node would start.
 struct CheckCommand: AsyncParsableCommand {
@@ -54,10 +55,12 @@ struct CheckCommand: AsyncParsableCommand {
   private func check(_ settings: NodeSettings) throws -> String {
     let (check, name) = (StartCheck(settings.options), settings.options.name)
     try check.checkCertificates()
-    if let files = settings.console?.files {
-      _ = try ServerCertificate(
-        .files(certificate: files.certificate, key: files.key),
-        minimum: settings.options.tls?.minimum ?? .v13)
+    if let console = settings.console, let files = console.files {
+      let certificate = try ServerCertificate(
+        .files(certificate: files.certificate, key: files.key), minimum: console.minimum)
+      for one in certificate.path {
+        if let warning = one.warning(of: name, at: HostFiles.wallClock()) { Daemon.warn(warning) }
+      }
     }
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }

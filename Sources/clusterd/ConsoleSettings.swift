@@ -5,7 +5,9 @@ import Node
 
 /// Where and how a node serves HTTP.
 struct ConsoleSettings {
-  static let keys = ["console", "consoleCertificate", "consoleKey", "consoleHosts"]
+  static let keys = [
+    "console", "consoleCertificate", "consoleKey", "consoleTlsMinimum", "consoleHosts",
+  ]
   /// The default port is this much above the API's.
   static let portOffset = 80
 
@@ -13,6 +15,7 @@ struct ConsoleSettings {
   var address: Address?
   /// A certificate other than the node's.
   var files: (certificate: String, key: String)?
+  var minimum: TLSMinimum
   /// Names of the node, the one that browsers most likely know first.
   var hosts: [String]
   var limits = GatewayLimits()
@@ -29,6 +32,9 @@ struct ConsoleSettings {
       }
     }
     files = try ConsoleSettings.readFiles(reader, data: node.dataDirectory)
+    let own = try NodeSettings.readMinimum("consoleTlsMinimum", reader)
+    let general = try NodeSettings.readMinimum("tls.minimum", reader)
+    minimum = own ?? general ?? .v13
     hosts =
       try reader.strings("consoleHosts")
       + [node.advertise?.host, node.listen.host].compactMap { $0 }
@@ -37,6 +43,11 @@ struct ConsoleSettings {
         "console",
         "\(address) is not a loopback address, where HTTP needs TLS: give the node certificates with "
           + "--tls-directory, or name one with --console-certificate and --console-key")
+    }
+    if own != nil, files == nil, address?.isLoopback ?? true {
+      throw reader.invalid(
+        "consoleTlsMinimum",
+        "on loopback the console speaks plain text: name a certificate with consoleCertificate")
     }
     if address == nil { _ = try ConsoleSettings.defaultAddress(beside: node.listen) }
   }

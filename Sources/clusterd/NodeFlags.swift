@@ -100,6 +100,12 @@ struct NodeFlags: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
+      "The lowest version of TLS for HTTPS, instead of --tls-minimum: 1.3 or 1.2.",
+      valueName: "version"))
+  var consoleTlsMinimum: String?
+
+  @Option(
+    help: ArgumentHelp(
       "Further names by which HTTP clients reach this node, separated by commas.",
       valueName: "name,..."))
   var consoleHosts: String?

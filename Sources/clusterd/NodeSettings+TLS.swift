@@ -10,7 +10,7 @@ extension NodeSettings {
   /// Removes variables for TLS that are set to nothing, as scripts do to clear them. They would
   /// otherwise override the configuration file.
   static func unsetEmptyVariables() {
-    for key in keys where key.hasPrefix("tls.") {
+    for key in keys where key.hasPrefix("tls.") || key == "consoleTlsMinimum" {
       let variable = SettingReader.variable(key)
       if HostFiles.variable(variable) == "" { unsafe unsetenv(variable) }
     }
@@ -20,20 +20,22 @@ extension NodeSettings {
   static func readTLS(
     _ reader: SettingReader, data: String, allowsPlaintext: Bool
   ) throws(UsageFailure) -> NodeTLS? {
-    let minimum = try readMinimum(reader)
-    guard let files = try readFiles(reader) else {
-      // Whoever sets a minimum does not expect plain text.
-      guard minimum == nil else {
-        throw reader.invalid(
-          "tls.minimum", "the node has no certificates: name them with tls.directory")
-      }
-      return nil
-    }
+    let minimum = try readMinimum("tls.minimum", reader)
+    guard let files = try readFiles(reader) else { return nil }
     if let key = files.key { try checkIsApart(key, data: data) }
     var tls = NodeTLS(files: files)
     if let minimum { tls.minimum = minimum }
     tls.allowsPlaintext = allowsPlaintext
     return tls
+  }
+
+  /// Whoever sets a minimum does not expect plain text on every port.
+  func checkMinimumHasAUse(_ reader: SettingReader) throws(UsageFailure) {
+    guard options.tls == nil, console?.files == nil,
+      try NodeSettings.readMinimum("tls.minimum", reader) != nil
+    else { return }
+    throw reader.invalid(
+      "tls.minimum", "the node has no certificates: name them with tls.directory")
   }
 
   /// The files of the node's key and of its console's.
@@ -49,8 +51,9 @@ extension NodeSettings {
     return directories
   }
 
-  private static func readMinimum(_ reader: SettingReader) throws(UsageFailure) -> TLSMinimum? {
-    let key = "tls.minimum"
+  static func readMinimum(
+    _ key: String, _ reader: SettingReader
+  ) throws(UsageFailure) -> TLSMinimum? {
     // In a file the version may also be written as a number.
     let number = reader.config.double(forKey: ConfigKey(key)).map { "\($0)" }
     var text = reader.config.string(forKey: ConfigKey(key)) ?? number

@@ -69,6 +69,7 @@ struct NodeSettings {
     set("console", flags.console)
     set("consoleCertificate", flags.consoleCertificate)
     set("consoleKey", flags.consoleKey)
+    set("consoleTlsMinimum", flags.consoleTlsMinimum)
     set("consoleHosts", flags.consoleHosts)
     if let join = flags.join {
       let list = join.split(separator: ",").map(String.init)
@@ -134,6 +135,7 @@ struct NodeSettings {
     console = try ConsoleSettings(reader, node: options)
     metrics = try MetricsSettings(reader, node: options)
     traces = try TraceSettings(reader)
+    try checkMinimumHasAUse(reader)
   }
 
   /// Reads the disk settings; sizes are in bytes.

@@ -22,21 +22,22 @@ struct RunningConsole: Sendable {
     var options = GatewayOptions(listen: listen, node: reachable(node.address))
     options.hosts = settings.hosts
     options.limits = settings.limits
-    let minimum = nodeOptions.tls?.minimum ?? .v13
     var authorities: CertificateWatch?
     if let tls = nodeOptions.tls {
       // Without the node's certificate and key: with them, every caller would be the node.
       let files = CertificateFiles(authority: tls.files.authority)
       let credentials = try TLSCredentials(
-        CertificateSet(reading: files, at: HostFiles.wallClock(), node: nil), minimum: minimum)
+        CertificateSet(reading: files, at: HostFiles.wallClock(), node: nil), minimum: tls.minimum)
       options.authorities = credentials
       authorities = CertificateWatch(files: files, credentials: credentials, logger: logger)
     }
     if let files = settings.files {
       options.certificate = try ServerCertificate(
-        .files(certificate: files.certificate, key: files.key), minimum: minimum)
+        .files(certificate: files.certificate, key: files.key), minimum: settings.minimum,
+        logger: logger)
     } else if !listen.isLoopback, let credentials = node.credentials {
-      options.certificate = try ServerCertificate(.node(credentials), minimum: minimum)
+      options.certificate = try ServerCertificate(
+        .node(credentials), minimum: settings.minimum, logger: logger)
     }
     let gateway = try await listening(options, logger: logger)
     let scheme = options.certificate == nil ? "http" : "https"
@@ -48,7 +49,9 @@ struct RunningConsole: Sendable {
     logger.notice("serving the console", metadata: ["url": "\(url)"])
     let watches = [
       authorities.map { watch in Task { await watch.run() } },
-      options.certificate.map { certificate in Task { await renew(certificate, logger: logger) } },
+      options.certificate.map { certificate in
+        Task { await renew(certificate, for: node, logger: logger) }
+      },
     ]
     return RunningConsole(gateway: gateway, watches: watches.compactMap { $0 })
   }
@@ -80,20 +83,28 @@ struct RunningConsole: Sendable {
     return Address(host: loopback[address.host] ?? address.host, port: address.port)
   }
 
-  /// Looks for a renewed certificate until the task is cancelled.
-  private static func renew(_ certificate: ServerCertificate, logger: Logger) async {
+  /// Looks for a renewed certificate until the task is cancelled, and tells the node what is in use.
+  private static func renew(
+    _ certificate: ServerCertificate, for node: RunningNode, logger: Logger
+  ) async {
     var reported = ""
-    while (try? await Task.sleep(for: interval)) != nil {
+    repeat {
       do {
-        let isNew = try await NIOThreadPool.singleton.runIfActive { try certificate.refresh() }
+        let isNew = try await NIOThreadPool.singleton.runIfActive {
+          try certificate.refresh(at: HostFiles.wallClock())
+        }
         if isNew { logger.notice("the console uses its changed certificate") }
         reported = ""
       } catch {
-        guard !Task.isCancelled, reported != "\(error)" else { continue }
+        if !Task.isCancelled, reported != "\(error)" {
+          logger.warning(
+            "the console's changed certificate is not used", metadata: ["reason": "\(error)"])
+        }
         reported = "\(error)"
-        logger.warning(
-          "the console's changed certificate is not used", metadata: ["reason": "\(error)"])
       }
-    }
+      guard !Task.isCancelled else { return }
+      let path = certificate.path
+      node.onLoop { $0.watchConsoleCertificates(path) }
+    } while (try? await Task.sleep(for: interval)) != nil
   }
 }

@@ -6,7 +6,7 @@ import Units
 @testable import Certificates
 
 /// The program `openssl`.
-private enum OpenSSL {
+enum OpenSSL {
   static let isInstalled = (try? run(["version"], in: "/"))?.status == 0
 
   static func run(

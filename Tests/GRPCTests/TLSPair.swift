@@ -55,13 +55,14 @@ final class TLSPair {
       authorities: ours.set.authorities)
     let clientPeer = TLSPeer(server: nil, authorities: theirs.set.authorities)
     let context = try #require(theirs.server)
+    let clientGate = TLSGate(serverPeer, for: client)
+    let serverGate = TLSGate(clientPeer, for: server)
     try client.channel.pipeline.syncOperations.addHandlers([
-      NIOSSLClientHandler(context: ours.client, serverHostname: address.serverName),
-      TLSGate(serverPeer, for: client), client,
+      clientGate.verification.clientHandler(ours.client, serverName: address.serverName),
+      clientGate, client,
     ])
     try server.channel.pipeline.syncOperations.addHandlers([
-      NIOSSLServerHandler(context: context),
-      TLSGate(clientPeer, for: server), server,
+      serverGate.verification.serverHandler(context), serverGate, server,
     ])
     for end in [client, server] { end.channel.allowRemoteHalfClosure = true }
     let anywhere = try SocketAddress(ipAddress: "127.0.0.1", port: 7_600)

@@ -1,3 +1,4 @@
+import Certificates
 import Messages
 import Node
 import NodeTestKit
@@ -24,7 +25,10 @@ import Units
         ]),
       Facts.Worker(name: "python", isolation: []),
     ]
-    facts.certificate = Facts.Certificate(end: facts.now + .hours(90 * 24), acceptsPlaintext: false)
+    let own = CertificateInUse(
+      .node, subject: "CN=n1", start: facts.now - .hours(300 * 24), end: facts.now + .hours(90 * 24)
+    )
+    facts.certificate = Facts.Certificate(inUse: [own], acceptsPlaintext: false)
     facts.space = Facts.Space(free: .gibibytes(9), lowMark: .gibibytes(1))
     var host = HostFacts()
     host.syncs = [.milliseconds(1), .milliseconds(900), .milliseconds(2)]
@@ -131,15 +135,42 @@ import Units
   @Test func certificates() {
     let now = FindingsTests.healthy.now
     expect(["n1/certificate warning"], saying: "in 30 days") {
-      $0.certificate.end = now + .hours(720)
+      $0.certificate.inUse[0].end = now + .hours(720)
     }
-    expect(["n1/certificate bad"], saying: "cert renew") { $0.certificate.end = now + .hours(168) }
-    expect(["n1/certificate bad"], saying: "ended on") { $0.certificate.end = now }
+    expect(["n1/certificate bad"], saying: "cert renew") {
+      $0.certificate.inUse[0].end = now + .hours(168)
+    }
+    expect(["n1/certificate bad"], saying: "ended on") { $0.certificate.inUse[0].end = now }
     expect(["n1/certificate warning"], saying: "no key") { $0.certificate.problem = "no key" }
     expect(["n1/certificate warning"], saying: "chmod") { $0.certificate.warnings = ["chmod"] }
     expect(["n1/certificate warning"]) { $0.certificate.acceptsPlaintext = true }
     expect([]) { $0.certificate = Facts.Certificate() }
     expect(["n1/certificate warning"]) { $0.certificate = Facts.Certificate(isLoopback: false) }
+  }
+
+  @Test(arguments: CertificateInUse.Use.allCases.filter { $0 != .node })
+  func everyCertificateOfAPathCounts(use: CertificateInUse.Use) {
+    let now = FindingsTests.healthy.now
+    var other = CertificateInUse(
+      use, subject: "CN=other", start: now - .hours(9_000), end: now + .hours(48))
+    expect(["n1/certificate bad"], saying: "'CN=other' ends in 2 days") {
+      $0.certificate.inUse.insert(other, at: 0)
+    }
+    // A short term that has just begun is good, and hides no later end that is near for its term.
+    let short = CertificateInUse(use, subject: "CN=short", start: now, end: now + .hours(48))
+    expect([]) { $0.certificate.inUse.insert(short, at: 0) }
+    other.end = now + .hours(100)
+    expect(["n1/certificate bad"], saying: "'CN=other' ends in 4 days") {
+      $0.certificate.inUse.insert(contentsOf: [short, other], at: 0)
+    }
+  }
+
+  @Test func consoleCountsAtANodeWithoutCertificates() {
+    let now = FindingsTests.healthy.now
+    let web = CertificateInUse(.console, subject: "CN=web", start: now - .hours(9), end: now)
+    expect(["n1/certificate bad"], saying: "the console's certificate 'CN=web' ended on") {
+      $0.certificate = Facts.Certificate(inUse: [web])
+    }
   }
 }
 

@@ -46,7 +46,8 @@ import Units
   ] as [(Timeout, String?)])
 func endOfCertificate(left: Timeout, words: String?) {
   let end = Instant(seconds: CivilDate(year: 2026, month: 3, day: 1).daysSinceEpoch * 86_400)
-  let warnings = ClusterService.certificateWarnings("n1", end: end, .tls, nil, at: end - left)
+  let own = CertificateInUse(.node, subject: "CN=n1", start: end - .hours(24 * 365), end: end)
+  let warnings = ClusterService.certificateWarnings("n1", [own], .tls, nil, at: end - left)
   #expect(warnings.count == (words == nil ? 0 : 1))
   if let words { #expect(warnings.first?.contains("the certificate of n1 \(words)") == true) }
 }
@@ -54,7 +55,7 @@ func endOfCertificate(left: Timeout, words: String?) {
 @Test("the status warns of files that are not used, and of plain text")
 func otherCertificateWarnings() {
   let warnings = ClusterService.certificateWarnings(
-    "n1", end: nil, .mixed, "KEY does not belong to FILE", at: .epoch)
+    "n1", [], .mixed, "KEY does not belong to FILE", at: .epoch)
   #expect(
     warnings == [
       "n1 does not use its changed certificate files: KEY does not belong to FILE",
@@ -97,6 +98,7 @@ func transports() async throws {
     let status = try await cluster.status(node)
     #expect(status.warnings.contains { $0.hasPrefix("n1 still accepts plain text") })
     #expect(status.members.map { $0.certificateEndTime != nil } == [true, false])
+    #expect(status.members.map { $0.certificates.map(\.use) } == [[.node, .authority], []])
   }
   try await cluster.stop()
   withExtendedLifetime(certificates) {}

@@ -63,6 +63,7 @@ enum StatusText {
         "QUEUES  \(status.queues.isEmpty ? "not shown" : queues)   |   your role covers only a part"
     }
     lines.append(last)
+    if let line = CertificateText.firstToEnd(in: status) { lines.append(line) }
     for warning in status.warnings { lines.append("warning: \(warning)") }
     return lines
   }

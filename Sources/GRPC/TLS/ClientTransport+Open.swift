@@ -25,13 +25,11 @@ extension ClientTransport {
     let peer = TLSPeer(
       server: TLSPeer.Server(address: address, expected: expected),
       authorities: contexts.set.authorities)
-    let tls = try NIOSSLClientHandler(
-      context: contexts.client, serverHostname: address.serverName)
+    let gate = TLSGate(peer, for: self)
+    let tls = try gate.verification.clientHandler(contexts.client, serverName: address.serverName)
     // NIOSSL begins the handshake as soon as it is added, so the handlers above it come first.
     try attach(to: channel)
-    let handlers: [any ChannelHandler] = [
-      FirstAnswer(from: address), tls, TLSGate(peer, for: self),
-    ]
+    let handlers: [any ChannelHandler] = [FirstAnswer(from: address), tls, gate]
     try channel.pipeline.syncOperations.addHandlers(
       handlers, position: ChannelPipeline.SynchronousOperations.Position.first)
   }

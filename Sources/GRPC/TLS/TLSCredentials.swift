@@ -2,6 +2,7 @@ public import Certificates
 internal import NIOCore
 internal import NIOSSL
 internal import Synchronization
+internal import Units
 
 /// The oldest version of TLS that a connection may use.
 public enum TLSMinimum: String, Hashable, Sendable, CaseIterable {
@@ -45,8 +46,11 @@ extension TLSCredentials.Contexts {
   fileprivate init(_ set: CertificateSet, minimum: TLSMinimum) throws(CertificateProblem) {
     do {
       // BoringSSL takes the first authority with a name and key, and looks at its end afterwards.
-      let authorities = try set.authorities.sorted { $0.end > $1.end }.map {
-        try NIOSSLCertificate(bytes: $0.der, format: .der)
+      let authorities = try set.authorities.sorted { $0.end > $1.end }.flatMap {
+        // Only this reader keeps the settings of trust that make an intermediate the end of a path.
+        set.isIntermediateAnchor($0)
+          ? try NIOSSLCertificate.fromPEMBytes($0.trustedPEM)
+          : [try NIOSSLCertificate(bytes: $0.der, format: .der)]
       }
       func context(
         _ base: TLSConfiguration, _ verification: CertificateVerification

@@ -28,6 +28,8 @@ final class TLSGate: ChannelDuplexHandler {
   /// writes are flushed in parts of this size, with room for the records' overhead up to 64 KiB.
   static let flushSize = 64_000
 
+  /// Makes the handler of TLS that belongs below this one.
+  let verification = TLSVerification()
   private let peer: TLSPeer
   private let connection: any SecuredConnection
   private var state = State.handshaking
@@ -57,9 +59,13 @@ final class TLSGate: ChannelDuplexHandler {
     } catch {
       return fail(context, TLSFailure(error, from: peer.name))
     }
-    if let problem = peer.problem(with: certificate, at: TLSPeer.now) {
+    let now = TLSPeer.now
+    if let problem = peer.problem(with: certificate, at: now)
+      ?? peer.endedAuthority(above: TLSGate.parsed(verification.top) ?? certificate, at: now)
+    {
       return fail(context, TLSFailure(.untrusted, problem))
     }
+    verification.forget()
     state = .open
     connection.secured(by: certificate)
     let writes = heldWrites
@@ -74,6 +80,10 @@ final class TLSGate: ChannelDuplexHandler {
       return nil
     }
     return try ParsedCertificate(der: shown.toDERBytes())
+  }
+
+  private static func parsed(_ certificate: NIOSSLCertificate?) -> ParsedCertificate? {
+    certificate.flatMap { try? ParsedCertificate(der: $0.toDERBytes()) }
   }
 
   private func fail(_ context: ChannelHandlerContext, _ failure: TLSFailure) {
@@ -115,7 +125,9 @@ final class TLSGate: ChannelDuplexHandler {
     guard failure.cause == .untrusted, let certificate = try? TLSGate.certificate(context) else {
       return fail(context, failure)
     }
-    fail(context, TLSFailure(.untrusted, peer.refusal(of: certificate, at: TLSPeer.now)))
+    let problem = peer.refusal(
+      of: certificate, failingAt: TLSGate.parsed(verification.refused), at: TLSPeer.now)
+    fail(context, TLSFailure(.untrusted, problem))
   }
 
   // MARK: Data

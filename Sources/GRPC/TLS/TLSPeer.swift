@@ -49,8 +49,46 @@ struct TLSPeer: Sendable {
     }
   }
 
+  /// BoringSSL looks at no date of an authority that has not signed itself, so this does.
+  ///
+  /// - Parameter top: the certificate of the peer's path that an authority has issued. It is only
+  ///   read if one of them has ended.
+  func endedAuthority(
+    above top: @autoclosure () -> ParsedCertificate?, at now: Instant
+  ) -> CertificateProblem? {
+    guard authorities.contains(where: { now > $0.end }), let top = top() else { return nil }
+    let issuers = authorities.filter { top.isIssued(by: $0) }
+    return issuers.max { $0.end < $1.end }.flatMap { problem(withIssuer: $0, at: now) }
+  }
+
+  /// What is wrong with the dates of a certificate above the peer's own.
+  private func problem(withIssuer issuer: ParsedCertificate, at now: Instant) -> CertificateProblem?
+  {
+    let subject = TLSPeer.shown(issuer.subject)
+    let isOurs = authorities.contains(issuer)
+    let title =
+      isOurs ? "the authority '\(subject)'" : "the intermediate certificate '\(subject)' of \(name)"
+    if now < issuer.start {
+      return CertificateProblem(
+        "\(title) is valid from \(TLSPeer.day(issuer.start)) on", hint: "set the clock")
+    }
+    guard now > issuer.end else { return nil }
+    return CertificateProblem(
+      "\(title) ended on \(TLSPeer.day(issuer.end))",
+      hint: isOurs
+        ? "renew it (clusterctl cert renew pki ca), and use the new authority.pem here"
+        : "have its issuer renew it, and replace it in the certificate's file there")
+  }
+
   /// Says why BoringSSL has refused `certificate`, which it does not tell.
-  func refusal(of certificate: ParsedCertificate, at now: Instant) -> CertificateProblem {
+  ///
+  /// - Parameter culprit: the certificate of the path at which BoringSSL stopped.
+  func refusal(
+    of certificate: ParsedCertificate, failingAt culprit: ParsedCertificate? = nil, at now: Instant
+  ) -> CertificateProblem {
+    if let culprit, culprit != certificate, let problem = problem(withIssuer: culprit, at: now) {
+      return problem
+    }
     if now > certificate.end {
       return CertificateProblem(
         "the certificate of \(name) ended on \(TLSPeer.day(certificate.end))",
@@ -65,7 +103,10 @@ struct TLSPeer: Sendable {
           + "machine's clock says \(clock)",
         hint: "set the clock")
     }
-    guard let authority = authorities.first(where: { certificate.isIssued(by: $0) }) else {
+    if let problem = (culprit ?? certificate).signatureProblem("a certificate of \(name)") {
+      return problem
+    }
+    guard authorities.contains(where: { certificate.isIssued(by: $0) }) else {
       return CertificateProblem(
         "\(name) has a certificate of '\(TLSPeer.shown(certificate.issuer))', which is not "
           + "trusted here",
@@ -73,11 +114,7 @@ struct TLSPeer: Sendable {
           ? "take both from the same pki directory"
           : "--tls-authority FILE names the right authority")
     }
-    if now > authority.end {
-      return CertificateProblem(
-        "the authority '\(authority.subject)' ended on \(TLSPeer.day(authority.end))",
-        hint: "clusterctl cert init makes another one")
-    }
+    if let problem = endedAuthority(above: certificate, at: now) { return problem }
     return CertificateProblem(
       server == nil
         ? "the client has a certificate that is not for clients"
@@ -89,13 +126,7 @@ struct TLSPeer: Sendable {
 
   private static func day(_ time: Instant) -> Substring { time.description.prefix(10) }
 
-  /// A stranger's certificate may hold any text, and it goes to terminals and logs.
-  static func shown(_ text: String) -> String {
-    let scalars = text.prefix(bytes: 100).unicodeScalars.map { scalar in
-      scalar.properties.generalCategory == .control ? "\u{FFFD}" : scalar
-    }
-    return String(String.UnicodeScalarView(scalars))
-  }
+  static func shown(_ text: String) -> String { ParsedCertificate.printable(text) }
 
   /// This machine's clock, by which BoringSSL checks dates too.
   static var now: Instant { Instant(seconds: WallClock.now.seconds) }

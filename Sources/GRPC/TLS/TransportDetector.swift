@@ -89,7 +89,12 @@ final class TransportDetector: ChannelDuplexHandler, RemovableChannelHandler, Wa
       return context.close(promise: nil)
     }
     let peer = TLSPeer(server: nil, authorities: contexts.set.authorities)
-    replace(by: [NIOSSLServerHandler(context: server), TLSGate(peer, for: connection)], context)
+    let gate = TLSGate(peer, for: connection)
+    guard let tls = try? gate.verification.serverHandler(server) else {
+      stop()
+      return context.close(promise: nil)
+    }
+    replace(by: [tls, gate], context)
   }
 
   /// Puts `handlers` between this one and the connection, passes on what was held, and leaves.

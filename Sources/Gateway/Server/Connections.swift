@@ -1,7 +1,6 @@
 import HummingbirdCore
 import Logging
 import NIOCore
-import NIOSSL
 import Synchronization
 import Units
 
@@ -45,9 +44,7 @@ final class Connections: ServerChildChannel {
   func setup(channel: any Channel, logger: Logger) -> EventLoopFuture<Value> {
     channel.eventLoop.makeCompletedFuture {
       let pipeline = channel.pipeline.syncOperations
-      if let certificate {
-        try pipeline.addHandler(NIOSSLServerHandler(context: certificate.context))
-      }
+      if let certificate { try pipeline.addHandlers(certificate.handlers()) }
       try pipeline.addHandler(ConnectionWatch(stallTime: idleTime))
     }.flatMap { self.serving.setup(channel: channel, logger: logger) }
   }

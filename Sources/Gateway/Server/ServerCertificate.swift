@@ -1,9 +1,10 @@
 public import Certificates
 public import GRPC
+public import Logging
 import NIOCore
 import NIOSSL
 import Synchronization
-import Units
+public import Units
 
 /// What the gateway shows to its clients. It asks for no certificate in return: it could not pass that
 /// proof on to the node.
@@ -21,28 +22,54 @@ public final class ServerCertificate: Sendable {
 
   private let source: Source
   private let minimum: TLSMinimum
+  private let refusals: RefusedHandshakes?
   private let state: Mutex<(material: Material, context: NIOSSLContext)>
 
   /// Reads files, and so blocks.
-  public init(_ source: Source, minimum: TLSMinimum) throws(CertificateProblem) {
+  ///
+  /// - Parameter logger: hears of clients that offer only older versions than `minimum`.
+  public init(
+    _ source: Source, minimum: TLSMinimum, logger: Logger? = nil
+  ) throws(CertificateProblem) {
     let material = try ServerCertificate.read(source)
     let context = try ServerCertificate.context(material, minimum)
     self.source = source
     self.minimum = minimum
+    refusals = logger.map { RefusedHandshakes(minimum: minimum, logger: $0) }
     state = Mutex((material, context))
   }
 
   /// Takes a renewed certificate into use for new connections, and returns whether there was one.
   /// Blocks. After an error the present one stays.
-  public func refresh() throws(CertificateProblem) -> Bool {
+  public func refresh(at now: Instant) throws(CertificateProblem) -> Bool {
     let material = try ServerCertificate.read(source)
     guard state.withLock({ $0.material != material }) else { return false }
+    // Clients accept the present one, and would refuse the new one.
+    if case .files(let file, _) = source, path.allSatisfy({ $0.urgency(at: now) < .invalid }),
+      let invalid = CertificateInUse.console(material.chain).first(where: {
+        $0.urgency(at: now) == .invalid
+      })
+    {
+      throw CertificateProblem("\(invalid.title) in \(file) \(invalid.when(at: now))")
+    }
     let context = try ServerCertificate.context(material, minimum)
     state.withLock { $0 = (material, context) }
     return true
   }
 
-  var context: NIOSSLContext { state.withLock { $0.context } }
+  /// The certificates from the console's own files. Empty if it shows those of the node, which
+  /// watches them itself.
+  public var path: [CertificateInUse] {
+    guard case .files = source else { return [] }
+    return CertificateInUse.console(state.withLock { $0.material.chain })
+  }
+
+  /// What a new connection needs below HTTP.
+  func handlers() -> [any ChannelHandler] {
+    let tls = NIOSSLServerHandler(context: state.withLock { $0.context })
+    guard let refusals else { return [tls] }
+    return [tls, RefusedHandshakes.Handler(refusals)]
+  }
 
   func covers(host: String) -> Bool {
     state.withLock { $0.material.chain.first?.covers(host: host) == true }

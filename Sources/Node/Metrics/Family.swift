@@ -140,6 +140,9 @@ enum Family {
   static let turns = MetricFamily("carillon_turns_total", .counter, "Turns of the event loop.")
   static let slowTurns = MetricFamily(
     "carillon_slow_turns_total", .counter, "Turns of the event loop that took more than 10 ms.")
+  static let certificateStart = MetricFamily(
+    "carillon_certificate_start_timestamp_seconds", .gauge, labels: ["certificate"],
+    "When the term of a certificate in use began; absent without TLS.")
   static let certificateEnd = MetricFamily(
     "carillon_certificate_end_timestamp_seconds", .gauge, labels: ["certificate"],
     "When a certificate in use ends; absent without TLS.")

@@ -11,6 +11,7 @@ extension Node {
   /// Nil if it is ready.
   var whyNotReady: String? {
     if isStopping { return "\(options.name) is stopping" }
+    if let invalidCertificate { return invalidCertificate }
     guard hasJoined else { return "\(options.name) has not joined a cluster yet" }
     guard let leaderID else { return "\(options.name) knows no leader" }
     guard isServing else {

@@ -1,3 +1,4 @@
+import Certificates
 import StateMachine
 import Storage
 import Telemetry
@@ -100,11 +101,16 @@ extension NodeReading {
     text.add(Family.diskLevel, count: gauge.level.rawValue)
     text.add(Family.turns, count: turns)
     text.add(Family.slowTurns, count: status.slowTurns)
-    guard let end = status.certificateEnd else { return }
-    text.add(Family.certificateEnd, ["node"], count: end.seconds)
-    if let authorityEnd {
-      text.add(Family.certificateEnd, ["authority"], count: authorityEnd.seconds)
+    let firstToEnd = CertificateInUse.Use.allCases.compactMap { use in
+      status.certificates.first { $0.use == use }
     }
+    for one in firstToEnd {
+      text.add(Family.certificateStart, [one.use.rawValue], count: max(0, one.start.seconds))
+    }
+    for one in firstToEnd {
+      text.add(Family.certificateEnd, [one.use.rawValue], count: max(0, one.end.seconds))
+    }
+    guard status.transport != .plaintext else { return }
     text.add(Family.certificateFilesRefused, flag: status.certificateProblem != nil)
   }
 }

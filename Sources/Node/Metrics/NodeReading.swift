@@ -1,4 +1,3 @@
-import Certificates
 import GRPC
 import Raft
 import Replica
@@ -15,7 +14,6 @@ struct NodeReading: Sendable {
   var turns: UInt64
   var unsyncedFor: Timeout
   var gauge: DiskGauge
-  var authorityEnd: Instant?
   var outcomes: JobOutcomes
   var namedJobs: [(id: RecordID, name: String)]
   /// The rest only at the leader.
@@ -39,7 +37,7 @@ extension Node {
       status: status(), clock: Clock.now, isReady: whyNotReady == nil,
       machineVersion: (replicaBox?.summary.version, options.machineVersion),
       turns: turnStatistics.turns, unsyncedFor: now - (metrics?.disk.unsyncedSince ?? now),
-      gauge: maintenance.gauge, authorityEnd: authorityEnd, outcomes: outcomes,
+      gauge: maintenance.gauge, outcomes: outcomes,
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workFigures() }
@@ -60,13 +58,5 @@ extension Node {
       isUp: member.isConnected && member.silence ?? .zero <= Node.silenceOfDownMember,
       lag: commit - min(commit, member.match.rawValue),
       clockOffset: replicaBox?.read { $0.clockOffset(of: member.id) })
-  }
-
-  /// The end of the authority that this node's certificate relies on. While an authority is replaced, the
-  /// other one in the file is left out.
-  private var authorityEnd: Instant? {
-    guard let set = tls?.current else { return nil }
-    let issuers = set.authorities.filter { $0.subject == set.chain.last?.issuer }
-    return (issuers.isEmpty ? set.authorities : issuers).map(\.end).max()
   }
 }

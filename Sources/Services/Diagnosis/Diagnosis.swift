@@ -75,7 +75,7 @@ struct Diagnosis {
         machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }
       } ?? []
     facts.certificate = Facts.Certificate(
-      end: own.certificateEnd, acceptsPlaintext: own.transport != .tls,
+      inUse: own.certificates, acceptsPlaintext: own.transport != .tls,
       isLoopback: node.options.listen.isLoopback, problem: own.certificateProblem,
       warnings: own.certificateWarnings)
     facts.space = Facts.Space(level: own.disk, free: own.freeBytes, lowMark: node.lowDiskMark)

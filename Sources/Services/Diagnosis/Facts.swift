@@ -1,3 +1,4 @@
+internal import Certificates
 internal import Node
 internal import Units
 
@@ -29,8 +30,8 @@ struct Facts {
   }
 
   struct Certificate {
-    /// Nil without a certificate.
-    var end: Instant?
+    /// The paths of the node and of its console, the one that ends first at the front.
+    var inUse: [CertificateInUse] = []
     var acceptsPlaintext = true
     var isLoopback = true
     /// Why changed files are not used.

@@ -8,7 +8,6 @@ extension Findings {
   static let doubtfulSync = Timeout.milliseconds(20)
   /// 384 files for the node itself, and a thousand connections.
   static let fewFiles = 1_384
-  static let badCertificate = Timeout.hours(7 * 24)
 
   var sync: Finding {
     let look = "look at the kernel's log, and at what else uses the disk (iostat -x 1)"
@@ -59,40 +58,6 @@ extension Findings {
     guard host.fileLimit < Findings.fewFiles else { return .good(text) }
     return .warning(
       "\(text), which leaves \(max(16, host.fileLimit - 384)) for connections", remedy)
-  }
-
-  var certificate: Finding {
-    let own = facts.certificate
-    guard let end = own.end else {
-      if own.isLoopback { return .good("none: plain text on loopback") }
-      return .warning(
-        "none: it speaks plain text beyond loopback",
-        "make certificates with 'clusterctl cert init', and name them with tls.directory")
-    }
-    let (left, date) = (end - facts.now, end.description.prefix(10))
-    let days = left.microseconds / Timeout.hours(24).microseconds
-    var texts = [
-      left > .zero
-        ? "ends on \(date), in \(days) \(days == 1 ? "day" : "days")" : "ended on \(date)"
-    ]
-    var remedies: [String] = []
-    if left <= ClusterService.certificateNotice {
-      remedies.append("run 'clusterctl cert renew pki \(facts.name)', and copy it there")
-    }
-    if let problem = own.problem {
-      texts.append("the changed files are not used: \(problem)")
-      remedies.append("correct the files before the next start")
-    }
-    if own.acceptsPlaintext {
-      texts.append("plain text is accepted too")
-      remedies.append("restart it without allowPlaintext once all nodes and clients use TLS")
-    }
-    // Each of them says what to do.
-    if !own.warnings.isEmpty { texts.append("its files need attention") }
-    remedies += own.warnings
-    return Finding(
-      verdict: left <= Findings.badCertificate ? .bad : remedies.isEmpty ? .good : .warning,
-      text: texts.joined(separator: "; "), remedy: remedies.joined(separator: "; "), measured: left)
   }
 
   /// Schedules use the cluster's zone data, and handlers that of their machine.
