@@ -5,7 +5,7 @@ metadata:
   labels:
     app.kubernetes.io/name: carillon
 spec:
-  # Change CARILLON_JOIN and the certificates with it: see "Scaling" in docs/containers.md.
+  # Change CARILLON_JOIN, the certificates and the scrape with it: see "Scaling" in docs/containers.md.
   replicas: 3
   serviceName: carillon-nodes
   # No node gets ready without a second one, so they cannot start one after the other.
@@ -21,9 +21,6 @@ spec:
       labels:
         app.kubernetes.io/name: carillon
         app.kubernetes.io/component: node
-      annotations:
-        prometheus.io/scrape: "true"
-        prometheus.io/port: "7690"
     spec:
       # The preStop hook takes up to 240 s, a last round of questions and 5 s; open calls get 10 s more.
       terminationGracePeriodSeconds: 300

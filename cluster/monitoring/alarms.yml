@@ -8,10 +8,10 @@
 groups:
   - name: carillon-cluster
     rules:
-      # Also fires if no node can be scraped.
+      # Also fires if no node can be scraped; in a job of another name only while one can.
       - alert: CarillonNoLeader
         expr: |
-          count by (job) (up{job=~"carillon.*"}) unless on (job) carillon_ready == 1
+          count by (job) (up{job=~"carillon.*"} or carillon_ready) unless on (job) carillon_ready == 1
         for: 2m
         labels:
           severity: critical
@@ -135,16 +135,22 @@ groups:
           summary: "{{ $labels.job }}: the free space of {{ $labels.instance }} is below disk.low"
           runbook: docs/alarms.md#carillondiskfull
 
+      # Issuers that renew short certificates by themselves do so before the last sixth of the term.
       - alert: CarillonCertificateEnds
         expr: |
           last_over_time(carillon_certificate_end_timestamp_seconds[2m]) - time() < 14 * 86400
+          unless
+          last_over_time(carillon_certificate_end_timestamp_seconds[2m]) - time() > (
+            last_over_time(carillon_certificate_end_timestamp_seconds[2m])
+            - last_over_time(carillon_certificate_start_timestamp_seconds[2m])
+          ) / 6
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: >-
             {{ $labels.job }}: the {{ $labels.certificate }} certificate of {{ $labels.instance }}
-            ends in {{ $value | humanizeDuration }}
+            {{ if gt $value 0.0 }}ends in {{ $value | humanizeDuration }}{{ else }}has ended{{ end }}
           runbook: docs/alarms.md#carilloncertificateends
 
       - alert: CarillonClockSkew

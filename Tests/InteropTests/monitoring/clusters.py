@@ -170,7 +170,20 @@ class Cluster:
 
     def use_certificates(self, days):
         nodes = [f"--node={node.name}=127.0.0.1" for node in self.nodes]
-        self.ctl("cert", "init", "pki", *nodes, "--days", str(days))
+        # They are valid for a year, of which these days are left.
+        self.run(
+            [
+                "faketime",
+                "-f",
+                f"-{365 - days}d",
+                "env",
+                "clusterctl",
+                "cert",
+                "init",
+                "pki",
+                *nodes,
+            ]
+        )
         self.environment["CARILLON_TLS_AUTHORITY"] = str(self.directory / "pki/authority.pem")
         for node in self.nodes:
             node.flags += ["--tls-directory", self.directory / "pki" / node.name]

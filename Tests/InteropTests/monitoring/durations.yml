@@ -167,3 +167,48 @@ tests:
       - eval_time: 3m30s
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonDiskFull", job="carillon", instance="n1"}', value: 1}]
+
+  - name: a cluster without a leader is found in the job that annotations of pods get
+    interval: 1m
+    input_series:
+      - {series: 'up{job="kubernetes-pods", instance="p1"}', values: 1x9}
+      - {series: 'carillon_ready{job="kubernetes-pods", instance="p1"}', values: 0x9}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: [{labels: '{alertname="CarillonNoLeader", job="kubernetes-pods"}', value: 1}]
+
+  # Time begins at 0, and a day has 86400 s. An older release reports no start.
+  - name: a short certificate has its alarm in the last sixth of its term, and others 14 days ahead
+    interval: 1m
+    input_series:
+      - {series: 'carillon_certificate_start_timestamp_seconds{instance="third"}', values: -115200+0x9}
+      - {series: 'carillon_certificate_end_timestamp_seconds{instance="third"}', values: 57600x9}
+      - {series: 'carillon_certificate_start_timestamp_seconds{instance="eighth"}', values: -151200+0x9}
+      - {series: 'carillon_certificate_end_timestamp_seconds{instance="eighth"}', values: 21600x9}
+      - {series: 'carillon_certificate_start_timestamp_seconds{instance="15 days"}', values: -30000000+0x9}
+      - {series: 'carillon_certificate_end_timestamp_seconds{instance="15 days"}', values: 1296000x9}
+      - {series: 'carillon_certificate_start_timestamp_seconds{instance="13 days"}', values: -30000000+0x9}
+      - {series: 'carillon_certificate_end_timestamp_seconds{instance="13 days"}', values: 1123200x9}
+      - {series: 'carillon_certificate_end_timestamp_seconds{instance="older"}', values: 1123200x9}
+    promql_expr_test:
+      - expr: count by (instance) (ALERTS{alertname="CarillonCertificateEnds", alertstate="firing"})
+        eval_time: 9m
+        exp_samples:
+          - {labels: '{instance="eighth"}', value: 1}
+          - {labels: '{instance="13 days"}', value: 1}
+          - {labels: '{instance="older"}', value: 1}
+
+  - name: the alarm of an ended certificate names it
+    interval: 1m
+    input_series:
+      - series: 'carillon_certificate_end_timestamp_seconds{job="j", instance="a1", certificate="console"}'
+        values: 60x9
+    alert_rule_test:
+      - alertname: CarillonCertificateEnds
+        eval_time: 9m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: j, instance: a1, certificate: console}
+            exp_annotations:
+              summary: "j: the console certificate of a1 has ended"
+              runbook: docs/alarms.md#carilloncertificateends

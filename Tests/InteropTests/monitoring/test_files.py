@@ -5,19 +5,32 @@ import re
 import unittest
 from pathlib import Path
 
+import yaml
 from nodes import ROOT
 from prometheus import promtool
 from shipped import DASHBOARD, FOLDER, PAGE, PANELS, RULES, SECTIONS, commands
 from stories import FAULTY
 
+SCRAPE = ROOT / "cluster/kubernetes/prometheus.yml"
+
 
 class FileTests(unittest.TestCase):
     def test_promtool_accepts_the_configuration_and_the_rules(self):
         promtool("check", "config", FOLDER / "prometheus.yml")
+        promtool("check", "config", SCRAPE)
         promtool("check", "rules", "--lint-fatal", FOLDER / "alarms.yml")
 
     def test_the_rules_with_their_real_durations(self):
         promtool("test", "rules", Path(__file__).with_name("durations.yml"))
+
+    def test_rules_and_dashboard_find_the_job_of_the_scrape_for_kubernetes(self):
+        (job,) = yaml.safe_load(SCRAPE.read_text())["scrape_configs"]
+        queries = [rule["expr"] for rule in RULES.values()]
+        queries += [variable.get("definition", "") for variable in DASHBOARD["templating"]["list"]]
+        patterns = re.findall(r'job=~"(.*?)"', " ".join(queries))
+        self.assertGreaterEqual(len(patterns), 3)
+        for pattern in patterns:
+            self.assertTrue(re.fullmatch(pattern, job["job_name"]), pattern)
 
     def test_each_rule_has_a_real_fault(self):
         self.assertCountEqual([alarm for kind in FAULTY for alarm in kind.alarms], RULES)

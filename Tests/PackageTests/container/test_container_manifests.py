@@ -86,6 +86,16 @@ class AgreementTests(unittest.TestCase):
                 self.assertEqual(each["CARILLON_JOIN"].split(","), addresses)
                 self.assertEqual(each["CARILLON_FOUNDER"], environments[0]["CARILLON_NAME"])
 
+    def test_the_scrape_names_every_node(self):
+        container = pod("StatefulSet")["spec"]["containers"][0]
+        environment = pod_environment(container, "carillon-0")
+        port = environment["CARILLON_METRICS"].split(":")[1]
+        hosts = [address.split(":")[0] for address in environment["CARILLON_JOIN"].split(",")]
+        (job,) = yaml.safe_load((KUBERNETES / "prometheus.yml").read_text())["scrape_configs"]
+        self.assertEqual(job["static_configs"], [{"targets": [f"{host}:{port}" for host in hosts]}])
+        # Discovery by these would scrape every node a second time, in a job that the rules do not know.
+        self.assertNotIn("prometheus.io/", json.dumps(pod("StatefulSet")))
+
     def test_nodes_find_each_other_before_they_are_ready(self):
         nodes = manifest("StatefulSet")["spec"]
         self.assertEqual(nodes["podManagementPolicy"], "Parallel")
