@@ -153,7 +153,10 @@ static void exec_program(const carillon_lab_spawn_t *spawn, int channel) {
   if (dup2(input, 0) < 0 || dup2(output, 1) < 0 || dup2(output, 2) < 0) goto failed;
   if (dup3(channel, 3, O_CLOEXEC) < 0) goto failed;
   channel = 3;
-  if (syscall(SYS_close_range, 4U, ~0U, 0U) != 0) goto failed;
+  if (syscall(SYS_close_range, 4U, ~0U, 0U) != 0) {
+    // Linux has that call since 5.9.
+    for (int descriptor = getdtablesize() - 1; descriptor >= 4; descriptor--) close(descriptor);
+  }
   execve(spawn->path, spawn->arguments, spawn->environment);
 failed:;
   int32_t error = errno;

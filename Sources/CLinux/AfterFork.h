@@ -8,6 +8,9 @@
 // Writes into an existing file in one call. Returns 0, or -1 with errno.
 int carillon_write_text(const char *path, const char *text);
 
+// Closes this descriptor and all higher ones. Returns 0, or -1 with errno.
+int carillon_close_from(int first);
+
 // Gives the calling process, which must have one thread, a mount namespace of its own, in which it
 // sees what `spawn` says. Returns 0, or -1 with errno; then the process can only end.
 int carillon_hide(const carillon_spawn_t *spawn);

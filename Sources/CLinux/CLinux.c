@@ -93,7 +93,7 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
   }
   if (dup3(channel, 5, O_CLOEXEC) < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
   channel = 5;
-  if (syscall(SYS_close_range, 6U, ~0U, 0U) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
+  if (carillon_close_from(6) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
 
   // This comes after hiding: from a directory that was entered before, `..` leads behind the cover.
   if (spawn->directory && chdir(spawn->directory) != 0) fail(channel, CARILLON_STAGE_DIRECTORY);
@@ -138,6 +138,11 @@ static void kill_descendants(int signal) {
   }
 }
 
+static int64_t cpu_microseconds(const struct rusage *usage) {
+  return (int64_t)(usage->ru_utime.tv_sec + usage->ru_stime.tv_sec) * 1000000 +
+         usage->ru_utime.tv_usec + usage->ru_stime.tv_usec;
+}
+
 // Runs the keeper: the parent of one handler, and of the processes that the handler leaves. It
 // stays until it is killed, so everything below it belongs to the attempt, whatever a program does
 // to its session, name and environment. Like `exec_program`, it makes only calls that are safe in a
@@ -163,8 +168,7 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
   struct failure notice = {0, handler};
   ssize_t ignored = write(channel, &notice, sizeof notice);
   // Closes all inherited pipes: their readers wait until every copy is closed.
-  if (dup2(spawn->report, 0) < 0) _exit(127);
-  syscall(SYS_close_range, 1U, ~0U, 0U);
+  if (dup2(spawn->report, 0) < 0 || carillon_close_from(1) != 0) _exit(127);
 
   while (1) {
     siginfo_t ended;
@@ -184,13 +188,17 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
     end.pid = handler;
     end.exit_code = ended.si_code == CLD_EXITED ? ended.si_status : -1;
     end.signal = ended.si_code == CLD_EXITED ? 0 : ended.si_status;
-    end.cpu_microseconds = (int64_t)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1000000 +
-                           usage.ru_utime.tv_usec + usage.ru_stime.tv_usec;
-    end.peak_kibibytes = usage.ru_maxrss;
+    struct rusage orphans;
+    memset(&orphans, 0, sizeof orphans);
+    getrusage(RUSAGE_CHILDREN, &orphans);
+    end.cpu_microseconds = cpu_microseconds(&usage);
+    end.orphans_cpu_microseconds = cpu_microseconds(&orphans);
+    end.peak_kibibytes = usage.ru_maxrss > orphans.ru_maxrss ? usage.ru_maxrss : orphans.ru_maxrss;
     ignored = write(0, &end, sizeof end);
     break;
   }
   (void)ignored;
+  // It reaps no more, so the supervisor can still read what each remaining process has used.
   while (1) pause();
 }
 

@@ -38,10 +38,9 @@ struct ControlGroups {
         kills: false)
       if parent.isVersion2 {
         ControlGroups.vacate(parent.path)
-        // The kernel refuses both if the parent still holds processes. Then this group can only
-        // kill.
-        _ = Kernel.put("+memory +pids", into: parent.path + "/cgroup.subtree_control")
-        _ = Kernel.put("+memory +pids", into: path + "/cgroup.subtree_control")
+        // The kernel refuses controllers if the parent still holds processes. Then this group can
+        // only kill.
+        ControlGroups.enableControllers(in: [parent.path, path])
         let controllers = ControlGroups.words(path + "/cgroup.subtree_control")
         own.limitsMemory = controllers.contains("memory")
         own.limitsProcesses = controllers.contains("pids")
@@ -55,6 +54,16 @@ struct ControlGroups {
       } else {
         _ = Kernel.removeDirectory(path)
       }
+    }
+  }
+
+  /// Enables each controller by itself, because the kernel takes all of one write or nothing, and a
+  /// host may lack one of them.
+  static func enableControllers(
+    in groups: [String], put: (_ text: String, _ path: String) -> Int32 = Kernel.put
+  ) {
+    for group in groups {
+      for name in ["memory", "pids"] { _ = put("+" + name, group + "/cgroup.subtree_control") }
     }
   }
 
@@ -102,6 +111,14 @@ struct ControlGroups {
       }
     }
     return 0
+  }
+
+  /// The CPU time of the attempt's group; nil without one of version 2.
+  func cpuTime(_ attempt: UInt64) -> Timeout? {
+    guard let hierarchy = hierarchies.first(where: \.isVersion2) else { return nil }
+    let words = ControlGroups.words("\(hierarchy.path)/\(attempt)/cpu.stat")
+    let value = words.drop { $0 != "usage_usec" }.dropFirst().first
+    return value.flatMap { Int64($0) }.map(Timeout.microseconds)
   }
 
   /// Kills all processes in the attempt's group at once, including those that they fork meanwhile.

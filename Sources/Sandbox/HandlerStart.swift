@@ -42,11 +42,8 @@ public struct HandlerStart: Hashable, Sendable {
 public struct HandlerLimits: Hashable, Sendable {
   /// CPU time of each process, in whole seconds.
   public var cpuSeconds: UInt64 = 0
-  /// Memory of the whole attempt if control groups can be used. Otherwise the limit applies to each
-  /// process (its data segment), and the whole attempt is sampled.
+  /// Memory of the whole attempt: by a control group if one can be used, and otherwise by sampling.
   public var memory: ByteCount = .zero
-  /// Leaves the data segment unlimited, for a program that reserves far more than it uses.
-  public var isMemoryOnlySampled = false
   /// Open descriptors of each process.
   public var openFiles: UInt64 = 1_024
   /// The largest file that it may write.
@@ -66,6 +63,9 @@ public struct HandlerLimits: Hashable, Sendable {
   public var result: ByteCount = .mebibytes(1)
   /// The lines on descriptor 4, all together.
   public var events: ByteCount = .mebibytes(4)
+  /// How long processes that the handler leaves may stay without writing to its streams (see
+  /// `Finishing`). Here zero means that they are killed at once.
+  public var finishing = Timeout.seconds(2)
 
   public init() {}
 }

@@ -70,6 +70,25 @@ public enum HostFiles {
     guard result == 0 else { throw Failure("change the permissions of", path, result) }
   }
 
+  /// The names in a directory, in no order; empty if it cannot be read.
+  public static func names(in path: String) -> [String] { Kernel.names(in: path) }
+
+  /// When a file or directory was written last, without following links; nil if there is none.
+  public static func modificationTime(_ path: String) -> Instant? {
+    Kernel.status(path).map { Instant(seconds: Int64($0.st_mtim.tv_sec)) }
+  }
+
+  /// The space that a file or a tree takes on its disk, without following links. O(entries).
+  public static func diskSpace(_ path: String) -> ByteCount {
+    var (blocks, open) = (UInt64(0), [path])
+    while let next = open.popLast() {
+      guard let status = Kernel.status(next) else { continue }
+      blocks += UInt64(status.st_blocks)
+      if status.st_mode & S_IFMT == S_IFDIR { open += names(in: next).map { "\(next)/\($0)" } }
+    }
+    return ByteCount(blocks * 512)
+  }
+
   public static func isLink(_ path: String) -> Bool {
     (Kernel.status(path)?.st_mode ?? 0) & S_IFMT == S_IFLNK
   }

@@ -92,6 +92,18 @@ extension Kernel {
     return bytes == [UInt8(ascii: "/")] ? [] : bytes
   }
 
+  /// 0, or an errno.
+  static func makeLink(_ path: String, to target: String) -> Int32 {
+    unsafe symlink(target, path) == 0 ? 0 : errno
+  }
+
+  /// Where a link leads; nil if it is none.
+  static func target(ofLink path: String) -> String? {
+    var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))
+    let count = unsafe readlink(path, &bytes, bytes.count)
+    return count < 0 ? nil : RawPath(bytes: bytes[..<count] + [0]).text
+  }
+
   /// The mount points at `path` or below it, deepest first.
   static func mounts(in path: RawPath) -> [RawPath] {
     guard let top = resolved(path) else { return [] }

@@ -244,9 +244,23 @@ enum Kernel {
     case 1: return end
     case 0: return nil
     default:
-      return carillon_end(
-        pid: 0, exit_code: -1, signal: SIGKILL, cpu_microseconds: 0, peak_kibibytes: 0)
+      (end.exit_code, end.signal) = (-1, SIGKILL)
+      return end
     }
+  }
+
+  /// Starts a child that measures the memory of these processes (`carillon_measure_memory`).
+  /// Returns it with the reading end of a pipe, which does not block; nil if it cannot start.
+  static func measureMemory(of pids: [Int32]) -> (pid: Int32, answer: Int32)? {
+    guard let pipe = try? pipe() else { return nil }
+    defer { close(pipe.write) }
+    let pid = unsafe carillon_measure_memory(pids, Int32(pids.count), pipe.write)
+    guard pid > 0 else {
+      close(pipe.read)
+      return nil
+    }
+    setNonblocking(pipe.read)
+    return (pid, pipe.read)
   }
 
   /// Waits for one child to end. Returns its exit code, or -1.
@@ -276,7 +290,9 @@ enum Kernel {
     }
   }
 
-  static var pageSize: UInt64 { UInt64(max(1, sysconf(Int32(_SC_PAGESIZE)))) }
+  /// The unit of CPU times in /proc.
+  static let clockTick = Timeout.microseconds(
+    1_000_000 / Int64(max(1, sysconf(Int32(_SC_CLK_TCK)))))
 
   /// A variable of this process's environment as `NAME=value`, or nil.
   static func variable(_ name: String) -> String? {
@@ -405,6 +421,9 @@ enum Kernel {
       return Failure(
         what: "cannot make namespaces for the handler, as user.max_user_namespaces is reached",
         number: number)
+    case CARILLON_STAGE_NAMESPACE.rawValue where number == ENOSYS:
+      return Failure(
+        what: "cannot make namespaces for the handler, which needs Linux 5.12", number: number)
     case CARILLON_STAGE_NAMESPACE.rawValue:
       return Failure(what: "cannot make namespaces for the handler", number: number)
     default: return Failure(what: "cannot make a process", number: number)

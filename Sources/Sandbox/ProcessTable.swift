@@ -6,7 +6,7 @@ enum ProcessTable {
     var pid: Int32
     var parent: Int32
     var session: Int32
-    /// `Z` and `X` mean dead.
+    /// `Z` and `X` mean that the main thread has ended.
     var state: UInt8
     /// Clock ticks after boot. Together with the pid it identifies a process uniquely.
     var start: UInt64
@@ -14,9 +14,20 @@ enum ProcessTable {
     var threads: UInt64
     /// The number of its resident pages.
     var resident: UInt64
+    /// The size of its address space, in bytes.
+    var size: UInt64
+    /// Whether it has not called `execve` since it was forked.
+    var isFork: Bool
+    /// Its CPU time and that of the children that it waited for.
+    var cpu: Timeout
 
-    var isAlive: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
+    var hasMainThread: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
+    /// The state is that of the main thread, which may end before the others.
+    var isAlive: Bool { hasMainThread || threads > 1 }
   }
+
+  /// The kernel's `PF_FORKNOEXEC`.
+  private static let forkFlag: UInt64 = 0x40
 
   /// The entry of one process, or nil if it does not exist.
   static func entry(_ pid: Int32) -> Entry? {
@@ -29,11 +40,14 @@ enum ProcessTable {
     // proc(5) counts fields from 1. The first one here is number 3, the state.
     guard fields.count > 21, let state = fields[0].utf8.first, let parent = Int32(fields[1]),
       let session = Int32(fields[3]), let threads = UInt64(fields[17]),
-      let start = UInt64(fields[19]), let resident = Int64(fields[21])
+      let start = UInt64(fields[19]), let resident = Int64(fields[21]),
+      let flags = UInt64(fields[6]), let size = UInt64(fields[20])
     else { return nil }
+    let ticks = fields[11...14].reduce(Int64(0)) { $0 + (Int64($1) ?? 0) }
     return Entry(
       pid: pid, parent: parent, session: session, state: state, start: start, threads: threads,
-      resident: UInt64(max(0, resident)))
+      resident: UInt64(max(0, resident)), size: size, isFork: flags & forkFlag != 0,
+      cpu: Kernel.clockTick * ticks)
   }
 
   /// The name that a process gave itself, at most 15 bytes.

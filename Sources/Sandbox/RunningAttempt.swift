@@ -10,7 +10,9 @@ struct RunningAttempt {
     case stopping(killAt: Monotonic)
     /// SIGKILL was sent to all its known processes.
     case killed
-    /// The handler itself has ended and is reaped. The processes that it left are being killed.
+    /// The handler itself has ended, and its other processes may still end by themselves.
+    case finishing(Finishing)
+    /// The handler itself has ended. The processes that it left are being killed.
     case cleaningUp
   }
 
@@ -44,6 +46,11 @@ struct RunningAttempt {
   var endedAt = Monotonic.zero
   /// Whether it ran when every process of this service was asked to end.
   var wasAskedToEnd = false
+  /// When its last process had ended; nil while one may run.
+  var goneAt: Monotonic?
+  var memory: MemoryMeter
+  /// The child that measures its memory, and the pipe with the answer.
+  var measurement: (pid: Int32, answer: Int32)?
   /// The next time to check it for changes that the kernel does not report.
   var sampleAt: Monotonic
 
@@ -56,7 +63,7 @@ struct RunningAttempt {
 
   init(
     start: HandlerStart, pid: Int32, keeper: Int32, keeperReport: Int32, channels: [Channel],
-    now: Monotonic
+    memory: MemoryMeter, now: Monotonic
   ) {
     self.start = start
     self.pid = pid
@@ -65,16 +72,37 @@ struct RunningAttempt {
     self.began = now
     self.deadline = start.deadline
     self.channels = channels
-    self.sampleAt = now + RunningAttempt.samplingInterval
+    self.memory = memory
+    self.sampleAt = now + (memory.interval ?? RunningAttempt.samplingInterval)
   }
 
   /// The time at which it needs attention if nothing else happens.
-  func wakeUp(lease: Monotonic, samples: Bool) -> Monotonic {
+  func wakeUp(lease: Monotonic) -> Monotonic {
     switch phase {
-    case .running: min(deadline, lease, samples ? sampleAt : .distantFuture)
-    case .stopping(let killAt): min(killAt, lease, samples ? sampleAt : .distantFuture)
+    case .running: min(deadline, lease, sampleAt)
+    case .stopping(let killAt): min(killAt, lease, sampleAt)
+    case .finishing(let finishing): min(finishing.checkAt, lease, sampleAt)
     case .killed, .cleaningUp: sampleAt
     }
+  }
+
+  /// Notes the end of the handler itself. Its other processes get time to finish, unless the whole
+  /// attempt is being killed.
+  mutating func handlerEnded(_ end: carillon_end, now: Monotonic) {
+    self.end = end
+    endedAt = now
+    let quietTime = start.limits.finishing
+    switch phase {
+    case .running: phase = .finishing(Finishing(quietTime: quietTime, deadline: deadline, now: now))
+    case .stopping(let killAt):
+      phase = .finishing(Finishing(quietTime: quietTime, deadline: killAt, now: now))
+    case .finishing, .killed, .cleaningUp: beginCleanUp()
+    }
+  }
+
+  mutating func beginCleanUp() {
+    phase = .cleaningUp
+    sampleAt = .zero
   }
 
   /// The reason that is reported for its end.

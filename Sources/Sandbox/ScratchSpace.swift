@@ -43,9 +43,12 @@ public struct ScratchSpace: Sendable {
     leftBehind = left
   }
 
+  /// The directory of an attempt, whether it exists or not.
+  public func directory(of attempt: UInt64) -> String { "\(root)/\(attempt)" }
+
   /// Creates the directory of an attempt and returns its path.
   public func make(_ attempt: UInt64) throws(Failure) -> String {
-    let path = "\(root)/\(attempt)"
+    let path = directory(of: attempt)
     let made = Kernel.makeDirectory(path)
     guard made == 0 else {
       throw Failure(description: "cannot create the directory \(path): \(Kernel.describe(made))")
@@ -55,8 +58,12 @@ public struct ScratchSpace: Sendable {
 
   /// Removes the directory of an attempt that has ended, with all its contents. O(entries).
   public func remove(_ attempt: UInt64) throws(Failure) {
-    try ScratchSpace.remove(
-      RawPath(String(attempt)), in: try ScratchSpace.open(root), at: root)
+    try ScratchSpace.remove(String(attempt), in: root)
+  }
+
+  /// Removes an entry of any directory in the same way. It need not exist.
+  public static func remove(_ name: String, in directory: String) throws(Failure) {
+    try remove(RawPath(name), in: try open(directory), at: directory)
   }
 
   private static func open(_ root: String) throws(Failure) -> OpenDirectory {

@@ -31,8 +31,8 @@ public enum SupervisorCommand: Hashable, Sendable {
         limits.cpuSeconds, limits.memory.rawValue, limits.openFiles, limits.fileSize.rawValue,
         limits.processes, limits.output.rawValue, limits.unconsumedOutput.rawValue,
         limits.endsAtOutputLimit ? 1 : 0, limits.result.rawValue, limits.events.rawValue,
-        limits.isMemoryOnlySampled ? 1 : 0,
       ] { writer.integer(value) }
+      writer.integer(limits.finishing.microseconds)
       writer.integer(start.deadline.nanoseconds)
       writer.integer(start.grace.microseconds)
     case .lease(let until):
@@ -95,7 +95,7 @@ extension HandlerStart {
     limits.endsAtOutputLimit = try reader.integer(UInt64.self) != 0
     limits.result = ByteCount(try reader.integer(UInt64.self))
     limits.events = ByteCount(try reader.integer(UInt64.self))
-    limits.isMemoryOnlySampled = try reader.integer(UInt64.self) != 0
+    limits.finishing = Timeout(microseconds: try reader.integer(Int64.self))
     self.init(
       attempt: attempt, arguments: arguments, environment: environment, directory: directory,
       scratch: scratch.isEmpty ? nil : scratch, payload: payload, limits: limits,

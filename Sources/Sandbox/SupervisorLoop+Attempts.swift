@@ -47,11 +47,14 @@ extension SupervisorLoop {
       keeperReport = pipe.read
       Kernel.setNonblocking(keeperReport)
       spawn.report = pipe.write
+      let began = Kernel.now()
       let (pid, keeper) = try Kernel.spawn(spawn)
+      let samplesMemory = start.limits.memory != .zero && !groups.limitsMemory
       attempts.append(
         RunningAttempt(
           start: start, pid: pid, keeper: keeper, keeperReport: keeperReport, channels: channels,
-          now: Kernel.now()))
+          memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
+          now: began))
       report(.started(attempt: start.attempt, pid: pid))
     } catch {
       Kernel.close(keeperReport)
@@ -71,9 +74,8 @@ extension SupervisorLoop {
       list.append(Kernel.Limit(CARILLON_FILE_SIZE, limits.fileSize.rawValue))
     }
     if limits.openFiles > 0 { list.append(Kernel.Limit(CARILLON_OPEN_FILES, limits.openFiles)) }
-    if limits.memory != .zero, !groups.limitsMemory, !limits.isMemoryOnlySampled {
-      list.append(Kernel.Limit(CARILLON_DATA, limits.memory.rawValue))
-    }
+    // No limit of a process fits memory: they count address space, of which threads and runtimes
+    // reserve far more than they use.
     if limits.processes > 0, !groups.limitsProcesses {
       // This limit counts all threads of the user, of any program, so it cannot be the attempt's
       // own limit, which is sampled. It stops processes that multiply faster than the sampling
@@ -129,6 +131,10 @@ extension SupervisorLoop {
     attempts[place].channels[number].kept += UInt64(kept)
     if channel.isOutput { attempts[place].unconsumed += UInt64(kept) }
     attempts[place].channels[number].dropped += UInt64(bytes.count - kept)
+    if case .finishing(var finishing) = attempts[place].phase {
+      finishing.noteOutput(Kernel.now())
+      attempts[place].phase = .finishing(finishing)
+    }
     if kept < bytes.count, limits.endsAtOutputLimit, channel.isOutput { kill(place, .output) }
   }
 
@@ -136,6 +142,7 @@ extension SupervisorLoop {
 
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
   mutating func stop(_ place: Int, _ reason: HandlerEndReason, grace: Timeout) {
+    if case .finishing = attempts[place].phase { return attempts[place].beginCleanUp() }
     guard attempts[place].phase == .running else {
       // A second request may only shorten the remaining time.
       if case .stopping(let killAt) = attempts[place].phase {
@@ -153,7 +160,12 @@ extension SupervisorLoop {
     switch attempts[place].phase {
     case .running: attempts[place].reason = reason
     case .stopping: break
-    case .killed, .cleaningUp: return
+    case .finishing, .cleaningUp:
+      // The handler has ended in time, so only a limit changes the outcome.
+      if reason != .leaseLost { attempts[place].reason = attempts[place].reason ?? reason }
+      if attempts[place].phase != .cleaningUp { attempts[place].beginCleanUp() }
+      return
+    case .killed: return
     }
     attempts[place].phase = .killed
     sendKill(place, Kernel.now())
@@ -175,49 +187,36 @@ extension SupervisorLoop {
     return ProcessTable.tree(from: keeper).filter { $0.pid != keeper }
   }
 
+  /// Whether a process is left of an attempt whose handler has ended.
+  ///
+  /// Each live process is a child of the keeper or below a live one. The keeper reaps no more, so
+  /// its list only grows, and a process that forks and exits meanwhile shows in the second reading.
+  func hasProcesses(_ place: Int) -> Bool {
+    let children = ProcessTable.children(of: attempts[place].keeper)
+    if children == [attempts[place].pid] { return false }
+    return children.contains { ProcessTable.entry($0)?.isAlive ?? false }
+      || ProcessTable.children(of: attempts[place].keeper).count != children.count
+  }
+
   /// Kills the processes that the handler left. True once none is found.
   ///
   /// Each attempt's keeper adopts all orphans below it, so everything that the attempt started is
-  /// in the tree below the keeper. A process directly below the supervisor that is not a keeper has
-  /// lost its own, and belongs to no attempt.
+  /// in the tree below the keeper. A process directly below the supervisor that is neither a keeper
+  /// nor a measurement has lost its keeper, and belongs to no attempt.
   mutating func killRemaining(_ place: Int) -> Bool {
     let attempt = attempts[place].start.attempt
     var found = Set(
       groups.members(attempt).filter { ProcessTable.entry($0)?.isAlive ?? false })
     found.formUnion(processes(of: place).map(\.pid))
     for child in ProcessTable.children(of: identity.pid)
-    where !attempts.contains(where: { $0.keeper == child }) {
+    where !attempts.contains(where: { $0.keeper == child }) && !measurements.contains(child) {
       found.formUnion(ProcessTable.tree(from: child).map(\.pid))
     }
     groups.kill(attempt)
     for pid in found { Kernel.kill(pid, SIGSTOP) }
     for pid in found { Kernel.kill(pid, SIGKILL) }
     attempts[place].survivors.formUnion(found)
-    return found.isEmpty
-  }
-
-  /// Checks what the kernel does not report: memory and processes if no group limits them, and
-  /// whether a group's limit has already killed a part of the attempt.
-  mutating func sample(_ place: Int, _ now: Monotonic) {
-    let attempt = attempts[place]
-    attempts[place].sampleAt = now + RunningAttempt.samplingInterval
-    let limits = attempt.start.limits
-    if limits.memory != .zero, groups.limitsMemory {
-      if groups.memoryKills(attempt.start.attempt) > 0 { return kill(place, .memory) }
-    }
-    let byTable =
-      limits.memory != .zero && !groups.limitsMemory
-      || limits.processes > 0 && !groups.limitsProcesses
-    guard byTable else { return }
-    let tree = processes(of: place)
-    let resident = tree.reduce(0) { $0 + $1.resident } * Kernel.pageSize
-    if limits.memory != .zero, !groups.limitsMemory, resident > limits.memory.rawValue {
-      kill(place, .memory)
-    } else if limits.processes > 0, !groups.limitsProcesses,
-      tree.reduce(0, { $0 + $1.threads }) > limits.processes
-    {
-      kill(place, .processes)
-    }
+    return found.isEmpty && !hasProcesses(place)
   }
 }
 
@@ -229,10 +228,10 @@ extension ControlGroups {
     var enforced = ["CPU time, open files and file size of each process"]
     var unenforced: [String] = []
     if limitsMemory {
-      enforced.append("memory of the attempt by control group")
+      enforced.append("\(SupervisorReport.memoryLimit) by control group")
     } else {
-      enforced.append("memory of each process by its data segment")
-      unenforced.append("memory of the attempt (no writable control group; sampled every 100 ms)")
+      unenforced.append(
+        "\(SupervisorReport.memoryLimit) (no writable control group; sampled every 10 to 100 ms)")
     }
     if limitsProcesses {
       enforced.append("processes of the attempt by control group")

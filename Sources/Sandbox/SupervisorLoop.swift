@@ -26,6 +26,8 @@ struct SupervisorLoop {
   private let timer: Int32
   var groups: ControlGroups
   var attempts: [RunningAttempt] = []
+  /// The children that measure memory, until they are reaped.
+  var measurements: Set<Int32> = []
   /// The time at which all attempts are killed unless the lease is renewed. Nothing starts before
   /// the first lease.
   var lease = Monotonic.zero
@@ -63,10 +65,14 @@ struct SupervisorLoop {
         if entry.fd == commands { readCommands() }
         if entry.fd == timer { drain(entry.fd) }
         if entry.fd == signals, Kernel.readSignals(signals) {
-          for place in attempts.indices { attempts[place].wasAskedToEnd = true }
+          for place in attempts.indices
+          where attempts[place].end == nil || attempts[place].endedAsAsked {
+            attempts[place].wasAskedToEnd = true
+          }
         }
       }
       reap()
+      readMeasurements()
       readEnds()
       // Data that is not read in this turn can still be read in the next one.
       for entry in set where entry.revents != 0 && hasRoom { readChannel(entry.fd) }
@@ -88,6 +94,7 @@ struct SupervisorLoop {
     watch(signals, POLLIN)
     watch(timer, POLLIN)
     for attempt in attempts where attempt.end == nil { watch(attempt.keeperReport, POLLIN) }
+    for measurement in attempts.compactMap(\.measurement) { watch(measurement.answer, POLLIN) }
     if sent < outgoing.count { watch(reports, POLLOUT) }
     if hasRoom {
       for attempt in attempts {
@@ -97,18 +104,13 @@ struct SupervisorLoop {
         }
       }
     }
-    let next = attempts.map { $0.wakeUp(lease: lease, samples: samples($0)) }.min()
+    let next = attempts.map { $0.wakeUp(lease: lease) }.min()
     Kernel.setTimer(timer, next ?? .distantFuture)
     Kernel.poll(&set, milliseconds: -1)
     return set
   }
 
   private var hasRoom: Bool { outgoing.count - sent < SupervisorLoop.fullOutgoing }
-
-  private func samples(_ attempt: RunningAttempt) -> Bool {
-    attempt.start.limits.memory != .zero
-      || attempt.start.limits.processes != 0 && !groups.limitsProcesses
-  }
 
   private func drain(_ descriptor: Int32) {
     var bytes: Bytes = []
@@ -178,20 +180,18 @@ struct SupervisorLoop {
 
   // MARK: Ends
 
-  /// Reaps keepers that were killed, and processes that lost their keeper.
+  /// Reaps keepers that were killed, measurements, and processes that lost their keeper.
   private mutating func reap() {
     while let pid = Kernel.reap() {
       if let place = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[place].keeper = 0 }
+      measurements.remove(pid)
     }
   }
 
   private mutating func readEnds() {
     for place in attempts.indices where attempts[place].end == nil {
       guard let end = Kernel.readEnd(attempts[place].keeperReport) else { continue }
-      attempts[place].end = end
-      attempts[place].endedAt = Kernel.now()
-      attempts[place].phase = .cleaningUp
-      attempts[place].sampleAt = .zero
+      attempts[place].handlerEnded(end, now: Kernel.now())
     }
   }
 
@@ -206,8 +206,14 @@ struct SupervisorLoop {
           kill(place, attempt.reason ?? .terminated)
         } else if attempt.phase == .running, now >= attempt.deadline {
           stop(place, .timedOut, grace: attempt.start.grace)
-        } else if now >= attempt.sampleAt, samples(attempt) {
+        } else if now >= attempt.sampleAt {
           sample(place, now)
+        }
+      case .finishing(let finishing):
+        if now >= lease {
+          kill(place, .leaseLost)
+        } else {
+          awaitRemaining(place, finishing)
         }
       case .killed:
         // The last signal may have come during a fork.
@@ -215,6 +221,23 @@ struct SupervisorLoop {
       case .cleaningUp: break
       }
     }
+  }
+
+  /// Ends the time for finishing when it is over or no process is left.
+  private mutating func awaitRemaining(_ place: Int, _ finishing: Finishing) {
+    var finishing = finishing
+    let now = Kernel.now()
+    // A process whose output is not read may be blocked in a write.
+    let attempt = attempts[place]
+    if !hasRoom || attempt.channels.contains(where: { attempt.readLimit(for: $0) == 0 }) {
+      finishing.noteOutput(now)
+    }
+    if now >= finishing.checkAt {
+      guard now < finishing.end, hasProcesses(place) else { return attempts[place].beginCleanUp() }
+      finishing.noteCheck(now)
+    }
+    attempts[place].phase = .finishing(finishing)
+    if now >= attempt.sampleAt { sample(place, now) }
   }
 
   private mutating func finish() {
@@ -225,6 +248,7 @@ struct SupervisorLoop {
         attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
         continue
       }
+      attempts[place].goneAt = attempts[place].goneAt ?? Kernel.now()
       let windowEnd = attempts[place].endedAt + RunningAttempt.terminationWindow
       if attempts[place].endedAsAsked, !attempts[place].wasAskedToEnd, now < windowEnd {
         attempts[place].sampleAt = windowEnd
@@ -238,8 +262,8 @@ struct SupervisorLoop {
         close(channel.descriptor)
       }
       let attempt = attempts.remove(at: place)
-      release(attempt)
       conclude(attempt, now)
+      release(attempt)
       groups.remove(attempt.start.attempt)
     }
   }
@@ -249,22 +273,37 @@ struct SupervisorLoop {
       attempt.channels.filter { streams.contains($0.stream) }.reduce(0) { $0 + $1.dropped }
     }
     let end = attempt.end
+    let largestProcess = ByteCount.kibibytes(UInt64(max(0, end?.peak_kibibytes ?? 0)))
     report(
       .ended(
         HandlerExit(
           attempt: attempt.start.attempt,
           reason: attempt.endReason(memoryKills: groups.memoryKills(attempt.start.attempt)),
           exitCode: end?.exit_code ?? -1, signal: end?.signal ?? 0,
-          cpu: Timeout(microseconds: end?.cpu_microseconds ?? 0), wall: now - attempt.began,
-          peakMemory: .kibibytes(UInt64(max(0, end?.peak_kibibytes ?? 0))),
+          cpu: cpuTime(of: attempt), wall: (attempt.goneAt ?? now) - attempt.began,
+          peakMemory: max(largestProcess, ByteCount(attempt.memory.peak)),
           droppedOutput: dropped([.output, .error]), droppedResult: dropped([.result]),
           droppedEvents: dropped([.events]),
           survivorsKilled: UInt32(clamping: attempt.survivors.count))))
   }
 
+  /// The CPU time of an attempt that has no live processes. Its keeper still holds those that ended
+  /// after the handler.
+  private func cpuTime(of attempt: RunningAttempt) -> Timeout {
+    let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
+    let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
+      .reduce(Timeout(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
+    // Only a group knows of children whose parent ignores SIGCHLD.
+    return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)
+  }
+
   /// Ends the keeper of an attempt that has no live processes.
   private mutating func release(_ attempt: RunningAttempt) {
     Kernel.close(attempt.keeperReport)
+    if let measurement = attempt.measurement {
+      Kernel.close(measurement.answer)
+      if measurements.contains(measurement.pid) { Kernel.kill(measurement.pid, SIGKILL) }
+    }
     if attempt.keeper > 0 {
       Kernel.kill(attempt.keeper, SIGKILL)
       // This takes no time, because the keeper only waits for the signal.

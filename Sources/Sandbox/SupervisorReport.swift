@@ -16,6 +16,8 @@ public enum SupervisorReport: Hashable, Sendable {
 
   /// How `ready` names the directories that handlers should not see, in one list or the other.
   public static let hiddenFiles = "the node's files hidden"
+  /// How `ready` begins to name the memory limit, in one list or the other.
+  public static let memoryLimit = "memory of the attempt"
 
   public var encoded: Bytes {
     var writer = FrameWriter()
@@ -102,10 +104,12 @@ public struct HandlerExit: Hashable, Sendable {
   public var exitCode: Int32
   /// 0 if the handler exited.
   public var signal: Int32
-  /// CPU time of the handler and of the children that it waited for.
+  /// CPU time of all its processes.
   public var cpu: Timeout
+  /// From its start until its last process had ended.
   public var wall: Timeout
-  /// Peak memory of the largest of these processes.
+  /// The most memory that a sample found in all its processes together, or the peak resident size
+  /// of the largest one if that is more.
   public var peakMemory: ByteCount
   /// Bytes above the limits, which were read and dropped: of standard output and error, of the
   /// result, and of the events.

@@ -3,6 +3,7 @@ import Logging
 import NIOCore
 import NIOPosix
 import Node
+import Sandbox
 import ServiceLifecycle
 import Services
 import Telemetry
@@ -128,6 +129,7 @@ struct NodeService: Service {
         options, addresses: [node.address], client: client, logger: logger)
     } catch {
       await node.stop()
+      if error is SupervisorProcess.Failure { throw NodeEnd(.io, "the worker \(error)") }
       throw NodeEnd(.io, "the worker's directory \(options.directory) cannot be used: \(error)")
     }
   }

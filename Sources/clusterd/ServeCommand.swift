@@ -1,9 +1,9 @@
 import ArgumentParser
 internal import CLinux
 import GRPC
-import Glibc
 import Logging
 import Node
+import Sandbox
 
 /// `clusterd`: runs a node until SIGTERM.
 struct ServeCommand: AsyncParsableCommand {
@@ -57,19 +57,11 @@ struct DevCommand: AsyncParsableCommand {
   }
 
   private static func temporaryDirectory() throws(UsageFailure) -> String {
-    var parent = "/tmp"
-    if let set = unsafe getenv("TMPDIR") { parent = unsafe String(cString: set) }
-    var template = Array((parent + "/carillon-dev-XXXXXX").utf8CString)
-    // The call writes into the template, which is a local buffer that ends with a zero.
-    let isMade = unsafe template.withUnsafeMutableBufferPointer { buffer in
-      guard let start = buffer.baseAddress else { return false }
-      return unsafe mkdtemp(start) != nil
+    do {
+      return try PrivateDirectory.make(prefix: "carillon-dev")
+    } catch {
+      throw UsageFailure(.configuration, "\(error); set TMPDIR, or give --data")
     }
-    guard isMade else {
-      throw UsageFailure(
-        .configuration, "no directory can be made in \(parent): set TMPDIR, or give --data")
-    }
-    return String(decoding: template.dropLast().map { UInt8(bitPattern: $0) }, as: UTF8.self)
   }
 }
 

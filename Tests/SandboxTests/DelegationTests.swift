@@ -30,4 +30,16 @@ import Testing
     #expect(ControlGroups.members(leaf) == (moves ? [7] : []))
     #expect(ControlGroups.base(of: leaf) == path && ControlGroups.base(of: path) == path)
   }
+
+  /// The kernel refuses a whole write if it lacks one of the controllers in it.
+  @Test(arguments: ["memory", "pids"])
+  func enablesTheOnlyControllerOfAHost(_ present: String) {
+    var enabled: [String] = []
+    ControlGroups.enableControllers(in: ["/a", "/a/b"]) { text, path in
+      guard text.split(separator: " ").allSatisfy({ $0 == "+" + present }) else { return ENOENT }
+      enabled.append(path)
+      return 0
+    }
+    #expect(enabled == ["/a/cgroup.subtree_control", "/a/b/cgroup.subtree_control"])
+  }
 }

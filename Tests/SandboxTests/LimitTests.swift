@@ -42,15 +42,6 @@ import Units
     #expect(end.reason == .memory)
   }
 
-  @Test func limitsMemoryOfAProcessWithoutControlGroups() throws {
-    let fixture = try SupervisorFixture(controlGroups: false)
-    let end = try fixture.run("exec " + Self.allocating(512)) { $0.limits.memory = .mebibytes(64) }
-    // Its own allocation fails, or the sampling finds it first.
-    let error = fixture.text(end.attempt, .error)
-    #expect(end.reason == .memory || error.contains("MemoryError"), "\(error)")
-    #expect(end.peakMemory < .mebibytes(128))
-  }
-
   @Test func endsAHandlerOverItsProcessorTime() throws {
     let fixture = try SupervisorFixture()
     let end = try fixture.run("while :; do :; done") { $0.limits.cpuSeconds = 1 }

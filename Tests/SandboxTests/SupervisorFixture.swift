@@ -49,6 +49,7 @@ final class SupervisorFixture {
     var start = HandlerStart(
       attempt: next, arguments: arguments, environment: ["PATH=/usr/bin:/bin"],
       directory: directory, deadline: BootClock.now + .seconds(30), grace: .milliseconds(200))
+    start.limits.finishing = .milliseconds(20)
     next += 1
     change(&start)
     try supervisor.send(.start(start))

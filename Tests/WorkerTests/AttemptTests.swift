@@ -61,7 +61,7 @@ import Units
       (.timedOut, -1, 15, "busy", .timeout, "it ran longer than 300s"),
       (
         .memory, -1, 9, "", .memory,
-        "it took more memory than allowed, and a process of it was killed"
+        "the worker's host ran out of memory, and a process of the attempt was killed"
       ),
       (.cpu, -1, 24, "", .failed, "it took more processor time than allowed"),
       (.leaseLost, -1, 9, "", .interrupted, "the lease was not renewed in time"),

@@ -13,7 +13,6 @@
 enum carillon_resource {
   CARILLON_CPU = RLIMIT_CPU,
   CARILLON_FILE_SIZE = RLIMIT_FSIZE,
-  CARILLON_DATA = RLIMIT_DATA,
   CARILLON_CORE = RLIMIT_CORE,
   CARILLON_PROCESSES = RLIMIT_NPROC,
   CARILLON_OPEN_FILES = RLIMIT_NOFILE,
@@ -77,13 +76,28 @@ struct carillon_end {
   pid_t pid;
   int32_t exit_code;  // -1 if a signal ended it
   int32_t signal;     // 0 if it exited
-  int64_t cpu_microseconds;
-  int64_t peak_kibibytes;
+  int64_t cpu_microseconds;          // its own, and of the children that it waited for
+  int64_t orphans_cpu_microseconds;  // of those that the keeper adopted, and that ended earlier
+  int64_t peak_kibibytes;            // of the largest of all these processes
 };
 
 // Reads the keeper's report from the other end of the pipe, which must not block. Returns 1 and
 // sets *end, 0 if the process has not ended, or -1 if the keeper ended without a report.
 int32_t carillon_read_end(int32_t report, struct carillon_end *end);
+
+// The memory of a process that no file backs, in bytes. Other processes may map the same pages.
+struct carillon_memory {
+  uint64_t anonymous;  // resident or swapped out
+  uint64_t shared;     // resident shared memory, once for each mapping
+};
+
+// Reads the kernel's counters, which takes no lock of the process. Zero if it has ended.
+struct carillon_memory carillon_process_memory(pid_t pid);
+
+// Starts a child that adds up such memory of these processes, with each page counted once, and
+// writes the sum to `answer` as a uint64_t. Returns the child's pid, or -1 with errno. Only for a
+// process with one thread.
+pid_t carillon_measure_memory(const pid_t *pids, int32_t count, int32_t answer);
 
 // Reaps one ended child without waiting. Returns its pid, or 0 if none has ended.
 pid_t carillon_reap(void);

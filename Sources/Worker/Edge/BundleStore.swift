@@ -21,6 +21,8 @@ final class BundleStore: Sendable {
   private let incoming: ScratchSpace
   /// How each directory looked when this process compared its contents with that file.
   private let compared = Mutex<[String: Hash128]>([:])
+  /// The disk space of each entry of `root` at the last survey. Entries do not change.
+  private let sizes = Mutex<[String: ByteCount]>([:])
 
   init(root: String) throws {
     try HostFiles.makeDirectories(root)
@@ -91,6 +93,41 @@ final class BundleStore: Sendable {
         }
         try HostFiles.write(bytes, to: "\(top)/\(name)", mode: 0o444)
       }
+    }
+  }
+
+  /// The entries of `root` by the bundle that they belong to: its directory, its compiled handlers,
+  /// and the files with their hashes.
+  private var entries: [String: [String]] {
+    Dictionary(grouping: HostFiles.names(in: root)) { String($0.prefix { $0 != "." }) }
+      .filter { directory(of: $0.key) != nil }
+  }
+
+  /// The bundles of which anything is on the disk.
+  func survey() -> [BundleLedger.Stored] {
+    let known = sizes.withLock { $0 }
+    var found: [String: ByteCount] = [:]
+    let stored = entries.map { hash, names in
+      var bundle = BundleLedger.Stored(hash: hash, size: .zero)
+      for name in names {
+        let size = known[name] ?? HostFiles.diskSpace("\(root)/\(name)")
+        found[name] = size
+        bundle.size = bundle.size + size
+      }
+      bundle.written = HostFiles.modificationTime("\(root)/\(hash)") ?? .epoch
+      return bundle
+    }
+    sizes.withLock { [found] in $0 = found }
+    return stored
+  }
+
+  /// Removes a bundle with its compiled handlers. Nothing else may use it meanwhile. What a crash
+  /// leaves of it does not match its hash, and counts as missing.
+  func remove(_ hash: String) throws {
+    for name in entries[hash] ?? [] {
+      compared.withLock { $0["\(root)/\(name)"] = nil }
+      sizes.withLock { $0[name] = nil }
+      try ScratchSpace.remove(name, in: root)
     }
   }
 

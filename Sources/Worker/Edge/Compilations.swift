@@ -75,6 +75,11 @@ final class Compilations {
     }
   }
 
+  /// The hashes of the bundles that compilers read, also for attempts that have ended.
+  var bundles: [String] {
+    running.values.compactMap { $0.request.bundle.split(separator: "/").last.map(String.init) }
+  }
+
   /// Answers an attempt that has to end at once. The compiler goes on, for the next one.
   func stopWaiting(_ token: UInt64) {
     for number in running.keys {
@@ -142,6 +147,7 @@ final class Compilations {
     limits.output = .kibibytes(64)
     // esbuild starts a thread for each core, and reads many files at once.
     (limits.processes, limits.openFiles) = (2_048, 0)
+    limits.finishing = .zero
     return HandlerStart(
       attempt: number,
       arguments: try Launcher.compile(request.file, in: request.bundle, into: folder),

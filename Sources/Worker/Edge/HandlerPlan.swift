@@ -12,6 +12,10 @@ struct HandlerPlan: Sendable {
   var handlers: String?
   var path: String
   var deadline: Monotonic
+  var shortPaths = ShortPaths()
+
+  /// The handler's current directory within that of its attempt.
+  static let work = "work"
 
   enum Step: Sendable {
     case start(HandlerStart, warning: String?)
@@ -63,20 +67,24 @@ struct HandlerPlan: Sendable {
       }
     let payload = scratch + "/payload"
     let config = scratch + "/config"
-    let work = scratch + "/work"
+    let work = "\(scratch)/\(HandlerPlan.work)"
     try HostFiles.write(lease.payload, to: payload, mode: 0o600)
     try HostFiles.write(lease.config, to: config, mode: 0o600)
     try HostFiles.makeDirectories(work)
+    let environment = environment(
+      payload: payload, config: config, work: work,
+      temporary: shortPaths.path(to: HandlerPlan.work, in: scratch))
     return HandlerStart(
-      attempt: grant.token, arguments: arguments,
-      environment: environment(payload: payload, config: config, work: work), directory: work,
+      attempt: grant.token, arguments: arguments, environment: environment, directory: work,
       scratch: scratch, payload: lease.payload, limits: limits, deadline: deadline,
       grace: grant.killGrace)
   }
 
   // MARK: Environment
 
-  private func environment(payload: String, config: String, work: String) -> [String] {
+  private func environment(
+    payload: String, config: String, work: String, temporary: String
+  ) -> [String] {
     var list: [String] = []
     func set(_ name: String, _ value: String) {
       if !value.isEmpty { list.append("\(name)=\(value)") }
@@ -84,7 +92,7 @@ struct HandlerPlan: Sendable {
     func set(_ name: String, _ time: Instant?) { if let time { set(name, time.description) } }
     set("PATH", path)
     set("HOME", work)
-    set("TMPDIR", work)
+    set("TMPDIR", temporary)
     set("LANG", "C.UTF-8")
     set("TZ", "UTC")
     // Python buffers what it prints into a pipe: a killed handler would have no log.
@@ -140,9 +148,6 @@ struct HandlerPlan: Sendable {
     limits.endsAtOutputLimit = lease.logs?.overflow == .fail
     guard let wanted = lease.resources else { return limits }
     limits.memory = ByteCount(wanted.memoryBytes)
-    // Newer versions of Node reserve hundreds of megabytes at their start, and die if they cannot.
-    let runtime = HandlerFunction.runtime(ofFile: HandlerFunction(named: name)?.file ?? name)
-    limits.isMemoryOnlySampled = runtime == .javascript || runtime == .typescript
     // Rounded up: a limit below a second is one second.
     if let time = wanted.cpuTime {
       limits.cpuSeconds = UInt64(max(0, time.milliseconds + 999) / 1_000)

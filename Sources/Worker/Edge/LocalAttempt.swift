@@ -21,6 +21,7 @@ public struct LocalAttempt {
 
   private let plan: HandlerPlan
   private var attempt: WorkerState.Attempt
+  private var unenforced: [String] = []
 
   /// - Parameter folder: the module's files, as an absolute path.
   public init(_ lease: Lease, folder: String, path: String) {
@@ -47,6 +48,7 @@ public struct LocalAttempt {
       defer {
         supervisor.close()
         supervisor.wait()
+        plan.shortPaths.remove(directory)
       }
       var start = try plan.prepare(program, in: directory)
       start.limits.unconsumedOutput = .zero
@@ -59,8 +61,9 @@ public struct LocalAttempt {
       execution: plan.lease.execution, token: plan.grant.token, failure: failure,
       result: attempt.handlerReport.result,
       events: failure == nil ? attempt.handlerReport.events : [])
-    report.usage = AttemptUsage(wall: exit.wall, cpu: exit.cpu, peakMemory: exit.peakMemory)
-    switch report.message([]) {
+    report.usage = AttemptUsage(exit, of: plan.grant, unenforcedByHost: unenforced)
+    (report.usage.logBytes, report.usage.logDropped) = (attempt.log.kept, attempt.log.dropped)
+    switch report.message {
     case .complete(let complete): return .completed(complete)
     case .fail(let fail): return .failed(fail)
     default: preconditionFailure("the report of an end is Complete or Fail")
@@ -85,7 +88,8 @@ public struct LocalAttempt {
       case .refused(_, let message): throw HandlerProgram.Refusal(description: message)
       case nil where HostFiles.reap(child: supervisor.pid):
         throw HandlerProgram.Refusal(description: "the handler's supervisor was killed")
-      case .ready, .started, nil: break
+      case .ready(_, let unenforced): self.unenforced = unenforced
+      case .started, nil: break
       }
     }
   }

@@ -9,6 +9,7 @@ import Units
 final class ServerLink {
   private static let work = "/carillon.v1.WorkerService/Work"
   private static let download = "/carillon.v1.ModuleService/DownloadBundle"
+  private static let getBundle = "/carillon.v1.ModuleService/GetBundle"
   /// The largest bundle, in bytes (docs: Limits).
   private static let largestBundle = 64 << 20
 
@@ -118,6 +119,16 @@ final class ServerLink {
     download.call = call
     call.send(DownloadBundleRequest(hash: hash).encoded())
     call.halfClose()
+  }
+
+  /// Asks whether the cluster still has a bundle. `completion` gets nil if there is no answer.
+  func hasBundle(_ hash: String, completion: @escaping (Bool?) -> Void) {
+    _ = channel.connection(channel.preferred).unary(
+      ServerLink.getBundle, GetBundleRequest(hash: hash).encoded(),
+      deadline: channel.turn.now + .seconds(30)
+    ) { reply in
+      completion(reply.status.isOK ? true : reply.status.code == .notFound ? false : nil)
+    }
   }
 
   private final class BundleDownload {

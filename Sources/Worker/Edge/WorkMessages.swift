@@ -4,7 +4,7 @@ import Units
 /// Converts between the types of `WorkerState` and the messages of the protocol.
 extension WorkerMessage {
   /// `hello` has what the state does not know: who this worker is.
-  func request(_ hello: Hello, unenforced: [String]) -> WorkRequest {
+  func request(_ hello: Hello) -> WorkRequest {
     var request = WorkRequest(sequence: sequence, lastGrant: lastGrant)
     switch body {
     case .hello(let session, let held, let unanswered):
@@ -17,7 +17,7 @@ extension WorkerMessage {
     case .credit(let count): request.message = .credit(WorkRequest.Credit(count: count))
     case .beat(let held): request.message = .beat(WorkRequest.Beat(held: held))
     case .goodbye: request.message = .goodbye(WorkRequest.Goodbye(reason: "drained"))
-    case .change(.end(let endReport)): request.message = endReport.message(unenforced)
+    case .change(.end(let endReport)): request.message = endReport.message
     case .change(.log(let part)): request.message = .log(part.chunk)
     case .change(.progress(let execution, let token, let progress)):
       request.message = .progress(
@@ -30,10 +30,10 @@ extension WorkerMessage {
 }
 
 extension EndReport {
-  func message(_ unenforced: [String]) -> WorkRequest.Message {
+  var message: WorkRequest.Message {
     let report = AttemptReport(
       duration: usage.wall, cpuTime: usage.cpu, peakMemoryBytes: usage.peakMemory.rawValue,
-      unenforced: unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped)
+      unenforced: usage.unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped)
     let drafts = events.map { EventDraft(name: $0.name, payload: $0.payload, key: $0.key) }
     guard let failure else {
       return .complete(
@@ -141,6 +141,7 @@ extension Grant {
     if let logs = lease.logs, logs.limitBytes > 0 { logLimit = ByteCount(logs.limitBytes) }
     guard let limits = lease.resources else { return }
     isStrict = limits.strict
+    memoryLimit = ByteCount(limits.memoryBytes)
     if limits.scratchBytes > 0 { unsupportedLimits.append("scratch_bytes") }
     if limits.cpuPermille > 0 { unsupportedLimits.append("cpu_permille") }
   }

@@ -17,6 +17,8 @@ public final class WorkerLoop {
   private let server: ServerLink
   private let supervisor: SupervisorLink
   private let bundles: BundleStore
+  private let cache: BundleCache
+  private let shortPaths: ShortPaths
   private let compilations: Compilations
   private let capabilities: CapabilityWatch
   private var scratch: ScratchSpace?
@@ -30,7 +32,6 @@ public final class WorkerLoop {
   private var inputs: [WorkerInput] = []
   private var isStepping = false
   private var timer: Scheduled<Void>?
-  private var unpackCount: UInt64 = 0
   /// Increases when a supervisor is ready, and when it has ended.
   private var supervisorGeneration = 0
   /// Called once, on the loop, when a drain is over.
@@ -52,6 +53,10 @@ public final class WorkerLoop {
     traces = AttemptTraces(options.tracer, logger)
     supervisor = SupervisorLink(eventLoop: eventLoop)
     bundles = try BundleStore(root: options.directory + "/bundles")
+    cache = BundleCache(
+      store: bundles, limits: options.bundleLimits, server: server, pool: pool,
+      eventLoop: eventLoop, logger: logger)
+    shortPaths = ShortPaths(hidden: options.hidden)
     compilations = Compilations(
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
     capabilities = CapabilityWatch(path: options.path, eventLoop: eventLoop)
@@ -72,6 +77,11 @@ public final class WorkerLoop {
     }
     supervisor.onReport = { [weak self] in self?.reported($0) }
     supervisor.onEnd = { [weak self] in self?.supervisorEnded() }
+    cache.onFetch = { [weak self] in self?.feed($0) }
+    cache.used = { [weak self] in
+      guard let self else { return [] }
+      return state.attempts.map(\.grant.bundle).filter { !$0.isEmpty } + compilations.bundles
+    }
     capabilities.onDifference = { [weak self] in self?.announce($0) }
   }
 
@@ -87,6 +97,11 @@ public final class WorkerLoop {
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {
     timer?.cancel()
+    cache.close()
+    if let scratch {
+      let directories = state.attempts.map { scratch.directory(of: $0.grant.token) }
+      pool.submit { [shortPaths] _ in directories.forEach(shortPaths.remove) }
+    }
     supervisorGeneration += 1
     traces.endAll()
     server.onEnd = nil
@@ -103,6 +118,7 @@ public final class WorkerLoop {
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
     if let input { feed(input) }
     capabilities.received(message)
+    if case .welcome = message.message { cache.sweep() }
   }
 
   private func announce(_ found: Capabilities) {
@@ -146,22 +162,30 @@ public final class WorkerLoop {
   /// afterwards that the supervisor is ready, so that it takes no attempts before.
   private func clearScratch(_ ready: SupervisorReport, _ generation: Int) {
     let root = options.directory + "/scratch"
-    pool.runIfActive(eventLoop: eventLoop) { try ScratchSpace(root: root) }
-      .assumeIsolated()
-      .whenComplete { [weak self] result in
-        guard let self, generation == supervisorGeneration else { return }
-        switch result {
-        case .success(let space):
-          scratch = space
-          for sentence in space.leftBehind { logger.warning("left behind: \(sentence)") }
-          feed(.report(ready))
-        case .failure(let error):
-          logger.error("no attempt can run: \(error); tried again in five seconds")
-          eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) { [weak self] in
-            self?.clearScratch(ready, generation)
-          }
+    let (shortPaths, logger) = (shortPaths, logger)
+    pool.runIfActive(eventLoop: eventLoop) {
+      let space = try ScratchSpace(root: root)
+      shortPaths.removeAll(in: root)
+      if let text = shortPaths.warning(about: HandlerPlan.work, in: root) {
+        logger.warning("\(text)")
+      }
+      return space
+    }
+    .assumeIsolated()
+    .whenComplete { [weak self] result in
+      guard let self, generation == supervisorGeneration else { return }
+      switch result {
+      case .success(let space):
+        scratch = space
+        for sentence in space.leftBehind { logger.warning("left behind: \(sentence)") }
+        feed(.report(ready))
+      case .failure(let error):
+        logger.error("no attempt can run: \(error); tried again in five seconds")
+        eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) { [weak self] in
+          self?.clearScratch(ready, generation)
         }
       }
+    }
   }
 
   private func feed(_ input: WorkerInput) {
@@ -204,8 +228,8 @@ public final class WorkerLoop {
     case .disconnect: server.abandon()
     case .prefer(let address): server.prefer(address)
     case .send(let message):
-      server.send(message.request(hello, unenforced: state.unenforced ?? []))
-    case .fetch(let bundle): fetch(bundle)
+      server.send(message.request(hello))
+    case .fetch(let bundle): cache.fetch(bundle)
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command): self.command(command)
     case .clear(let token): clear(token)
@@ -215,6 +239,7 @@ public final class WorkerLoop {
       logger.info("\(text)", metadata: leases[token].map { traces.logFields(of: $0) })
     case .warn(let text): logger.warning("\(text)")
     case .finish:
+      cache.close()
       server.finish()
       supervisor.close()
       onFinish?()
@@ -251,7 +276,7 @@ public final class WorkerLoop {
     let plan = HandlerPlan(
       lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
-      handlers: options.handlers, path: options.path, deadline: deadline)
+      handlers: options.handlers, path: options.path, deadline: deadline, shortPaths: shortPaths)
     preparing[grant.token] = false
     let (token, store) = (grant.token, bundles)
     pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(scratch, store) }
@@ -298,53 +323,14 @@ public final class WorkerLoop {
     guard let scratch else { return }
     // The state has removed the attempt, so it must not be started.
     if preparing[token] != nil { preparing[token] = true }
-    let logger = logger
+    let (shortPaths, logger) = (shortPaths, logger)
     pool.submit { _ in
+      shortPaths.remove(scratch.directory(of: token))
       do {
         try scratch.remove(token)
       } catch {
         logger.warning("\(error)")
       }
     }
-  }
-
-  // MARK: Bundles
-
-  private func fetch(_ bundle: String) {
-    let store = bundles
-    pool.runIfActive(eventLoop: eventLoop) { store.contains(bundle) }
-      .assumeIsolated()
-      .whenSuccess { [weak self] isPresent in
-        if isPresent { self?.feed(.bundleReady(bundle)) } else { self?.download(bundle) }
-      }
-  }
-
-  private func download(_ bundle: String) {
-    server.download(bundle) { [weak self] result in
-      switch result {
-      case .success(let bytes): self?.unpack(bundle, bytes)
-      case .failure(let failure):
-        self?.feed(
-          .bundleFailed(
-            bundle, message: failure.message, isFinal: failure.reason == .bundleCorrupt))
-      }
-    }
-  }
-
-  private func unpack(_ bundle: String, _ bytes: Bytes) {
-    let store = bundles
-    unpackCount += 1
-    let number = unpackCount
-    pool.runIfActive(eventLoop: eventLoop) { try store.add(bundle, bytes, number: number) }
-      .assumeIsolated()
-      .whenComplete { [weak self] result in
-        switch result {
-        case .success: self?.feed(.bundleReady(bundle))
-        case .failure(let error):
-          self?.feed(
-            .bundleFailed(
-              bundle, message: "\(error)", isFinal: error is BundleStore.Failure))
-        }
-      }
   }
 }

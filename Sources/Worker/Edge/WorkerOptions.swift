@@ -27,6 +27,7 @@ public struct WorkerOptions: Sendable {
   public var supervisor = "/proc/self/exe"
   /// Makes the spans of attempts; nil if traces are off.
   public var tracer: Tracer?
+  var bundleLimits = BundleLedger.Limits()
 
   public static let defaultPath = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 

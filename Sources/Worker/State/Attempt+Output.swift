@@ -96,7 +96,13 @@ extension WorkerState.Attempt {
     case .leaseLost:
       return fail(.interrupted, "the lease was not renewed in time", "LEASE_LOST")
     case .memory:
-      return fail(.memory, "it took more memory than allowed, and a process of it was killed", "")
+      // Without a limit of its own, the attempt met that of the worker's service or of the host.
+      let error =
+        grant.memoryLimit == .zero
+        ? "the worker's host ran out of memory, and a process of the attempt was killed"
+        : "it took more memory than allowed, and a process of it was killed: the limit is "
+          + "\(grant.memoryLimit) (\"memoryBytes\" under the job's \"resources\")"
+      return fail(.memory, error, "")
     case .cpu: return fail(.failed, "it took more processor time than allowed", "CPU_LIMIT")
     case .output: return fail(.failed, "it wrote more output than allowed", "OUTPUT_LIMIT")
     case .processes: return fail(.failed, "it had more processes than allowed", "PROCESS_LIMIT")

@@ -15,6 +15,8 @@ struct Grant: Hashable, Sendable {
   /// An attempt without output, progress or event for this long is ended; zero: never.
   var progressTimeout = Timeout.zero
   var logLimit = ByteCount.mebibytes(16)
+  /// Zero: none.
+  var memoryLimit = ByteCount.zero
   /// Refuse to run if this host cannot enforce every limit.
   var isStrict = false
   /// Requested limits that no worker enforces yet, by their names in the API.
@@ -57,15 +59,6 @@ struct EmittedEvent: Hashable, Sendable {
   var payload: Bytes = []
   /// The line on descriptor 4.
   var line = 0
-}
-
-/// What the supervisor measured of an attempt.
-struct AttemptUsage: Hashable, Sendable {
-  var wall = Timeout.zero
-  var cpu = Timeout.zero
-  var peakMemory = ByteCount.zero
-  var logBytes: UInt64 = 0
-  var logDropped: UInt64 = 0
 }
 
 /// The end of an attempt, as it is reported.

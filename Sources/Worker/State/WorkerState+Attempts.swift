@@ -212,7 +212,7 @@ extension WorkerState {
     // Events of a failed attempt are not published, because its next attempt emits them again.
     if failure == nil { endReport.events = attempt.handlerReport.events }
     if let ended {
-      endReport.usage = AttemptUsage(wall: ended.wall, cpu: ended.cpu, peakMemory: ended.peakMemory)
+      endReport.usage = AttemptUsage(ended, of: attempt.grant, unenforcedByHost: unenforced ?? [])
     }
     attempts[place].phase = .closing
     attempts[place].endReport = endReport

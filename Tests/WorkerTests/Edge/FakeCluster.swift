@@ -41,6 +41,7 @@ final class FakeCluster: Sendable {
     var answered: UInt64 = 0
     var bundles: [String: Bytes] = [:]
     var downloads = 0
+    var bundleLimits = BundleLedger.Limits()
     var isFinished = false
     var address = Address(host: "127.0.0.1", port: 0)
     var handlers = ""
@@ -132,13 +133,15 @@ final class FakeCluster: Sendable {
   }
 
   /// Runs `body` with a connected worker. `scripts` are its handlers that belong to no module, and
-  /// `hidden` the names of directories that they must not see.
+  /// `hidden` the names of directories that they must not see. `folder` is appended to the path of
+  /// the test's directory.
   static func run(
     _ scripts: [String: String] = [:], hiding hidden: [String] = [],
+    in folder: String = "", bundleLimits: BundleLedger.Limits = BundleLedger.Limits(),
     prepare: (String) throws -> Void = { _ in }, _ body: (FakeCluster) async throws -> Void
   ) async throws {
     let temporary = try TemporaryDirectory()
-    let directory = temporary.path
+    let directory = temporary.path + folder
     let handlers = directory + "/handlers"
     try FileManager.default.createDirectory(atPath: handlers, withIntermediateDirectories: true)
     defer {
@@ -154,7 +157,7 @@ final class FakeCluster: Sendable {
     }
     try prepare(directory)
     let cluster = FakeCluster(loop: group.next(), directory: directory)
-    try await cluster.open(handlers, hidden.map { "\(directory)/\($0)" })
+    try await cluster.open(handlers, hidden.map { "\(directory)/\($0)" }, bundleLimits)
     do {
       try await body(cluster)
     } catch {
@@ -164,13 +167,21 @@ final class FakeCluster: Sendable {
     try await cluster.close()
   }
 
-  private func open(_ handlers: String, _ hidden: [String]) async throws {
+  private func open(
+    _ handlers: String, _ hidden: [String], _ bundleLimits: BundleLedger.Limits
+  ) async throws {
     let address = try await loop.flatSubmit {
       let state = State()
       var router = Router()
       router.stream("/carillon.v1.WorkerService/Work") { [weak state] in state?.serve($0) }
       router.serverStream("/carillon.v1.ModuleService/DownloadBundle") { [weak state] in
         state?.download($0, $1)
+      }
+      router.serverStream("/carillon.v1.ModuleService/GetBundle") { [weak state] request, call in
+        guard let hash = try? GetBundleRequest(decoding: request).hash, state?.bundles[hash] != nil
+        else { return call.fail(Status(.notFound, "there is no such bundle")) }
+        call.send(Messages.Bundle(hash: hash).encoded())
+        call.finish()
       }
       let server = Server(turn: Turn(eventLoop: self.loop), router: router)
       state.server = server
@@ -181,6 +192,7 @@ final class FakeCluster: Sendable {
       state.address = address
       state.handlers = handlers
       state.hidden = hidden
+      state.bundleLimits = bundleLimits
     }
     try await startWorker()
   }
@@ -205,6 +217,7 @@ final class FakeCluster: Sendable {
       var options = WorkerOptions(name: "w1", directory: directory + "/worker")
       options.handlers = handlers
       options.hidden = state.hidden
+      options.bundleLimits = state.bundleLimits
       options.supervisor = Products.sandboxHost
       let channel = ClusterChannel(
         turn: Turn(eventLoop: loop), addresses: [address], options: ClientOptions(), seed: 1)

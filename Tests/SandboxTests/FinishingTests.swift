@@ -1,0 +1,102 @@
+import Foundation
+import Testing
+import Units
+
+@testable import Sandbox
+
+/// What becomes of a handler's other processes after its end.
+@Suite struct FinishingTests {
+  /// Longer than any wait of the fixture, so a test fails if the supervisor sits it out.
+  static let long = Timeout.seconds(25)
+
+  @Test(arguments: [true, false])
+  func filtersWriteTheirLastLines(_ controlGroups: Bool) throws {
+    let fixture = try SupervisorFixture(controlGroups: controlGroups)
+    let script = """
+      exec > >(sleep 0.2; while read -r text; do echo "- $text"; done) 3> >(sleep 0.2; cat >&3)
+      seq 40; echo '{}' >&3; exit 4
+      """
+    let attempt = try fixture.start(["/bin/bash", "-c", script]) { $0.limits.finishing = Self.long }
+    let end = try fixture.end(of: attempt)
+    #expect(fixture.text(attempt, .output) == (1...40).map { "- \($0)\n" }.joined())
+    #expect(fixture.text(attempt, .result) == "{}\n")
+    #expect(end.reason == .exited && end.exitCode == 4 && end.survivorsKilled == 0)
+  }
+
+  /// Each process starts the next one and exits, and none holds a stream of the handler.
+  @Test func waitsForAChainOfProcesses() throws {
+    let fixture = try SupervisorFixture()
+    let script = "next() { if [ $1 = 100 ]; then : > done; else next $(($1 + 1)) & fi; }"
+    let end = try fixture.run(script + "; exec >&- 2>&- 3>&- 4>&-; next 0") {
+      $0.limits.finishing = Self.long
+    }
+    #expect(end.survivorsKilled == 0)
+    #expect(FileManager.default.fileExists(atPath: fixture.directory + "/done"))
+  }
+
+  @Test func handlerWithoutOtherProcessesDoesNotWait() throws {
+    let fixture = try SupervisorFixture()
+    #expect(try fixture.run("true") { $0.limits.finishing = Self.long }.exitCode == 0)
+  }
+
+  @Test(arguments: ["exec sleep 50", "while :; do echo on; sleep 0.01; done"])
+  func killsADaemonThatStays(_ daemon: String) throws {
+    let fixture = try SupervisorFixture()
+    let end = try fixture.run("setsid sh -c '\(daemon)' & echo $! >&2") {
+      $0.limits.finishing = .milliseconds(100)
+    }
+    #expect(end.reason == .exited && end.exitCode == 0 && end.survivorsKilled >= 1)
+    #expect(end.wall >= .milliseconds(100))
+    let pid = try #require(SupervisorFixture.pids(fixture.text(end.attempt, .error)).first)
+    #expect(!SupervisorFixture.isAlive(pid))
+  }
+
+  enum Cause: CaseIterable { case lease, cancellation, deadline, workerEnd }
+
+  @Test(arguments: Cause.allCases)
+  func endsEarly(_ cause: Cause) throws {
+    let fixture = try SupervisorFixture()
+    let attempt = try fixture.start("setsid sleep 50 & echo $$ $!") {
+      $0.limits.finishing = Self.long
+      if cause == .deadline { $0.deadline = BootClock.now + .seconds(3) }
+    }
+    let pids = SupervisorFixture.pids(try fixture.firstOutput(of: attempt))
+    try #require(pids.count == 2 && SupervisorFixture.waitUntilGone([pids[0]]))
+    switch cause {
+    case .lease: try fixture.supervisor.send(.lease(until: BootClock.now))
+    case .cancellation:
+      try fixture.supervisor.send(.terminate(attempt: attempt, grace: .milliseconds(50)))
+    case .deadline: break
+    case .workerEnd: fixture.supervisor.close()
+    }
+    if cause == .workerEnd {
+      #expect(SupervisorFixture.waitUntilGone(pids))
+    } else {
+      #expect(try fixture.end(of: attempt).exitCode == 0)
+      #expect(!SupervisorFixture.isAlive(pids[1]))
+    }
+  }
+
+  @Test func limitsHoldWhileProcessesFinish() throws {
+    let fixture = try SupervisorFixture(controlGroups: false)
+    let end = try fixture.run(LimitTests.allocating(200) + " &") {
+      $0.limits.finishing = Self.long
+      $0.limits.memory = .mebibytes(64)
+    }
+    #expect(end.reason == .memory)
+  }
+
+  @Test func outputExtendsTheTimeUpToABound() {
+    let zero = Monotonic.zero
+    var finishing = Finishing(quietTime: .seconds(2), deadline: .distantFuture, now: zero)
+    #expect(finishing.end == zero + .seconds(2))
+    finishing.noteOutput(zero + .seconds(1))
+    #expect(finishing.end == zero + .seconds(3))
+    finishing.noteOutput(zero + .seconds(9))
+    #expect(finishing.end == zero + .seconds(10))
+    finishing.noteCheck(zero + .milliseconds(9_990))
+    #expect(finishing.checkAt == finishing.end)
+    let late = Finishing(quietTime: .seconds(2), deadline: zero + .seconds(1), now: zero)
+    #expect(late.end == zero + .seconds(1))
+  }
+}
