@@ -42,6 +42,7 @@ public struct StateMachine: Sendable {
   var deadLetters = DeadLetterTable()
   var roots = RootTable()
   var searchIndex = ExecutionIndex()
+  var ledger = Ledger()
   public internal(set) var operations = OperationTable()
   /// Of the whole cluster.
   var outcomes = OutcomeMinute()

@@ -8,7 +8,7 @@ import Units
 @testable import StateMachine
 
 /// A cluster of one node in virtual time, with a job `work`. It acts only on inputs and on the alarms
-/// that it asks for. Its store writes at once and answers no read.
+/// that it asks for. Its store writes at once, and answers reads only if it is told to.
 final class SoloLeader {
   private(set) var replica: Replica
   private(set) var now = Monotonic.zero + .seconds(100)
@@ -27,11 +27,13 @@ final class SoloLeader {
   private var syncs: [(at: Monotonic, mark: PersistMark)] = []
   private var effects = ReplicaEffects()
   private var lastCall: UInt64 = 0
+  private var store: SimulatedStore?
 
   init(
     sync: Timeout = .milliseconds(1), version: UInt32 = StateMachine.newestVersion,
-    limits: ReplicaLimits = ReplicaLimits()
+    limits: ReplicaLimits = ReplicaLimits(), answersReads: Bool = false
   ) {
+    if answersReads { store = SimulatedStore() }
     self.sync = sync
     var machine = StateMachine()
     machine.knownVersion = version
@@ -65,7 +67,11 @@ final class SoloLeader {
         syncs.append((now + sync, persist.mark))
       case .write(let number, let changes):
         writes.append(changes.count)
+        store?.write(changes.sorted(), [])
         turn(.written(number))
+      case .read(let id, let reads):
+        if let results = store.map({ reads.map($0.read) }) { turn(.storeRead(id, results)) }
+      case .evaluate(let id, let query, let found, _): turn(.evaluated(id, query.resume(found)))
       case .yield: yields = true
       default: break
       }
@@ -155,6 +161,12 @@ final class SoloLeader {
   }
 
   func leases(of session: RecordID) -> Int { replica.machine.leases(of: session).count }
+
+  /// The records of a kind in the applied state.
+  func count(_ kind: Keys.Kind) -> Int {
+    let store = store ?? SimulatedStore()
+    return replica.records(Keys.all(kind), reading: store.read).count
+  }
 
   var running: Int { Int(replica.machine.counts.running) }
 

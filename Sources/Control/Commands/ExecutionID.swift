@@ -67,8 +67,9 @@ enum ExecutionID {
   /// Nil if there is neither a job of that name nor an execution of one. Executions stay when their
   /// job is deleted or its module is disabled.
   private static func newest(of name: String, on cluster: Cluster) async throws -> String? {
+    let job: Job
     do {
-      let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
+      job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
       // The cluster also finds a job by its id, which the text may have been.
       guard job.name == name else { return nil }
     } catch let problem as Problem where problem.status == .missing {
@@ -81,6 +82,13 @@ enum ExecutionID {
     let page: ListExecutionsResponse = try await cluster.read(
       Methods.ExecutionService.listExecutions, ListExecutionsRequest(pageSize: 1, job: name))
     guard let newest = page.executions.first else {
+      guard job.lastExecution.isEmpty else {
+        throw Problem(
+          "job '\(name)' has run, but its executions are gone: retention removed them, or somebody "
+            + "deleted them",
+          hint: "retention.keep_last, of the job or in the settings, keeps its last runs",
+          status: .missing)
+      }
       throw Problem(
         "job '\(name)' has no execution yet",
         hint: Reading(name).end.map { "for an execution whose id ends so write …\($0)" },

@@ -40,7 +40,7 @@ enum Comments {
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
     carillon.v1.ResourceLimits.strict What a module demands: refuse to run where the host cannot enforce all of it.
     carillon.v1.Retention How long finished executions are kept.
-    carillon.v1.Retention.keep_last So many of a job's newest executions stay whatever the rules say. Unless it is 0, so do the job's last success and last failure.
+    carillon.v1.Retention.keep_last Of each job, so many of the newest completed, failed and cancelled executions stay whatever the rules say. If it is absent, 3 of each stay, but not against an age below an hour or the job's own count and bytes.
     carillon.v1.Retention.Rule The strictest of the three bounds applies.
     carillon.v1.SecretReference A secret by name and where the handler finds it.
     carillon.v1.SecretReference.environment The name of an environment variable.

@@ -39,6 +39,12 @@ enum Family {
   )
   static let deadLetters = MetricFamily(
     "carillon_dead_letters", .gauge, "Failed executions that wait to be requeued or discarded.")
+  static let retainedExecutions = MetricFamily(
+    "carillon_retained_executions", .gauge, labels: ["outcome"],
+    "Ended executions that are stored, without dead letters.")
+  static let retainedBytes = MetricFamily(
+    "carillon_retained_bytes", .gauge, labels: ["outcome"],
+    "The size of those executions, as retention counts it.")
   static let jobs = MetricFamily("carillon_jobs", .gauge, "Jobs that exist.")
   static let queues = MetricFamily("carillon_queues", .gauge, "Queues that exist.")
   static let queueWaitingExecutions = MetricFamily(

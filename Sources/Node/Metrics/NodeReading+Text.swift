@@ -26,6 +26,12 @@ extension NodeReading {
     text.add(Family.liveExecutions, ["waiting"], count: work.counts.waiting)
     text.add(Family.liveExecutions, ["running"], count: work.counts.running)
     text.add(Family.deadLetters, count: work.deadLetters)
+    for (group, volume) in zip(OutcomeGroup.allCases, work.retained) {
+      text.add(Family.retainedExecutions, [group.name], count: volume.count)
+    }
+    for (group, volume) in zip(OutcomeGroup.allCases, work.retained) {
+      text.add(Family.retainedBytes, [group.name], count: volume.bytes)
+    }
     text.add(Family.jobs, count: work.jobs)
     text.add(Family.queues, count: work.queueCount)
     text.add(Family.workers, ["active"], count: work.workers.active)

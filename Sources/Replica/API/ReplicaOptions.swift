@@ -71,10 +71,11 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var clockTolerance = Timeout.milliseconds(500)
   /// Clock samples older than this are ignored.
   public var clockSampleAge = Timeout.seconds(5)
-  /// The interval between two checks for what retention deletes, and the pause between two steps
-  /// while there is more to delete.
+  /// The time between two steps of retention: if nothing was due, if the last one did all that was due,
+  /// and while more is due.
   public var retentionInterval = Timeout.seconds(5)
-  public var retentionPause = Timeout.milliseconds(50)
+  public var retentionRest = Timeout.seconds(1)
+  public var retentionPause = Timeout.milliseconds(5)
   /// The pause between two steps of operations, which leaves time for other work.
   public var operationPause = Timeout.milliseconds(5)
   /// How long another member has to answer a request for entries that this node lost.

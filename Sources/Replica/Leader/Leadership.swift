@@ -38,8 +38,7 @@ struct Leadership: Sendable {
   var lastCommands: [Command] = []
   var nextRetentionAt = Monotonic.distantFuture
   var isRetentionRunning = false
-  /// Where the next retention step continues; `none` for the beginning.
-  var retentionStart = RecordID.none
+  var retention = RetentionPlanner()
   /// When to look for the next step of an operation; nil while none runs.
   var nextStepAt: Monotonic?
   var isStepBeingRead = false

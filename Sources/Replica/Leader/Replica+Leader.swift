@@ -157,36 +157,6 @@ extension Replica {
     leadership.wakeAt = now + span
   }
 
-  private mutating func retain() {
-    guard isLeader, now >= leadership.nextRetentionAt, !leadership.isRetentionRunning,
-      !leadership.tasksInProgress.contains(.retention)
-    else { return }
-    leadership.nextRetentionAt = now + limits.retentionInterval
-    leadership.isRetentionRunning = true
-    var start = Bytes()
-    if leadership.retentionStart != .none {
-      start.append(bigEndian: leadership.retentionStart.rawValue)
-    }
-    continueRetention(machine.begin(Query(.retention, start)), of: leadership.term)
-  }
-
-  mutating func continueRetention(_ step: QueryStep, of term: Term) {
-    switch step {
-    case .read(let list, let run): read(list, .retention(term: term, run))
-    case .failure, .refused: if leadership.term == term { leadership.isRetentionRunning = false }
-    case .answer(let body):
-      guard leadership.term == term else { return }
-      leadership.isRetentionRunning = false
-      let command = RetainCommand(body[...]) ?? RetainCommand()
-      leadership.retentionStart = command.next
-      if !command.isEmpty { propose(Command(CommandHeader(.retain), body: body), .retention) }
-      // If there is more to delete, continue soon, after a pause that leaves time for other work.
-      if command.next != .none || !command.isEmpty {
-        leadership.nextRetentionAt = now + limits.retentionPause
-      }
-    }
-  }
-
   /// Ends the tasks whose entry is applied.
   mutating func finishTasks(_ entry: ProposedEntry) {
     guard !entry.tasks.isEmpty, entry.position.term == leadership.term else { return }

@@ -48,7 +48,7 @@ extension StateMachine {
   ) throws(Failure) -> QueryStep {
     guard visibility.isLimited else { return try query() }
     let id = try queriedID(text, "execution", "execution")
-    let hidden = otherwise ?? .failure(.notFound("execution", id.text))
+    let hidden = otherwise ?? .failure(.gone("execution", id))
     if let job = job(ofLive: id) { return visibility.shows(job: job) ? try query() : hidden }
     let step = try query()
     return .read(

@@ -137,7 +137,7 @@ extension StateMachine {
       let others = request.updateMask.filter { age.isEmpty || $0 != "audit_age" }
       return .cluster((age + others).joined(separator: ", "))
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
-      .timeoutAttempts, .retain, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
+      .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
       .recordAudit, .operationStep:
       return .cluster()
     }

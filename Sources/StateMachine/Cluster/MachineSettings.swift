@@ -21,11 +21,20 @@ public struct MachineSettings: Hashable, Sendable {
   public var lateness: UInt64 = 60_000
   /// How far back schedules catch up on missed due times, in milliseconds.
   public var catchUpWindow: UInt64 = 86_400_000
-  /// Ended executions are kept for at least this long, in milliseconds.
+  /// How long ended executions are kept unless their job says otherwise, in milliseconds.
   public var keepCompleted: UInt64 = 7 * 86_400_000
   public var keepFailed: UInt64 = 30 * 86_400_000
-  /// Events are kept for at least this long, in milliseconds.
+  /// 0 stands for `keepFailed`.
+  var keepCancelled: UInt64 = 0
+  /// The most that all jobs together keep; 0 sets no limit.
+  var completedBound = Volume()
+  var failedBound = Volume()
+  var cancelledBound = Volume()
+  /// 0 while nobody has set `keep_last`, for which 0 is a meaningful value.
+  var keepLastPlusOne: UInt64 = 0
+  /// How long events are kept, in milliseconds.
   public var keepEvents: UInt64 = 7 * 86_400_000
+  var eventBound = Volume()
   /// How deep a chain of causes through listeners and follow-ups may be.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
@@ -41,6 +50,10 @@ public struct MachineSettings: Hashable, Sendable {
   public var author = ""
 
   public init() {}
+
+  private static let unlimited = UInt64.min...UInt64.max
+  /// How many of `fields` the first machine version has.
+  private static let firstFieldCount = 20
 
   /// Every setting with its name and its least and greatest value, in the order of the record.
   static let fields:
@@ -69,6 +82,16 @@ public struct MachineSettings: Hashable, Sendable {
       ("dead_letters", \.deadLetters, 0...10_000_000),
       ("chain_budget", \.chainBudget, 1...1_000_000),
       ("keep_audit_ms", \.keepAudit, 3_600_000...(3_660 * 86_400_000)),
+      ("keep_cancelled_ms", \.keepCancelled, 0...(3_660 * 86_400_000)),
+      ("completed_count", \.completedBound.count, unlimited),
+      ("completed_bytes", \.completedBound.bytes, unlimited),
+      ("failed_count", \.failedBound.count, unlimited),
+      ("failed_bytes", \.failedBound.bytes, unlimited),
+      ("cancelled_count", \.cancelledBound.count, unlimited),
+      ("cancelled_bytes", \.cancelledBound.bytes, unlimited),
+      ("keep_last_plus_one", \.keepLastPlusOne, unlimited),
+      ("event_count", \.eventBound.count, unlimited),
+      ("event_total_bytes", \.eventBound.bytes, unlimited),
     ]
 
   /// Names and values, in the order of the record.
@@ -79,8 +102,14 @@ public struct MachineSettings: Hashable, Sendable {
   func encoded() -> Bytes {
     var record = RecordWriter()
     record.byte(1)
-    // Earlier machine versions know neither the last setting nor a way to change it.
-    let fields = MachineSettings.fields.dropLast(keepAudit == MachineSettings().keepAudit ? 1 : 0)
+    // Earlier machine versions know neither the later settings nor a way to change them.
+    let plain = MachineSettings()
+    var fields = MachineSettings.fields[...]
+    while fields.count > MachineSettings.firstFieldCount, let path = fields.last?.path,
+      self[keyPath: path] == plain[keyPath: path]
+    {
+      fields.removeLast()
+    }
     record.number(fields.count)
     for field in fields { record.number(self[keyPath: field.path]) }
     record.number(number)

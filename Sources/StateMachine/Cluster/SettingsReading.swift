@@ -8,7 +8,7 @@ enum SettingsReading {
   ) throws(Refusal) -> MachineSettings {
     // The option in proto/ cannot refuse this field: `retention` has fields of the same type, and
     // release 0.1.0 accepted the value there silently.
-    guard message.eventRetention?.bytes ?? 0 == 0 else {
+    guard version >= .functions || message.eventRetention?.bytes ?? 0 == 0 else {
       throw .unsupportedHere("settings.event_retention.bytes", instead: ["event_retention.age"])
     }
     var new = settings
@@ -40,6 +40,7 @@ enum SettingsReading {
     if version >= .access {
       wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
     }
+    if version >= .functions { wanted += try retentionBounds(message, mask) }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
       throw .notUpdatable(.settings, path: path)
     }
@@ -57,6 +58,29 @@ enum SettingsReading {
       new[keyPath: field.path] = value
     }
     return new
+  }
+
+  private static func retentionBounds(_ message: Settings, _ mask: [String]) throws(Refusal)
+    -> [(name: String, key: String, value: UInt64)]
+  {
+    let retention = message.retention
+    if mask.isEmpty || mask.contains(where: { covers($0, "retention.keep_last") }) {
+      try RetentionValidation.check(keepLast: retention?.keepLast, "settings.retention")
+    }
+    var wanted = [
+      ("retention.cancelled.age", "keep_cancelled_ms", milliseconds(retention?.cancelled?.age)),
+      (
+        "retention.keep_last", "keep_last_plus_one", retention?.keepLast.map { UInt64($0) + 1 } ?? 0
+      ),
+      ("event_retention.count", "event_count", message.eventRetention?.count ?? 0),
+      ("event_retention.bytes", "event_total_bytes", message.eventRetention?.bytes ?? 0),
+    ]
+    for group in OutcomeGroup.allCases {
+      let rule = group.rule(in: retention)
+      wanted.append(("retention.\(group.name).count", "\(group.name)_count", rule?.count ?? 0))
+      wanted.append(("retention.\(group.name).bytes", "\(group.name)_bytes", rule?.bytes ?? 0))
+    }
+    return wanted
   }
 
   private static func covers(_ path: String, _ name: String) -> Bool {

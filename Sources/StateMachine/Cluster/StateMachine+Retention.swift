@@ -5,9 +5,10 @@ extension StateMachine {
   static let mostScanned = 1_000
   static let mostDeleted = 250
 
-  /// One bounded step of retention. It examines ended executions from `start` on, in the order of
-  /// their creation, and the oldest events, and answers with those that may be deleted.
-  func retention(from start: RecordID) -> QueryStep {
+  /// One bounded step of retention before machine version 9, by age alone. It examines ended executions
+  /// from `start` on, in the order of their creation, and the oldest events, and answers with those
+  /// that may be deleted at `time`.
+  func retention(from start: RecordID, at time: Instant) -> QueryStep {
     let completed = time - .milliseconds(Int64(settings.keepCompleted))
     let failed = time - .milliseconds(Int64(settings.keepFailed))
     let oldest = time - .milliseconds(Int64(settings.keepEvents))
@@ -163,18 +164,23 @@ extension StateMachine {
     for item in command.executions.prefix(RetainCommand.mostExecutions) {
       deleteRecords(of: item, &output)
     }
+    trim(command, maxEvents: StateMachine.eventsPerRetention, &output)
+    return .success([])
+  }
+
+  /// Deletes the command's events, audit events and minutes with outcomes.
+  mutating func trim(_ command: RetainCommand, maxEvents: UInt64, _ output: inout ApplyOutput) {
     for id in command.audit.prefix(StateMachine.mostScanned) { output.delete(Keys.key(.audit, id)) }
     for key in command.outcomes.prefix(StateMachine.mostScanned)
     where key.first == Keys.Kind.outcomes.rawValue {
       output.delete(key)
     }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
-      let passed = events.trim(
-        below: command.firstEvent, most: StateMachine.eventsPerRetention)
+      let passed = events.trim(below: command.firstEvent, most: maxEvents)
       for range in passed {
         for offset in range { output.delete(Keys.key(.event, offset)) }
       }
-      for key in command.eventKeys.prefix(2 * Int(StateMachine.eventsPerRetention)) {
+      for key in command.eventKeys.prefix(2 * Int(maxEvents)) {
         guard
           key.first == Keys.Kind.eventIndex.rawValue && key.count == 9
             || key.first == Keys.Kind.correlation.rawValue && key.count == 17
@@ -182,7 +188,6 @@ extension StateMachine {
         output.delete(key)
       }
     }
-    return .success([])
   }
 
   /// The most events that one command deletes.
@@ -204,6 +209,7 @@ extension StateMachine {
       output.delete(key)
     }
     guard item.isWhole else { return }
+    if let key = item.keys.last, LedgerEntry.isKey(key) { ledger.note(.deleted(key: key), &output) }
     output.delete(Keys.key(.finished, item.execution))
     output.delete(Keys.key(.creation, item.job.rawValue, item.execution.rawValue))
     output.delete(Keys.key(.payload, item.execution))

@@ -55,11 +55,16 @@ extension Rendering {
     settings.catchUpWindow = span(own.catchUpWindow)
     settings.chainDepth = UInt32(clamping: own.chainDepth)
     settings.chainBudget = UInt32(clamping: own.chainBudget)
-    var retention = Retention()
-    retention.completed = Retention.Rule(age: span(own.keepCompleted))
-    retention.failed = Retention.Rule(age: span(own.keepFailed))
-    settings.retention = retention
-    settings.eventRetention = Retention.Rule(age: span(own.keepEvents))
+    // What follows another setting is left out, or a client that sends it back would fix its value.
+    func rule(_ age: UInt64, _ bound: Volume) -> Retention.Rule? {
+      guard age > 0 || !bound.isZero else { return nil }
+      return Retention.Rule(age: age > 0 ? span(age) : nil, count: bound.count, bytes: bound.bytes)
+    }
+    settings.retention = Retention(
+      completed: rule(own.keepCompleted, own.completedBound),
+      failed: rule(own.keepFailed, own.failedBound),
+      cancelled: rule(own.keepCancelled, own.cancelledBound), keepLast: own.keepLast)
+    settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // A client that sends back what it has read must not be refused.
     if version >= .access { settings.auditAge = span(own.keepAudit) }
     return settings

@@ -173,12 +173,12 @@ extension FieldTable<Job> {
         "retention", \.retention, since: .functions,
         manifest: .init(
           "retention", .object(.retention), "the cluster's", "how long ended executions are kept",
-          since: .functions)),
+          since: .functions), check: RetentionValidation.check(_:_:)),
       JobField(
         "retention.keep_last", \.retention.orEmpty.keepLast, since: .functions,
         manifest: .init(
           "retention/keepLast", .optional(.number(0...1_000)), "the cluster's",
-          "so many of the newest stay whatever the rules say")),
+          "so many of the newest of each outcome stay whatever the rules say")),
     ] + rule("completed", \.retention.orEmpty.completed, "COMPLETED")
     + rule("failed", \.retention.orEmpty.failed, "FAILED, TIMEOUT or EXPIRED")
     + rule("cancelled", \.retention.orEmpty.cancelled, "CANCELLED")

@@ -82,7 +82,8 @@ public struct Command: Hashable, Sendable {
   public var weight: Int {
     switch header.kind {
     case .enqueueItems: max(1, EnqueueItemsCommand.count(in: body))
-    case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue: max(1, body.count / 24)
+    case .enqueueBatch, .applyJobs, .publishEvents, .grant, .requeue, .clean:
+      max(1, body.count / 24)
     case .startCancel, .startDiscard: max(1, body.count / 8)
     case .operationStep: StateMachine.mostPerStep
     default: 1

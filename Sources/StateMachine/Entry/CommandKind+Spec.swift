@@ -96,7 +96,8 @@ extension CommandKind {
     case .startBackfill: Spec("BackfillSchedule", .operator, Operation.rules, .grows)
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
-    case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .tick, .sessionLost,
+    case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .clean, .tick,
+      .sessionLost,
       .setMember, .recordAudit, .operationStep:
       Spec(proposedByNodes: [])
     }

@@ -121,4 +121,7 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case cancelOperation = 206
   /// `OperationStepCommand`, by the leader.
   case operationStep = 207
+
+  /// `CleanCommand`, by the leader: retention from machine version 9 on.
+  case clean = 220
 }

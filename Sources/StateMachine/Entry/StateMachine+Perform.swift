@@ -61,6 +61,7 @@ extension StateMachine {
     case .returnLeases: returnLeases(try command.decode(ReturnCommand.init), &output)
     case .timeoutAttempts: timeoutAttempts(try command.decode(TimeoutCommand.init), &output)
     case .retain: retain(try command.decode(RetainCommand.init), &output)
+    case .clean: clean(try command.decode(CleanCommand.init), &output)
     case .tick: .success([])
 
     case .openSession: try openSession(command.request(), command, &output)

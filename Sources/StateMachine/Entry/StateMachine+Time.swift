@@ -89,6 +89,7 @@ extension StateMachine {
       output.put(Keys.key(.jobCounts, jobs[job: job].id), jobs[job: job].counts.encoded())
     }
     writeTouchedFreezes(&output)
+    ledger.writeChanges(&output)
     if !entry.audit.isEmpty { writeAudit(&output) }
     guard events.next > entry.firstEvent else { return }
     var record = RecordWriter(capacity: 16)

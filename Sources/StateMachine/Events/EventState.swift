@@ -21,6 +21,9 @@ struct EventState: Sendable {
   /// How many events were ever published.
   var published: UInt64 { next - 1 - skipped }
 
+  /// How many events are stored.
+  var kept: UInt64 { gaps.reduce(next - first) { $0 - ($1.upperBound - $1.lowerBound + 1) } }
+
   /// Makes `offset` the next one; the offsets before it become a gap.
   mutating func skip(to offset: UInt64) {
     precondition(offset > next, "offset \(offset) is not behind \(next)")

@@ -27,7 +27,7 @@ extension StateMachine {
       [.get(Keys.key(.eventIndex, id.index.rawValue))],
       QueryRun { found throws(Failure) in
         guard let range = EventReads.range(found.first) else {
-          throw .notFound("event", id.text)
+          throw .gone("event", id)
         }
         return .read(
           [range],
@@ -39,7 +39,7 @@ extension StateMachine {
                 return .answer(shown.encoded())
               }
             }
-            throw .notFound("event", id.text)
+            throw .gone("event", id)
           })
       })
   }

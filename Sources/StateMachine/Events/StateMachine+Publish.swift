@@ -93,7 +93,7 @@ extension StateMachine {
     event.principal = origin.principal
     event.headers = new.headers
     events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
-    output.insert(Keys.key(.event, event.offset), event.encoded())
+    store(event, &output)
     if event.root != id {
       output.insert(Keys.key(.correlation, event.root.rawValue, id.rawValue), event.traceRecord)
     }
@@ -174,7 +174,7 @@ extension StateMachine {
     event.cause = about.id
     event.root = about.root
     events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
-    output.insert(Keys.key(.event, event.offset), event.encoded())
+    store(event, &output)
     output.insert(
       Keys.key(.correlation, event.root.rawValue, event.id.rawValue), event.traceRecord)
   }

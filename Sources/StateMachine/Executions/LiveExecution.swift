@@ -70,6 +70,8 @@ struct LiveExecution: Sendable, Hashable {
   var requeuedFrom = RecordID.none
   /// Of its labels that `ExecutionIndex` has keys for.
   var labelHashes: [UInt64] = []
+  /// Nil if it was created before the ledger was opened.
+  var footprint: Footprint?
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
@@ -155,6 +157,10 @@ struct LiveExecution: Sendable, Hashable {
     }
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
+    // The fields of machine version 9 follow a second mask, which is left out if it is 0.
+    let more: UInt8 = footprint == nil ? 0 : 1
+    if more != 0 { record.byte(more) }
+    footprint?.write(to: &record)
   }
 
   /// A decoded record; the caller finds the slots.
@@ -206,6 +212,8 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 32 != 0 { for _ in 0..<record.items() { live.chain.append(record.id()) } }
     if mask & 64 != 0 { live.requeuedFrom = record.id() }
     if mask & 128 != 0 { live.labelHashes = record.numbers() }
+    let more = record.isAtEnd ? 0 : record.byte()
+    if more & 1 != 0 { live.footprint = Footprint(from: &record) }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

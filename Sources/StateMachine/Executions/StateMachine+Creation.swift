@@ -88,6 +88,7 @@ extension StateMachine {
     if version >= .lists {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
+    if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }
     write(live, new, job, &output)
 
     counts.created += 1

@@ -61,6 +61,7 @@ extension StateMachine {
     }
     output.delete(Keys.key(.live, before.id))
     output.insert(Keys.key(.finished, before.id), ended.encoded())
+    enter(before, ended, &output)
 
     counts.ended[Int(state.rawValue)] += 1
     jobs[job: before.job].recordEnd(of: before.id, state, at: time)

@@ -80,12 +80,14 @@ extension StateMachine {
         .failedPrecondition, .executionLive,
         "the execution \(id) is \(executions[slot].state(at: time).name): cancel it first")
     }
+    let hasLedger = version >= .functions
     return .read(
       [.get(Keys.key(.finished, id))] + RetentionReads.parts(from: id, through: id),
       QueryRun { found throws(Failure) in
         let ended = try ExecutionReads.finished(id, found)
         let parts = RetentionReads(Array(found.dropFirst()))
-        guard let item = parts.item(id, ended) else { throw ExecutionReads.lost(id) }
+        guard var item = parts.item(id, ended) else { throw ExecutionReads.lost(id) }
+        if hasLedger, item.isWhole { item.keys.append(LedgerEntry.key(id, ended)) }
         return .answer(RetainCommand(executions: [item]).encoded())
       })
   }
@@ -113,7 +115,7 @@ enum ExecutionReads {
   static func finished(
     _ id: RecordID, _ found: QueryRun.Found
   ) throws(Failure) -> FinishedExecution {
-    guard let record = found.first?.first else { throw .notFound("execution", id.text) }
+    guard let record = found.first?.first else { throw .gone("execution", id) }
     guard let ended = FinishedExecution(record.value) else { throw lost(id) }
     return ended
   }

@@ -62,6 +62,7 @@ extension StateMachine {
       return (logged, true)
     }
     executions[slot].logged = end
+    executions[slot].footprint?.addLogChunk(bytes: max(report.size, UInt64(report.data.count)))
     executions[slot].logDropped += report.dropped
     var record = RecordWriter(capacity: report.data.count + 24)
     record.byte(1)
@@ -92,7 +93,15 @@ extension StateMachine {
       let isOpen = executions.slot(of: id).map {
         executions[$0].phase == .running && UInt32(executions[$0].attempt) == request.attempt
       }
-      return lines.step(UInt16(request.attempt), isOpen: isOpen ?? false)
+      let step = lines.step(UInt16(request.attempt), isOpen: isOpen ?? false)
+      guard isOpen == nil, !batches.contains(where: { $0.isUncreated(id) }) else { return step }
+      // A log that is gone must not look like an empty one.
+      return .read(
+        [.get(Keys.key(.finished, id))],
+        QueryRun { found throws(Failure) in
+          _ = try ExecutionReads.finished(id, found)
+          return step
+        })
     }
     if let slot = executions.slot(of: id) {
       return lines.step(

@@ -68,6 +68,7 @@ extension StateMachine {
     guard deadLetters.job(of: execution) != nil else { return false }
     deadLetters.remove(execution)
     output.delete(Keys.key(.deadLetter, execution))
+    ledger.note(.unmeasured(execution), &output)
     return true
   }
 }

@@ -40,6 +40,8 @@ package struct WorkFigures: Sendable {
   package var freezes: Int
   package var workers = (active: 0, draining: 0)
   package var slots = (busy: 0, free: 0)
+  /// The ended executions that retention has counted, in the order of `OutcomeGroup.allCases`.
+  package var retained: [Volume] = []
 }
 
 extension StateMachine {
@@ -50,6 +52,7 @@ extension StateMachine {
       deadLetters: deadLetters.count, jobs: jobs.count - jobs.hiddenCount,
       schedules: schedules.schedules.count - schedules.suspendedCount,
       nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count)
+    if ledger.isOpen { figures.retained = ledger.totals }
     for place in sessions.sessions.indices {
       if sessions[place].isDraining {
         figures.workers.draining += 1

@@ -52,7 +52,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// Answers nothing. A linearizable one waits until this node has applied all that is committed.
   case barrier
   /// Body: the id to continue from (big-endian), or empty. Answers a `RetainCommand` that deletes
-  /// expired records; the answer is empty if there are none and the scan has reached the end.
+  /// expired records; the answer is empty if there are none and the scan has reached the end. For
+  /// machine versions before 9; leaders ask `RetentionPlanner`.
   case retention
 
   /// Whether it may look at thousands of records in memory.

@@ -109,7 +109,7 @@ extension StateMachine {
     case .getSettings: return .answer(Rendering.settings(settings, at: version).encoded())
     case .retention:
       var reader = ByteReader(query.body[...])
-      return retention(from: RecordID(reader.bigEndian(UInt64.self) ?? 0))
+      return retention(from: RecordID(reader.bigEndian(UInt64.self) ?? 0), at: time)
     }
   }
 

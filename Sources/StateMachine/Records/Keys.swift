@@ -21,7 +21,9 @@ public import Units
 /// 22 job                      JobCounts
 /// 23 job                      ScheduleRemoval
 /// 24 schedule                 ScheduleState
+/// 25 job group                Ledger.Series
 /// 26 name                     QueueState
+/// 27                          Ledger
 /// 28 module                   ModuleState
 /// 29 bundle hash              BundleState
 /// 30 session                  SessionState
@@ -43,6 +45,8 @@ public import Units
 /// 88 label's hash execution   the same
 /// 89 hash of a job's name     a job of that name was removed
 /// 8A schedule number          SkipRange, all but the newest of a schedule
+/// 8B job group end execution  LedgerEntry
+/// 8C number                   LedgerNote
 /// 90 offset                   EventRecord
 /// 91 index                    first offset and count of the events of an entry
 /// 92 root id                  a record that the root of a chain caused
@@ -68,7 +72,9 @@ public enum Keys {
     case jobCounts = 0x22
     case scheduleRemoval = 0x23
     case schedule = 0x24
+    case series = 0x25
     case queue = 0x26
+    case ledger = 0x27
     case module = 0x28
     case bundle = 0x29
     case session = 0x30
@@ -90,6 +96,8 @@ public enum Keys {
     case byLabel = 0x88
     case removedJob = 0x89
     case skip = 0x8A
+    case ledgerEntry = 0x8B
+    case ledgerNote = 0x8C
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92

@@ -111,6 +111,8 @@ extension StateMachine {
         schedule.isSuspended = machine.jobs[job: job].isSuspended
         machine.schedules.append(schedule)
         machine.jobs[job: job].schedules.append(schedule.id)
+      case .series: return machine.ledger.load(series: key, value)
+      case .ledger: return machine.ledger.load(value)
       case .queue:
         guard let name = key.text(), let queue = QueueState(name: name, value) else { return false }
         machine.queues.put(queue)
@@ -156,7 +158,7 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes, .skip:
+        .removedJob, .outcomes, .ledgerEntry, .ledgerNote, .skip:
         return false
       }
       return true

@@ -76,6 +76,7 @@ extension StateMachine {
     for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
       lines.append("label \(key) \(since)")
     }
+    lines += ledger.memoryLines
     for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
     if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
     lines.append("keys \(idempotency.records)")

@@ -25,6 +25,8 @@ class Jobs(ConsoleTest):
         made = job["retries"], job["labels"], job["config"]
         self.assertEqual(made, (1, {"team": "ops"}, {"depth": 2}))
 
+        self.sees("as in the cluster's settings")
+
         self.press("Edit…")
         self.fill({"Timeout of an attempt": "90s", "At a time": "3"})
         self.press("Save")

@@ -76,7 +76,10 @@ enum JobPages {
         .section(
           "Executions", aside: .link("All", .executions(where: scope)),
           ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
-            ifEmpty: "It has not run yet.")),
+            ifEmpty: job.lastExecution.isEmpty
+              ? "It has not run yet."
+              : "It has run, but its executions are gone: retention removed them, or somebody deleted them."
+          )),
         .section(
           "Schedules", aside: more,
           SchedulesPage.table(schedules.schedules, visit).html(
@@ -108,6 +111,7 @@ enum JobPages {
       ("Retries", "\(job.retry?.retries ?? 0)"),
       ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Labels", .labels(job.labels)),
       ("Indexed labels", .labels(job.indexedLabels.map { Label($0.key, $0.pointer) })),
+      ("Retention", .retention(job.retention)),
       ("Version", "\(job.version), of \(HTML.time(job.updateTime))"),
     ])
   }

@@ -1,0 +1,206 @@
+import Units
+
+/// Finds the executions that one step removes: the oldest of each series as far as its rule says, and then
+/// the oldest of all jobs as far as the cluster is above a bound.
+///
+/// How much a series gives up is known only from its entries. So all series get an equal share of the
+/// step, and further rounds of reads give the rest to those that had more.
+struct Expiry: Sendable {
+  /// A series, and the oldest of its entries.
+  private struct Scan: Sendable {
+    var series: Ledger.Series
+    var rule: RetentionRule
+    var jobVersion: UInt64
+    var entries: [LedgerEntry] = []
+    var isComplete = false
+    /// How many of `entries` are removed.
+    var taken = 0
+
+    /// The last entry that was read has to stay while more follow: it gives the next `oldest`.
+    func mayTake(_ place: Int) -> Bool { isComplete || place < entries.count - 1 }
+
+    /// The places of the entries that are neither taken nor among the job's last runs.
+    var unprotected: Range<Int> {
+      let end = series.volume.count - min(series.volume.count, rule.keepLast)
+      return taken..<max(taken, min(entries.count, Int(clamping: end)))
+    }
+
+    /// Reads `count` entries that may be taken.
+    func read(_ count: Int) -> StoreRead {
+      let lower =
+        entries.last.map { $0.key(job: series.id.job) + [0] }
+        ?? LedgerEntry.key(series.id, ended: series.oldest, .none)
+      let upper = LedgerEntry.key(series.id, ended: .distantFuture, .none)
+      return .scan(
+        Keys.Range(lower: lower, upper: upper), reversed: false, limit: count + 1, bytes: 4 << 20)
+    }
+
+    mutating func add(_ records: [StoreRecord], of count: Int) {
+      // Executions that ended since the step began are left to the next one.
+      let left = Int(clamping: series.volume.count) - entries.count
+      entries += records.prefix(left).compactMap(LedgerEntry.init)
+      isComplete = records.count >= left || records.count <= count
+    }
+  }
+
+  private static let maxRounds = 4
+
+  private let now: Instant
+  /// Of the last entry of the log that was applied when the step began.
+  private let stamp: Instant
+  private var scans: [Scan] = []
+  /// By `OutcomeGroup.place`: how far the cluster is above its bound.
+  private let excess: [Volume]
+  /// By `OutcomeGroup.place`: series that are not read have nothing older. Nil if the step leaves the
+  /// cluster's bound alone.
+  private var horizons: [Instant?]
+
+  init(_ machine: StateMachine, now: Instant) {
+    self.now = now
+    stamp = machine.time
+    excess = OutcomeGroup.allCases.map {
+      machine.ledger.totals[$0.place].excess(over: machine.settings.bound(of: $0))
+    }
+    horizons = excess.map { _ in nil }
+  }
+
+  var isAboveBound: Bool { excess.contains { !$0.isZero } }
+  var seriesCount: Int { scans.count }
+
+  mutating func add(_ series: Ledger.Series, _ rule: RetentionRule, jobVersion: UInt64) {
+    scans.append(Scan(series: series, rule: rule, jobVersion: jobVersion))
+  }
+
+  /// Adds the series with the oldest executions of each group that is above its bound.
+  mutating func addOldestSeries(of machine: StateMachine, maxSeries: Int) {
+    let known = Set(scans.map(\.series.id))
+    for group in OutcomeGroup.allCases where !excess[group.place].isZero {
+      let over = excess[group.place]
+      let wanted = over.bytes > 0 ? maxSeries : min(maxSeries, Int(clamping: over.count))
+      var oldest: [Scan] = []
+      var horizon = Instant.distantFuture
+      func cut() {
+        guard oldest.count > wanted else { return }
+        oldest.sort { $0.series.oldest < $1.series.oldest }
+        horizon = oldest[wanted].series.oldest
+        oldest.removeLast(oldest.count - wanted)
+      }
+      for series in machine.ledger.series where series.id.group == group && series.oldest < horizon
+      {
+        let (rule, jobVersion) = machine.rule(of: series.id)
+        guard series.volume.count > rule.keepLast, !known.contains(series.id) else { continue }
+        oldest.append(Scan(series: series, rule: rule, jobVersion: jobVersion))
+        if oldest.count > 2 * wanted { cut() }
+      }
+      cut()
+      scans += oldest
+      horizons[group.place] = horizon
+    }
+  }
+
+  // MARK: Reading
+
+  func read(_ step: RetentionStep, then next: @escaping RetentionStep.Next) -> QueryStep {
+    let share = Int(step.budget.executions) / max(1, scans.count)
+    return read(Array(scans.indices), share: max(1, share), round: 1, step, then: next)
+  }
+
+  private func read(
+    _ places: [Int], share: Int, round: Int, _ step: RetentionStep,
+    then next: @escaping RetentionStep.Next
+  ) -> QueryStep {
+    guard !places.isEmpty else { return decide(round: round, step, then: next) }
+    let part = places.prefix(RetentionStep.maxScans)
+    return .read(
+      part.map { scans[$0].read(share) },
+      QueryRun { found in
+        var expiry = self
+        for (place, records) in zip(part, found) { expiry.scans[place].add(records, of: share) }
+        return expiry.read(
+          Array(places.dropFirst(part.count)), share: share, round: round, step, then: next)
+      })
+  }
+
+  private func decide(round: Int, _ step: RetentionStep, then next: @escaping RetentionStep.Next)
+    -> QueryStep
+  {
+    var (expiry, step) = (self, step)
+    var left = Int(step.budget.executions)
+    var excess = excess
+    var short = expiry.takeByRules(&left, &excess)
+    if short.isEmpty {
+      for group in OutcomeGroup.allCases {
+        short += expiry.takeOldest(of: group, excess[group.place], &left, &step.hasMore)
+      }
+    }
+    if !short.isEmpty, left > 0, round < Expiry.maxRounds {
+      return expiry.read(
+        short, share: max(1, left / short.count), round: round + 1, step, then: next)
+    }
+    if !short.isEmpty { step.hasMore = true }
+    let removals = expiry.scans.filter { $0.taken > 0 || expiry.oldest(of: $0) != $0.series.oldest }
+      .map { scan in
+        CleanCommand.Removal(
+          series: scan.series.id, jobVersion: scan.jobVersion,
+          entries: Array(scan.entries.prefix(scan.taken)), oldest: expiry.oldest(of: scan))
+      }
+    return PartKeys(removals).read(step, then: next)
+  }
+
+  private func oldest(of scan: Scan) -> Instant {
+    scan.taken < scan.entries.count ? scan.entries[scan.taken].ended : stamp + .microseconds(1)
+  }
+
+  // MARK: Deciding
+
+  /// Takes what the rule of each series gives up. Returns the series of which too little was read.
+  private mutating func takeByRules(_ left: inout Int, _ excess: inout [Volume]) -> [Int] {
+    var short: [Int] = []
+    for place in scans.indices {
+      let scan = scans[place]
+      var (kept, taken) = (scan.series.volume, 0)
+      for entry in scan.entries {
+        guard scan.rule.removes(oldestOf: kept, ended: entry.ended, at: now) else { break }
+        guard scan.mayTake(taken), left > 0 else {
+          short.append(place)
+          break
+        }
+        kept.subtract(entry.volume)
+        excess[scan.series.id.group.place].subtract(entry.volume)
+        taken += 1
+        left -= 1
+      }
+      scans[place].taken = taken
+    }
+    return short
+  }
+
+  /// Takes the oldest executions of a group until `excess` is gone. Returns the series of which too
+  /// little was read.
+  private mutating func takeOldest(
+    of group: OutcomeGroup, _ excess: Volume, _ left: inout Int, _ hasMore: inout Bool
+  ) -> [Int] {
+    guard let horizon = horizons[group.place], !excess.isZero else { return [] }
+    var candidates: [(ended: Instant, id: RecordID, scan: Int, place: Int)] = []
+    for (number, scan) in scans.enumerated() where scan.series.id.group == group {
+      candidates += scan.unprotected.map {
+        (scan.entries[$0].ended, scan.entries[$0].id, number, $0)
+      }
+    }
+    candidates.sort { ($0.ended, $0.id) < ($1.ended, $1.id) }
+    var (excess, room, short) = (excess, left, [Int]())
+    for candidate in candidates {
+      guard !excess.isZero, room > 0, candidate.ended <= horizon else { break }
+      // Behind an unread entry nothing is taken. The walk goes on to find the other short series.
+      if !scans[candidate.scan].mayTake(candidate.place) { short.append(candidate.scan) }
+      if short.isEmpty {
+        scans[candidate.scan].taken += 1
+        left -= 1
+      }
+      excess.subtract(scans[candidate.scan].entries[candidate.place].volume)
+      room -= 1
+    }
+    if short.isEmpty, !excess.isZero, room == 0 || horizon != .distantFuture { hasMore = true }
+    return short
+  }
+}

@@ -1,0 +1,221 @@
+import Units
+
+/// What retention knows of the history without reading it. The ended executions of one job and one group
+/// of outcomes are a series. The store has a `LedgerEntry` for each, in the order of their ends, and
+/// memory has the sums. Dead letters join their series when they are requeued or discarded.
+struct Ledger: Sendable {
+  struct SeriesID: Hashable, Sendable {
+    var job: RecordID
+    var group: OutcomeGroup
+
+    var key: Bytes { Keys.key(.series, job.rawValue, UInt64(group.rawValue)) }
+  }
+
+  struct Series: Hashable, Sendable {
+    var id: SeriesID
+    var volume = Volume()
+    /// No entry ended earlier. Scans begin here, and so pass none of the keys that were deleted.
+    var oldest: Instant
+    fileprivate var isTouched = false
+  }
+
+  /// Whether executions are measured and entered. The leader opens the ledger, once.
+  private(set) var isOpen = false
+  /// The number of `CleanCommand`s that were applied.
+  private(set) var revision: UInt64 = 0
+  /// The ids among which ended executions from before the opening may still lack their entry.
+  private(set) var uncounted: Range<UInt64> = 0..<0
+  /// The numbers of the stored `LedgerNote`s.
+  private(set) var notes: Range<UInt64> = 0..<0
+  /// The size of the events from `firstCountedEvent` on. That is 0 until a bound asks for their size.
+  private(set) var eventBytes: UInt64 = 0
+  private(set) var firstCountedEvent: UInt64 = 0
+
+  /// In no particular order.
+  private(set) var series: [Series] = []
+  /// By `OutcomeGroup.place`.
+  private(set) var totals = [Volume](repeating: Volume(), count: OutcomeGroup.allCases.count)
+  /// Grows with all that retention will have to handle. It is not stored, since it only sizes what a
+  /// leader proposes.
+  private(set) var traffic = RetentionWork()
+
+  private var places: [SeriesID: Int] = [:]
+  /// What the current entry has changed.
+  private var touched: [SeriesID] = []
+  private var isTouched = false
+
+  init() {}
+
+  func contains(_ id: SeriesID) -> Bool { places[id] != nil }
+
+  // MARK: Executions
+
+  mutating func open(uncounted: Range<UInt64>) {
+    isOpen = true
+    self.uncounted = uncounted
+    isTouched = true
+  }
+
+  mutating func advanceRevision() {
+    revision += 1
+    isTouched = true
+  }
+
+  mutating func add(_ entry: borrowing LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
+    let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
+    let place = places[id] ?? append(Series(id: id, oldest: entry.ended))
+    series[place].volume.add(entry.volume)
+    series[place].oldest = min(series[place].oldest, entry.ended)
+    totals[id.group.place].add(entry.volume)
+    touch(place)
+    traffic.add(RetentionWork(executions: 1, bytes: entry.logBytes))
+    output.put(entry.key(job: job), entry.encoded())
+  }
+
+  mutating func remove(_ entry: borrowing LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
+    guard let place = places[SeriesID(job: job, group: OutcomeGroup(entry.state))] else { return }
+    series[place].volume.subtract(entry.volume)
+    totals[series[place].id.group.place].subtract(entry.volume)
+    touch(place)
+    output.delete(entry.key(job: job))
+  }
+
+  mutating func setOldest(of id: SeriesID, to time: Instant) {
+    guard let place = places[id] else { return }
+    series[place].oldest = time
+    touch(place)
+  }
+
+  mutating func note(_ note: LedgerNote, _ output: inout ApplyOutput) {
+    guard isOpen else { return }
+    output.insert(Keys.key(.ledgerNote, notes.upperBound), note.encoded())
+    notes = notes.lowerBound..<notes.upperBound + 1
+    traffic.add(RetentionWork(executions: 1))
+    isTouched = true
+  }
+
+  mutating func removeNotes(below end: UInt64, _ output: inout ApplyOutput) {
+    let done = notes.clamped(to: 0..<max(end, notes.lowerBound))
+    for number in done { output.delete(Keys.key(.ledgerNote, number)) }
+    notes = notes.dropFirst(done.count)
+  }
+
+  mutating func markCounted(below id: UInt64) {
+    uncounted = min(max(id, uncounted.lowerBound), uncounted.upperBound)..<uncounted.upperBound
+  }
+
+  private mutating func append(_ new: Series) -> Int {
+    places[new.id] = series.count
+    series.append(new)
+    return series.count - 1
+  }
+
+  private mutating func touch(_ place: Int) {
+    guard !series[place].isTouched else { return }
+    series[place].isTouched = true
+    touched.append(series[place].id)
+  }
+
+  // MARK: Events
+
+  mutating func addEvent(bytes: Int) {
+    traffic.add(RetentionWork(events: 1, bytes: UInt64(bytes)))
+    guard firstCountedEvent > 0 else { return }
+    eventBytes += UInt64(bytes)
+    isTouched = true
+  }
+
+  /// Extends the count back to `offset`, by events of this size.
+  mutating func countEvents(from offset: UInt64, bytes: UInt64) {
+    firstCountedEvent = offset
+    eventBytes &+= bytes
+  }
+
+  mutating func removeEvents(bytes: UInt64) { eventBytes -= min(eventBytes, bytes) }
+
+  // MARK: As stored
+
+  /// Writes what the current entry has changed, and drops the series that it has emptied.
+  mutating func writeChanges(_ output: inout ApplyOutput) {
+    if isTouched { output.put(Keys.key(.ledger), encoded()) }
+    isTouched = false
+    guard !touched.isEmpty else { return }
+    for id in touched {
+      guard let place = places[id] else { continue }
+      series[place].isTouched = false
+      if series[place].volume.count > 0 {
+        output.put(id.key, series[place].encoded())
+        continue
+      }
+      output.delete(id.key)
+      series.swapAt(place, series.count - 1)
+      places[series[place].id] = place
+      places[series.removeLast().id] = nil
+    }
+    touched.removeAll(keepingCapacity: true)
+  }
+
+  private func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 48)
+    record.byte(1)
+    record.number(revision)
+    for range in [uncounted, notes] {
+      record.number(range.lowerBound)
+      record.number(range.upperBound)
+    }
+    record.number(eventBytes)
+    record.number(firstCountedEvent)
+    return record.bytes
+  }
+
+  mutating func load(_ bytes: Bytes) -> Bool {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return false }
+    func range() -> Range<UInt64> {
+      let (lower, upper) = (record.number(), record.number())
+      if lower > upper { record.fail() }
+      return min(lower, upper)..<upper
+    }
+    isOpen = true
+    revision = record.number()
+    uncounted = range()
+    notes = range()
+    eventBytes = record.number()
+    firstCountedEvent = record.number()
+    return !record.isDamaged
+  }
+
+  mutating func load(series key: RecordReader.KeyReader, _ bytes: Bytes) -> Bool {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1, let (job, number) = key.numbers(),
+      let group = UInt8(exactly: number).flatMap(OutcomeGroup.init(rawValue:))
+    else { return false }
+    let volume = Volume(count: record.number(), bytes: record.number())
+    let id = SeriesID(job: RecordID(job), group: group)
+    _ = append(Series(id: id, volume: volume, oldest: record.time()))
+    totals[group.place].add(volume)
+    return !record.isDamaged
+  }
+
+  var memoryLines: [String] {
+    guard isOpen else { return [] }
+    return ["ledger \(encoded()) \(totals)"] + series.map { "series \($0)" }.sorted()
+  }
+}
+
+extension Ledger.SeriesID {
+  init(_ finished: FinishedExecution) {
+    self.init(job: finished.job, group: OutcomeGroup(finished.state))
+  }
+}
+
+extension Ledger.Series {
+  fileprivate func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 32)
+    record.byte(1)
+    record.number(volume.count)
+    record.number(volume.bytes)
+    record.time(oldest)
+    return record.bytes
+  }
+}

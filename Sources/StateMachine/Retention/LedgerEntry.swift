@@ -1,0 +1,187 @@
+import Units
+
+/// What a live execution has stored so far.
+struct Footprint: Hashable, Sendable {
+  /// What counts for an execution besides its payload, result and logs.
+  static let overhead: UInt64 = 300
+
+  var logBytes: UInt64 = 0
+  var payloadBytes: UInt32 = 0
+  /// Counted up to 255.
+  var logChunks: UInt8 = 0
+
+  mutating func addLogChunk(bytes: UInt64) {
+    logBytes += bytes
+    if logChunks < .max { logChunks += 1 }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.number(UInt64(payloadBytes))
+    record.byte(logChunks)
+    if logChunks > 0 { record.number(logBytes) }
+  }
+}
+
+extension Footprint {
+  init(from record: inout RecordReader) {
+    payloadBytes = UInt32(truncatingIfNeeded: record.number())
+    logChunks = record.byte()
+    if logChunks > 0 { logBytes = record.number() }
+  }
+}
+
+/// An ended execution in the ledger: its size, and enough to delete it without reading it.
+struct LedgerEntry: Hashable, Sendable {
+  /// The records that an execution may have besides those that all have.
+  struct Parts: OptionSet, Hashable, Sendable {
+    let rawValue: UInt8
+
+    /// Keys in `ExecutionIndex`.
+    static let index = Parts(rawValue: 1)
+    static let payload = Parts(rawValue: 2)
+    static let result = Parts(rawValue: 4)
+    /// The whole log is one chunk of the first attempt.
+    static let oneLogChunk = Parts(rawValue: 8)
+    /// The keys of these two have to be read.
+    static let logChunks = Parts(rawValue: 16)
+    static let attempts = Parts(rawValue: 32)
+  }
+
+  var id: RecordID
+  var ended: Instant
+  var state = ExecutionState.completed
+  var root = RecordID.none
+  var labelHashes: [UInt64] = []
+  var parts: Parts = []
+  /// All that counts, `logBytes` included.
+  var bytes: UInt64 = 0
+  var logBytes: UInt64 = 0
+
+  var volume: Volume { Volume(count: 1, bytes: bytes) }
+
+  /// - Parameter parts: those that `finished` and `footprint` do not tell.
+  init(
+    _ id: RecordID, _ finished: borrowing FinishedExecution, _ footprint: Footprint, parts: Parts
+  ) {
+    self.id = id
+    self.parts = parts
+    ended = finished.ended
+    state = finished.state
+    root = finished.root
+    labelHashes = finished.labelHashes
+    logBytes = footprint.logBytes
+    bytes = Footprint.overhead + UInt64(footprint.payloadBytes) + finished.resultSize + logBytes
+    if finished.isIndexed { self.parts.insert(.index) }
+    if footprint.payloadBytes > NewExecutionRecord.inlineLimit { self.parts.insert(.payload) }
+    if finished.resultSize > 0, finished.result == nil { self.parts.insert(.result) }
+  }
+
+  // MARK: As stored
+
+  private static let keyLength = 26
+
+  static func key(_ series: Ledger.SeriesID, ended: Instant, _ id: RecordID) -> Bytes {
+    var key = Bytes()
+    key.reserveCapacity(keyLength)
+    key.append(Keys.Kind.ledgerEntry.rawValue)
+    key.append(bigEndian: series.job.rawValue)
+    key.append(series.group.rawValue)
+    key.append(bigEndian: UInt64(clamping: ended.microseconds))
+    key.append(bigEndian: id.rawValue)
+    return key
+  }
+
+  static func key(_ id: RecordID, _ finished: FinishedExecution) -> Bytes {
+    key(Ledger.SeriesID(finished), ended: finished.ended, id)
+  }
+
+  static func isKey(_ key: Bytes) -> Bool {
+    key.count == keyLength && key[0] == Keys.Kind.ledgerEntry.rawValue
+  }
+
+  func key(job: RecordID) -> Bytes {
+    LedgerEntry.key(Ledger.SeriesID(job: job, group: OutcomeGroup(state)), ended: ended, id)
+  }
+
+  /// Without what the key has.
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 16 + 10 * labelHashes.count)
+    record.byte(1)
+    writeValue(to: &record)
+    return record.bytes
+  }
+
+  init?(_ stored: StoreRecord) {
+    guard LedgerEntry.isKey(stored.key) else { return nil }
+    var key = ByteReader(stored.key[10...])
+    ended = Instant(microseconds: Int64(clamping: key.bigEndian(UInt64.self) ?? 0))
+    id = RecordID(key.bigEndian(UInt64.self) ?? 0)
+    var record = RecordReader(stored.value)
+    guard record.byte() == 1 else { return nil }
+    readValue(from: &record)
+    if record.isDamaged { return nil }
+  }
+
+  /// As part of a command.
+  func write(to record: inout RecordWriter) {
+    record.id(id)
+    record.time(ended)
+    writeValue(to: &record)
+  }
+
+  init(from record: inout RecordReader) {
+    id = record.id()
+    ended = record.time()
+    readValue(from: &record)
+  }
+
+  private func writeValue(to record: inout RecordWriter) {
+    record.byte(state.rawValue)
+    record.byte(parts.rawValue)
+    record.number(bytes)
+    record.number(logBytes)
+    record.id(root)
+    record.numbers(labelHashes)
+  }
+
+  private mutating func readValue(from record: inout RecordReader) {
+    state = record.value()
+    parts = Parts(rawValue: record.byte())
+    bytes = record.number()
+    logBytes = record.number()
+    root = record.id()
+    labelHashes = record.numbers()
+  }
+}
+
+/// What apply cannot settle in the ledger without reading the store. The leader works the notes off in
+/// their order.
+enum LedgerNote: Hashable, Sendable {
+  /// The execution belongs into the ledger, and its size is not known.
+  case unmeasured(RecordID)
+  /// A client deleted the execution whose entry, if it has one, is under this key.
+  case deleted(key: Bytes)
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 32)
+    switch self {
+    case .unmeasured(let id):
+      record.byte(1)
+      record.id(id)
+    case .deleted(let key):
+      record.byte(2)
+      record.blob(key)
+    }
+    return record.bytes
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    switch record.byte() {
+    case 1: self = .unmeasured(record.id())
+    case 2: self = .deleted(key: record.blob())
+    default: return nil
+    }
+    if record.isDamaged { return nil }
+  }
+}

@@ -1,0 +1,23 @@
+import Messages
+import Units
+
+/// Checks the `Retention` of a job.
+enum RetentionValidation {
+  static let maxAge = Timeout.hours(3_660 * 24)
+  static let maxKeepLast: UInt32 = 1_000
+
+  /// - Parameter path: of the message, such as `job.retention`.
+  static func check(_ retention: Retention?, _ path: String) throws(Refusal) {
+    for group in OutcomeGroup.allCases {
+      guard let age = group.rule(in: retention)?.age, age < .zero || age > maxAge else { continue }
+      throw .spanOutOfRange("\(path).\(group.name).age", value: age, most: maxAge)
+    }
+    try check(keepLast: retention?.keepLast, path)
+  }
+
+  static func check(keepLast: UInt32?, _ path: String) throws(Refusal) {
+    guard let keepLast, keepLast > maxKeepLast else { return }
+    throw .outOfRange(
+      "\(path).keep_last", value: Int64(keepLast), least: 0, most: Int64(maxKeepLast))
+  }
+}

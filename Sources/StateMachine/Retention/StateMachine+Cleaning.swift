@@ -1,0 +1,87 @@
+import Units
+
+/// Retention in apply: keeps the ledger, and carries out the leader's steps.
+extension StateMachine {
+  /// Enters an execution that has just ended.
+  mutating func enter(
+    _ live: borrowing LiveExecution, _ ended: borrowing FinishedExecution,
+    _ output: inout ApplyOutput
+  ) {
+    guard ledger.isOpen, !ended.isDeadLetter else { return }
+    guard let footprint = live.footprint else {
+      return ledger.note(.unmeasured(live.id), &output)
+    }
+    // The last attempt has no record of its own, unless the execution waited for another.
+    var parts: LedgerEntry.Parts = live.attempt > min(1, ended.last.number) ? .attempts : []
+    if footprint.logChunks > 0 {
+      let isOne = footprint.logChunks == 1 && ended.last.number == 1
+      parts.insert(isOne ? .oneLogChunk : .logChunks)
+    }
+    ledger.add(LedgerEntry(live.id, ended, footprint, parts: parts), job: ended.job, &output)
+  }
+
+  mutating func store(_ event: borrowing EventRecord, _ output: inout ApplyOutput) {
+    let record = event.encoded()
+    ledger.addEvent(bytes: record.count)
+    output.insert(Keys.key(.event, event.offset), record)
+  }
+
+  mutating func clean(_ command: CleanCommand, _ output: inout ApplyOutput) -> CommandOutcome {
+    guard version >= .functions, heldSince == nil, command.revision == ledger.revision,
+      command.settings == settings.number, ledger.isOpen || command.opens
+    else { return .success([]) }
+    ledger.advanceRevision()
+    if command.opens { openLedger() }
+    for removal in command.removals { remove(removal, &output) }
+    trim(command.history, maxEvents: RetentionWork.max.events, &output)
+    ledger.removeEvents(bytes: command.trimmedEventBytes)
+
+    for item in command.entered where deadLetters.job(of: item.entry.id) == nil {
+      ledger.add(item.entry, job: item.job, &output)
+    }
+    for item in command.withdrawn { ledger.remove(item.entry, job: item.job, &output) }
+    ledger.removeNotes(below: command.notesEnd, &output)
+    ledger.markCounted(below: command.countedEnd)
+    if command.firstCountedEvent > 0 {
+      ledger.countEvents(from: command.firstCountedEvent, bytes: command.countedEventBytes)
+    }
+    return .success([])
+  }
+
+  private mutating func openLedger() {
+    if !ledger.isOpen {
+      let end = RecordID(index: index.next(), position: 0).rawValue
+      ledger.open(uncounted: 0..<(counts.ended.allSatisfy { $0 == 0 } ? 0 : end))
+    }
+    if needsEventCount { ledger.countEvents(from: events.next, bytes: 0) }
+  }
+
+  var needsEventCount: Bool { settings.eventBound.bytes > 0 && ledger.firstCountedEvent == 0 }
+
+  private mutating func remove(_ removal: CleanCommand.Removal, _ output: inout ApplyOutput) {
+    // Whoever has just lengthened a job's retention loses nothing to a step that was under way.
+    guard ledger.contains(removal.series), rule(of: removal.series).jobVersion == removal.jobVersion
+    else { return }
+    for key in removal.keys
+    where key.first == Keys.Kind.attempt.rawValue || key.first == Keys.Kind.log.rawValue {
+      output.delete(key)
+    }
+    let job = removal.series.job
+    for entry in removal.entries {
+      let id = entry.id
+      ledger.remove(entry, job: job, &output)
+      output.delete(Keys.key(.finished, id))
+      output.delete(Keys.key(.creation, job.rawValue, id.rawValue))
+      output.delete(Keys.key(.requeued, id))
+      if entry.parts.contains(.payload) { output.delete(Keys.key(.payload, id)) }
+      if entry.parts.contains(.result) { output.delete(Keys.key(.result, id)) }
+      if entry.parts.contains(.oneLogChunk) { output.delete(Keys.log(id, attempt: 1, offset: 0)) }
+      if entry.parts.contains(.index) { output.delete(ExecutionIndex.key(entry.state, id)) }
+      for label in entry.labelHashes { output.delete(ExecutionIndex.key(label: label, id)) }
+      if entry.root != .none {
+        output.delete(Keys.key(.correlation, entry.root.rawValue, id.rawValue))
+      }
+    }
+    ledger.setOldest(of: removal.series, to: removal.oldest)
+  }
+}
