@@ -147,7 +147,8 @@ package final class WebConsole: Pages {
     let outcome = try await Form.handle(make, admitted)
     if admitted.purpose == .submit { views.forgetAll() }
     switch outcome {
-    case .done(let notice, let next): response = .redirect(to: next, notice: notice)
+    case .done(let notice, let next):
+      response = .redirect(to: next, notice: admitted.warnings.added(to: notice))
     case .show(let page): response = try await views.show(admitted, headers) { page }
     }
     if let session { response.headers.append(Cookie.session.set(session.secret)) }

@@ -1,5 +1,7 @@
+import Client
 import Gateway
 import Messages
+import Synchronization
 import Units
 
 /// One request of somebody who is let in.
@@ -22,6 +24,7 @@ struct Visit: Sendable {
   var identity = WhoAmIResponse()
   var node: NodeCaller
   var now = Instant.now
+  let warnings = WriteWarnings()
   /// Asks the members how they are, or shares a recent answer.
   var status: @Sendable () async throws -> ClusterStatus = { ClusterStatus() }
 
@@ -77,12 +80,38 @@ struct Visit: Sendable {
   func write<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
     async throws -> Answer
   {
-    try await node.write(method, request, form: purpose == .submit ? input[Form.keyName] : "")
+    let answer: Answer = try await node.write(
+      method, request, form: purpose == .submit ? input[Form.keyName] : "")
+    warnings.add(answer.answerWarnings)
+    return answer
   }
 
-  /// A write whose answer says nothing new.
+  /// A write whose answer says nothing new, but for its warnings.
   func perform(_ method: Messages.Method, _ request: some WireMessage) async throws {
-    let _: Empty = try await write(method, request)
+    let type = Registry.messages.first { $0.typeName == method.response } ?? Empty.self
+    try await perform(method, request, answeredBy: type)
+  }
+
+  private func perform<Answer: WireMessage>(
+    _ method: Messages.Method, _ request: some WireMessage, answeredBy: Answer.Type
+  ) async throws {
+    let _: Answer = try await write(method, request)
+  }
+}
+
+/// The warnings in the answers to a request's writes. The next page shows them after its notice.
+final class WriteWarnings: Sendable {
+  private let all = Mutex<[String]>([])
+
+  /// The notice travels in a cookie, which has 4 KiB at most after its encoding.
+  private static let maxBytes = 900
+
+  func add(_ warnings: [String]) { all.withLock { $0 += warnings } }
+
+  func added(to notice: String) -> String {
+    let text = all.withLock { $0.map { " Warning: \($0)." }.joined() }
+    let shown = text.prefix(bytes: WriteWarnings.maxBytes)
+    return notice + shown + (shown.utf8.count < text.utf8.count ? "…" : "")
   }
 }
 

@@ -101,6 +101,7 @@ struct ExecutionGet: ClusterCommand {
       if !found.result.isEmpty {
         lines.append("result   \(JSONLine.payload(found.result))")
       }
+      if !found.cancelReason.isEmpty { lines.append("cancel   \(found.cancelReason)") }
       if let first = found.attempts.first, first.number > 1 {
         lines.append("attempts before \(first.number) are not shown")
       }
@@ -111,6 +112,7 @@ struct ExecutionGet: ClusterCommand {
         lines.append(
           "attempt \(attempt.number)  \(start)  \(attempt.worker)  \(outcome)\(elapsed)  \(attempt.error)"
         )
+        lines += AttemptText.details(attempt).map { "  \($0)" }
       }
       return lines
     }

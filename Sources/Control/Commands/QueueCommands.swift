@@ -178,23 +178,41 @@ struct WorkerList: ClusterCommand {
     }
     Printer(format: cluster.output).list(workers.items, names: \.name) { workers, _ in
       let now = TimeText.now()
-      var table = Table([
+      let hasNotes = workers.contains { $0.drain?.note.isEmpty == false }
+      let hasBuilds = workers.contains { !WorkerList.builds(of: $0).isEmpty }
+      var columns: [Table.Column] = [
         .init("WORKER"), .init("STATE"), .init("BUSY", .right), .init("QUEUES"), .init("SINCE"),
         .init("VERSION"), .init("SESSION"), .init("RUNTIMES"),
-      ])
+      ]
+      if hasNotes { columns.append(.init("NOTE")) }
+      if hasBuilds { columns.append(.init("HANDLERS")) }
+      var table = Table(columns)
       for worker in workers {
         let idle = worker.seenTime.map { "takes nothing for \(TimeText.span(now - $0))" }
-        table.add([
+        var cells: [String] = [
           worker.name, idle ?? worker.state.protoName?.lowercased() ?? "",
           "\(worker.busy)/\(worker.capacity)",
           worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
           worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
           worker.id, worker.capabilities?.runtimes.joined(separator: ",") ?? "",
-        ])
+        ]
+        if hasNotes { cells.append(worker.drain?.note ?? "") }
+        if hasBuilds { cells.append(WorkerList.builds(of: worker)) }
+        table.add(cells)
       }
       return table
     }
     workers.reportTruncation()
+  }
+
+  /// The first handlers that the worker has named with a version or a bundle.
+  private static func builds(of worker: Worker) -> String {
+    let builds = worker.handlers.filter { !$0.version.isEmpty || !$0.bundle.isEmpty }
+    let shown = builds.prefix(3).map {
+      [$0.name, $0.version, $0.bundle.prefix(bytes: 12)].filter { !$0.isEmpty }.joined(
+        separator: " ")
+    }
+    return shown.joined(separator: ", ") + (builds.count > 3 ? ", …" : "")
   }
 }
 

@@ -75,7 +75,10 @@ struct Cluster {
   ) async throws -> Response {
     do {
       let answer = try await client.unary(method.path, request.encoded(), options)
-      return try Response(decoding: answer.message)
+      let response = try Response(decoding: answer.message)
+      // The warnings of a record that is read are part of what the command shows.
+      if !options.isRead { Terminal.warn(response.answerWarnings) }
+      return response
     } catch let error as CallError {
       throw Problem(error, context)
     } catch let failure as Failure {
@@ -94,7 +97,9 @@ struct Cluster {
     let stream = client.stream(method.path, request.encoded(), options)
     do {
       for try await message in stream {
-        if try await !body(try Response(decoding: message)) {
+        let response = try Response(decoding: message)
+        Terminal.warn(response.answerWarnings)
+        if try await !body(response) {
           stream.cancel()
           return
         }

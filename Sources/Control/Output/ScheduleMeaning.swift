@@ -11,7 +11,7 @@ enum ScheduleMeaning {
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(definition: schedule, count: 1))
     guard let preview else { return nil }
-    for warning in preview.warnings { Terminal.printError("warning: \(warning)") }
+    Terminal.warn(preview.warnings)
     guard let item = preview.items.first else { return "\(preview.words); never again" }
     let next = item.local.isEmpty ? item.dueTime.map(\.description) ?? "" : item.local
     return "\(preview.words); next \(next)"

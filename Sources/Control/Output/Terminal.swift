@@ -1,4 +1,5 @@
 internal import Glibc
+internal import Synchronization
 
 /// Standard output and error, and the terminal behind them. Data goes to standard output,
 /// everything else to standard error.
@@ -28,6 +29,15 @@ enum Terminal {
   /// Writes over the line that is being shown on standard error.
   static func replaceErrorLine(_ line: String) { write("\r\u{1B}[K" + line, to: 2) }
   static func printError(_ line: String) { write(LogText.printableLines(line) + "\n", to: 2) }
+
+  private static let warned = Mutex<Set<String>>([])
+
+  /// Writes each warning once, although a dry run, a check and the write itself may all bring it.
+  static func warn(_ warnings: [String]) {
+    for warning in warnings where warned.withLock({ $0.insert(warning).inserted }) {
+      printError("warning: \(warning)")
+    }
+  }
 
   static var isInputTerminal: Bool { isatty(0) == 1 }
 

@@ -80,4 +80,4 @@ class MistakeTests(NodeCase):
         self.ctl("module", "apply", folder)
         self.api.ok("POST", "/jobs", {"name": "j", "moduleId": "m", "handler": "a.sh"})
         (folder / "a.sh").unlink()
-        self.assertIn("'j' runs a.sh", self.ctl("module", "apply", folder, "--dry-run").stdout)
+        self.assertIn("'j' runs a.sh", self.ctl("module", "apply", folder, "--dry-run").stderr)

@@ -30,6 +30,7 @@ enum ExecutionPage {
         .fold("Result", Payload(execution.result).html(download: link / "result")),
         .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
         .fold("Details", details(execution)),
+        .fold("Attempt \(attempt)", report(execution.attempts.first { $0.number == attempt })),
       ])
   }
 
@@ -90,6 +91,23 @@ enum ExecutionPage {
     return .tabs("Attempts", tabs) + remark
   }
 
+  /// What the worker has reported about an attempt besides its outcome.
+  private static func report(_ attempt: Attempt?) -> HTML {
+    func size(_ bytes: UInt64) -> HTML? { bytes == 0 ? nil : .text(ByteCount(bytes).description) }
+    guard let attempt else { return "" }
+    let facts: [(String, HTML?)] = [
+      ("Reason", .excerpt(attempt.reason)),
+      ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
+      ("Version of the handler", .excerpt(attempt.handlerVersion)),
+      ("The handler ran", attempt.handlerDuration.map { .span($0) }),
+      ("CPU time", attempt.cpuTime.map { .span($0) }),
+      ("Peak memory", size(attempt.peakMemoryBytes)), ("Log", size(attempt.logBytes)),
+      ("Dropped from the log", size(attempt.logDroppedBytes)),
+      ("Not enforced", HTML(attempt.unenforced.map { .text($0) }, separator: "; ")),
+    ]
+    return .facts(facts)
+  }
+
   private static func details(_ execution: Execution) -> HTML {
     let last = execution.attempts.last
     return .facts([
@@ -103,6 +121,7 @@ enum ExecutionPage {
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
       ),
       ("Error", .excerpt(execution.error, bytes: 16 << 10)),
+      ("Cancelled because", .excerpt(execution.cancelReason, bytes: 4 << 10)),
       ("Exit code", last?.exitCode.map { "\($0)" }),
       (
         "Labels",

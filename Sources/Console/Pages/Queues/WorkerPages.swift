@@ -27,7 +27,9 @@ enum WorkerPages {
         [
           .excerpt(worker.name), Badge.html(worker.state),
           slots,
-          .line(idle, serves(worker), .labels(Array(worker.labels.prefix(6)))),
+          .line(
+            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
+            .labels(Array(worker.labels.prefix(6)))),
           leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
           .muted(.excerpt(worker.host)),
           worker.state == .active
@@ -58,7 +60,10 @@ enum WorkerPages {
         + (names.count > 5 ? ", …" : "")
     }
     let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
-    let named = worker.handlers.map(\.name)
+    let named = worker.handlers.map {
+      [$0.name, $0.version, $0.bundle.prefix(bytes: 12)].filter { !$0.isEmpty }.joined(
+        separator: " ")
+    }
     let runtimes = worker.capabilities?.runtimes ?? []
     let functions: HTML = runtimes.isEmpty ? "" : "; functions in \(some(runtimes))"
     if named == ["*"] { return queues + ", the handlers of modules" + functions }

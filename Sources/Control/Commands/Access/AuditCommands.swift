@@ -46,7 +46,8 @@ struct AuditList: ClusterCommand {
         let time = event.time ?? .epoch
         table.add([
           isWide ? time.description : TimeText.moment(time, now: now), event.principal, event.peer,
-          event.method, AuditList.result(event), event.subject,
+          event.method, AuditList.result(event),
+          event.note.isEmpty ? event.subject : "\(event.subject) (\(event.note))",
         ])
       }
       return table

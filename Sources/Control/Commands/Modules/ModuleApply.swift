@@ -28,7 +28,7 @@ struct ModuleApply: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let folder = try ModuleFolder.read(directory, checksFunctions: !noCheck)
-    for warning in folder.warnings { Terminal.printError("warning: \(warning)") }
+    Terminal.warn(folder.warnings)
     do {
       try await apply(folder, on: cluster)
     } catch let problem as Problem
@@ -50,6 +50,7 @@ struct ModuleApply: ClusterCommand {
       var plan = try await plan(request, on: cluster)
       if let known, plan.warnings.isEmpty {
         plan.warnings = try await lostHandlers(of: known, on: cluster)
+        Terminal.warn(plan.warnings)
       }
       let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
       return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
@@ -114,9 +115,6 @@ struct ModuleApply: ClusterCommand {
   ) -> [String] {
     let module = answer.module ?? Module()
     var lines = ModuleChanges(tense: tense).lines(answer.changes)
-    for warning in answer.warnings where !folder.warnings.contains(warning) {
-      lines.append("warning: \(warning)")
-    }
     if let known, known.state == .disabled, module.state == .disabled {
       let note = known.disabled.map(\.note) ?? ""
       lines.append(

@@ -1,0 +1,25 @@
+public import Messages
+
+extension WireMessage {
+  /// What the answer to a write, or a message of a stream, warns of: its own `warnings`, or those of its
+  /// items.
+  public var answerWarnings: [String] {
+    switch self {
+    case let answer as Job: answer.warnings
+    case let answer as Schedule: answer.warnings
+    case let answer as Execution: answer.warnings
+    case let answer as Operation: answer.warnings
+    case let answer as Settings: answer.warnings
+    case let answer as EnqueueResponse: answer.warnings
+    case let answer as ApplyModuleResponse: answer.warnings
+    case let answer as FollowExecutionResponse: answer.warnings
+    case let answer as OpenSessionResponse: answer.welcome?.warnings ?? []
+    case let answer as EnqueueBatchResponse: answer.responses.flatMap(\.warnings)
+    case let answer as RequeueExecutionsResponse:
+      answer.warnings + (answer.operation?.warnings ?? [])
+    case let answer as ApplyJobsResponse:
+      answer.items.flatMap { item in item.after?.warnings.map { "\(item.job): \($0)" } ?? [] }
+    default: []
+    }
+  }
+}

@@ -1,0 +1,21 @@
+internal import Messages
+internal import Units
+
+/// What a worker has reported about an attempt besides its outcome.
+enum AttemptText {
+  static func details(_ attempt: Attempt) -> [String] {
+    func size(_ bytes: UInt64) -> String? { bytes == 0 ? nil : ByteCount(bytes).description }
+    let facts: KeyValuePairs<String, String?> = [
+      "reason": attempt.reason.isEmpty ? nil : attempt.reason,
+      "signal": attempt.signal == 0 ? nil : "\(attempt.signal)",
+      "handler version": attempt.handlerVersion.isEmpty ? nil : attempt.handlerVersion,
+      "ran": attempt.handlerDuration.map(TimeText.span), "CPU": attempt.cpuTime.map(TimeText.span),
+      "peak memory": size(attempt.peakMemoryBytes), "log": size(attempt.logBytes),
+      "dropped from the log": size(attempt.logDroppedBytes),
+    ]
+    let line = facts.compactMap { name, value in value.map { "\(name) \($0)" } }
+    return (line.isEmpty ? [] : [line.joined(separator: ", ")])
+      + (attempt.unenforced.isEmpty
+        ? [] : ["not enforced: " + attempt.unenforced.joined(separator: "; ")])
+  }
+}
