@@ -137,6 +137,11 @@ extension ServicesTests {
       print("a snapshot of 20 MB, by percent: \(percents.filter { $0 > 0 }.prefix(9))")
       let joined = try await cluster.status(0)
       #expect(joined.members.map(\.id) == [1, 2, 3, 4] && joined.voters == 3)
+      let stale = PromoteMemberRequest(member: "n4", expectedConfigurationIndex: 1)
+      #expect(try await cluster.call(2, Cluster.promoteMember, stale).code != .ok)
+      let dryRun: ClusterMember = try await cluster.ask(
+        2, Cluster.promoteMember, PromoteMemberRequest(member: "n4", validateOnly: true))
+      #expect(!dryRun.voter)
       let promoted: ClusterMember = try await cluster.ask(
         2, Cluster.promoteMember, PromoteMemberRequest(member: "#4"))
       #expect(promoted.voter && promoted.name == "n4")

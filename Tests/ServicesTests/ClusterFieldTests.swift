@@ -1,0 +1,30 @@
+import Cron
+import Foundation
+import GRPC
+import Messages
+import Testing
+import Units
+
+/// Fields whose effect the walk over all requests (`InteropTests/fields`) cannot see at its one node.
+@Suite struct ClusterFieldTests {
+  @Test func localStatusAndForcedZones() async throws {
+    let cluster = try await ServiceCluster.start(2)
+    for (isLocal, answering) in [(true, 1), (false, 2)] {
+      try await cluster.eventually("\(answering) reports in the status") {
+        let status: ClusterStatus = try await cluster.ask(
+          0, Methods.ClusterService.getStatus, GetStatusRequest(local: isLocal))
+        return status.members.count { $0.uptime != nil } == answering
+      }
+    }
+    let utc = Bytes(try Data(contentsOf: URL(filePath: "/usr/share/zoneinfo/UTC")))
+    let old = try ZoneBundle(release: "1999a", zones: [("UTC", utc)]).encoded
+    for (force, isDryRun) in [(false, false), (true, true), (true, false)] {
+      let request = UpdateZonesRequest(bundle: old, force: force, validateOnly: isDryRun)
+      let answer = try await cluster.call(0, Methods.ClusterService.updateZones, request)
+      #expect(answer.code == (force ? .ok : .failedPrecondition), "\(answer.text)")
+      let zones: ZoneData = try await cluster.ask(0, Methods.ClusterService.getZones, Empty())
+      #expect((zones.release == "1999a") == (force && !isDryRun))
+    }
+    try await cluster.stop()
+  }
+}
