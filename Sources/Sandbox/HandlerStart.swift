@@ -20,6 +20,8 @@ public struct HandlerStart: Hashable, Sendable {
   public var deadline: Monotonic
   /// The time between SIGTERM and SIGKILL at its deadline.
   public var grace: Timeout
+  /// How long it goes on after the end of the supervisor's lease.
+  public var beyondLease = Timeout.zero
 
   public init(
     attempt: UInt64, arguments: [String], environment: [String], directory: String,

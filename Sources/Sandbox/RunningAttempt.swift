@@ -78,7 +78,8 @@ struct RunningAttempt {
 
   /// The time at which it needs attention if nothing else happens.
   func wakeUp(lease: Monotonic) -> Monotonic {
-    switch phase {
+    let lease = lease + start.beyondLease
+    return switch phase {
     case .running: min(deadline, lease, sampleAt)
     case .stopping(let killAt): min(killAt, lease, sampleAt)
     case .finishing(let finishing): min(finishing.checkAt, lease, sampleAt)

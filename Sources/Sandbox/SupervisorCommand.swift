@@ -6,7 +6,7 @@ public import Units
 public enum SupervisorCommand: Hashable, Sendable {
   case start(HandlerStart)
   /// All leases are valid until this time, by CLOCK_BOOTTIME. Attempts that still run then are
-  /// killed.
+  /// killed, each after its `beyondLease`.
   case lease(until: Monotonic)
   /// SIGTERM, `grace`, SIGKILL.
   case terminate(attempt: UInt64, grace: Timeout)
@@ -35,6 +35,7 @@ public enum SupervisorCommand: Hashable, Sendable {
       writer.integer(limits.finishing.microseconds)
       writer.integer(start.deadline.nanoseconds)
       writer.integer(start.grace.microseconds)
+      writer.integer(start.beyondLease.microseconds)
     case .lease(let until):
       writer.begin(2)
       writer.integer(until.nanoseconds)
@@ -101,5 +102,6 @@ extension HandlerStart {
       scratch: scratch.isEmpty ? nil : scratch, payload: payload, limits: limits,
       deadline: Monotonic(nanoseconds: try reader.integer(UInt64.self)),
       grace: Timeout(microseconds: try reader.integer(Int64.self)))
+    beyondLease = Timeout(microseconds: try reader.integer(Int64.self))
   }
 }

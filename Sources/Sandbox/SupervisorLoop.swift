@@ -200,7 +200,7 @@ struct SupervisorLoop {
       let attempt = attempts[place]
       switch attempt.phase {
       case .running, .stopping:
-        if now >= lease {
+        if now >= lease + attempt.start.beyondLease {
           kill(place, .leaseLost)
         } else if case .stopping(let killAt) = attempt.phase, now >= killAt {
           kill(place, attempt.reason ?? .terminated)
@@ -210,7 +210,7 @@ struct SupervisorLoop {
           sample(place, now)
         }
       case .finishing(let finishing):
-        if now >= lease {
+        if now >= lease + attempt.start.beyondLease {
           kill(place, .leaseLost)
         } else {
           awaitRemaining(place, finishing)

@@ -160,6 +160,12 @@ package struct Bug: Sendable {
       needs: [.upgrade]),
     state("keeps-lost-leases", .keepsLostLeases, "A session that was lost keeps its leases"),
     state(
+      "loses-long-leases", .losesLongLeases,
+      "A silent session loses the leases that may go on without contact, too"),
+    state(
+      "repeats-lost", .repeatsLost,
+      "An attempt that was cut off is repeated, although its job forbids that"),
+    state(
       "hides-progress", .hidesProgress,
       "The progress of a large batch is not written, so that a restart creates its executions again",
       needs: [.kill]),

@@ -38,6 +38,8 @@ public struct Outcome: Sendable {
     /// Records that the linearizability checker could not decide, and schedules whose due times are
     /// uncertain.
     public var undecided = 0
+    /// Attempts that ran to their end although their session's time to live had passed.
+    public var outlasted = 0
 
     public init() {}
 
@@ -54,6 +56,7 @@ public struct Outcome: Sendable {
       left.calls += right.calls
       left.answered += right.answered
       left.undecided += right.undecided
+      left.outlasted += right.outlasted
     }
   }
 }

@@ -39,4 +39,8 @@ package struct StateMutations: OptionSet, Sendable {
   package static let actsAsKnown = StateMutations(rawValue: 1 << 15)
   /// The progress of a large batch is not written, so that a restart creates its executions again.
   package static let hidesProgress = StateMutations(rawValue: 1 << 16)
+  /// A silent session loses the leases that may go on without contact, too.
+  package static let losesLongLeases = StateMutations(rawValue: 1 << 17)
+  /// An attempt that was cut off is repeated, although its job forbids that.
+  package static let repeatsLost = StateMutations(rawValue: 1 << 18)
 }

@@ -127,6 +127,18 @@ import Units
     #expect(try fixture.refusal(of: late).contains("lease"))
   }
 
+  @Test func eachAttemptIsKilledAtItsOwnTimeAfterTheLease() throws {
+    let fixture = try SupervisorFixture()
+    let short = try fixture.start("echo up; exec sleep 50")
+    let long = try fixture.start("echo up; exec sleep 50") { $0.beyondLease = .milliseconds(700) }
+    try fixture.await { _ in fixture.text(long, .output).hasPrefix("up") ? () : nil }
+    let until = BootClock.now
+    try fixture.supervisor.send(.lease(until: until))
+    #expect(try fixture.end(of: short).reason == .leaseLost)
+    #expect(try fixture.end(of: long).reason == .leaseLost)
+    #expect(BootClock.now >= until + .milliseconds(700))
+  }
+
   @Test func handlerRunsWhileTheLeaseIsRenewed() throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start("echo up; exec sleep 50")

@@ -11,6 +11,17 @@ import Units
     #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
   }
 
+  /// The workload's job of this seed may go on without contact, and must never start twice.
+  @Test func longJobsOutlastSilencesAndStartOnce() {
+    var options = SimulatorOptions()
+    options.nodes = 3
+    options.duration = .seconds(6)
+    let simulation = Simulation(seed: 13, options: options)
+    let outcome = simulation.run()
+    #expect(outcome.violation == nil)
+    #expect(outcome.statistics.outlasted > 0 && simulation.clients.startedOnce.count > 10)
+  }
+
   @Test func runsReachTheNewestMachineVersion() {
     var options = SimulatorOptions()
     options.duration = .seconds(1)

@@ -181,7 +181,7 @@ describe failover "what clients see if the leader is killed, or all nodes" \
   "altered bytes, SIGTERM of all nodes, a failed sync"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
-  [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync)
+  [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice)
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 

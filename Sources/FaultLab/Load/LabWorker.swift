@@ -59,6 +59,8 @@ actor LabWorker {
   private var waiting: Set<UInt64> = []
   private var stream: MessageStream?
   private var lastReceived = Monotonic.zero
+  /// When the cluster last confirmed the session.
+  private var confirmed = Monotonic.zero
   private var addresses: [Address]
 
   init(
@@ -204,6 +206,7 @@ actor LabWorker {
     switch response.message {
     case .welcome(let welcome):
       ttl = welcome.ttl ?? ttl
+      confirmed = System.now
       if welcome.session != session {
         session = welcome.session
         lastGrant = 0
@@ -214,7 +217,8 @@ actor LabWorker {
     case .results(let results):
       for result in results.results { answered(result) }
       credit()
-    case .drain, .redirect, .beat, .cancel, nil: break
+    case .beat: confirmed = System.now
+    case .drain, .redirect, .cancel, nil: break
     }
   }
 
@@ -236,6 +240,7 @@ actor LabWorker {
     while !Task.isCancelled {
       let now = System.now
       sendStaleReports(now)
+      if now >= confirmed + ttl { dropExpiredLeases(now) }
       let due = waiting.filter { leases[$0]?.again.map { $0 <= now } ?? true }.sorted()
       for sequence in due {
         waiting.remove(sequence)
@@ -246,6 +251,14 @@ actor LabWorker {
         end(sequence)
       }
       try? await Task.sleep(for: .milliseconds(5))
+    }
+  }
+
+  /// Gives up what a supervisor would kill. The cluster takes back the leases that are not listed.
+  private func dropExpiredLeases(_ now: Monotonic) {
+    for sequence in running {
+      guard let lease = leases[sequence]?.lease else { continue }
+      if now >= confirmed + ttl + (lease.withoutContact ?? .zero) { leases[sequence] = nil }
     }
   }
 

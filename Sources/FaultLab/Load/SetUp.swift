@@ -7,7 +7,7 @@ internal import Units
 struct SetUp: Sendable {
   let client: LabClient
   let names: LabNames
-  let loads: [Scenario.Load]
+  let scenario: Scenario
 
   static let cron = "* * * * * *"
 
@@ -15,9 +15,9 @@ struct SetUp: Sendable {
   /// load's jobs, so each attempt that they fail is soon retried, until one of our workers gets it.
   static let retry = RetryPolicy(retries: 100, backoff: .fixed, delay: .milliseconds(50))
 
-  private var hasSchedule: Bool { loads.contains(.schedule) }
+  private var hasSchedule: Bool { scenario.loads.contains(.schedule) }
   private var hasRegisters: Bool {
-    loads.contains { if case .define = $0 { true } else { false } }
+    scenario.loads.contains { if case .define = $0 { true } else { false } }
   }
 
   /// - Returns: the offset of the first event that belongs to the run.
@@ -62,6 +62,10 @@ struct SetUp: Sendable {
     var job = Job(name: name, handler: "failover/none", queue: names.queue)
     job.description = description
     job.retry = SetUp.retry
+    if name == names.job, scenario.startsOnce { job.retry = RetryPolicy(retries: 0, onLost: .fail) }
+    if name == names.job, scenario.withoutContact > .zero {
+      job.timeouts = Timeouts(withoutContact: scenario.withoutContact)
+    }
     return try await client.writeWithIndex(Methods.JobService.createJob, CreateJobRequest(job: job))
   }
 

@@ -64,7 +64,8 @@ public struct RunReport: Sendable {
     case nil: checkers.append(("equal digests", .notAsked))
     }
     var failures = run.failures
-    if scenario.loads.contains(where: \.isDying), figures.leasesLost == 0 {
+    let hasFailedOnce = scenario.startsOnce && finalState.finals.contains { $0.state == .failed }
+    if scenario.loads.contains(where: \.isDying), figures.leasesLost == 0, !hasFailedOnce {
       failures.append("no worker died with a lease: the fault did not strike")
     }
     for (kind, draw) in run.draws where draw.effective == 0 && draw.drawn >= RunReport.fewDraws {

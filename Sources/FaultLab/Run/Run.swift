@@ -241,7 +241,7 @@ public actor Run {
   private func load(_ client: LabClient, _ folder: String?) async throws -> RunReport {
     let loop = group.next()
     try await waitUntilWhole(client, within: .seconds(30), atStart: true)
-    let setUp = SetUp(client: client, names: names, loads: scenario.loads)
+    let setUp = SetUp(client: client, names: names, scenario: scenario)
     if lab == nil {
       ledger.setSignalCleanup { await setUp.remove() }
       let voters = try await client.status().voters

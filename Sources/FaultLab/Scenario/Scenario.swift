@@ -20,6 +20,10 @@ public struct Scenario: Hashable, Sendable {
   /// How long the cluster may take to be whole again after a try.
   public var recovery = Timeout.seconds(30)
   public var loads: [Load] = []
+  /// How much longer than their session the load's attempts go on without contact.
+  public var withoutContact = Timeout.zero
+  /// Whether the load's executions must never start twice.
+  public var startsOnce = false
   /// Lines of the statements `network` and `disk`; 0 without them.
   public var networkLine = 0
   public var diskLine = 0

@@ -62,7 +62,8 @@ extension Scenario {
     "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery",
   ]
   static let keywords = [
-    "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery", "load", "at",
+    "about", "nodes", "network", "disk", "tries", "warm-up", "length", "recovery", "load", "job",
+    "at",
     "expect",
   ]
 
@@ -84,6 +85,12 @@ extension Scenario {
       let load = try Scenario.load(&line)
       if load.isStock { stockLine = line.number }
       loads.append(load)
+    case "job":
+      if try line.choice([("without-contact", false), ("once", true)], "a rule of the job") {
+        startsOnce = true
+      } else {
+        withoutContact = try line.duration()
+      }
     case "at":
       let time = try line.duration()
       let text = line.words.dropFirst(line.place).joined(separator: " ")

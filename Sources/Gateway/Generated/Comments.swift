@@ -24,7 +24,7 @@ enum Comments {
     carillon.v1.Timeouts.start_within Not started this long after it was due: EXPIRED.
     carillon.v1.Timeouts.finish_within Only a notice.
     carillon.v1.Timeouts.kill_grace Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
-    carillon.v1.Timeouts.without_contact How long an attempt goes on while its worker has no contact with the cluster. The execution is not granted again meanwhile. If it is absent or shorter, the cluster's setting `session_ttl` applies.
+    carillon.v1.Timeouts.without_contact How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with the cluster. The execution is not granted again meanwhile.
     carillon.v1.Concurrency How many may run at once.
     carillon.v1.Concurrency.limit Of the job; 0 is without limit.
     carillon.v1.Concurrency.limit_per_key Per key; 0 is without limit.
@@ -417,7 +417,7 @@ enum Comments {
     carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
     carillon.v1.Lease.last_outcome Of the last attempt.
     carillon.v1.Lease.event The event that a listener answers.
-    carillon.v1.Lease.without_contact How long the attempt may go on after the last confirmed renewal, if that is longer than the session's `ttl`. The cluster keeps the session and this lease for as long.
+    carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
     carillon.v1.ChildResult What a parent is told of a child; bodies by page.
     carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
     carillon.v1.Fail An attempt that did not.

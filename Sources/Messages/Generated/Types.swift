@@ -179,8 +179,8 @@ public struct Timeouts: WireMessage {
   public var finishWithin: Timeout?
   /// Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
   public var killGrace: Timeout?
-  /// How long an attempt goes on while its worker has no contact with the cluster. The execution is not
-  /// granted again meanwhile. If it is absent or shorter, the cluster's setting `session_ttl` applies.
+  /// How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with
+  /// the cluster. The execution is not granted again meanwhile.
   public var withoutContact: Timeout?
 
   public init(attempt: Timeout? = nil, total: Timeout? = nil, progress: Timeout? = nil, startWithin: Timeout? = nil, finishWithin: Timeout? = nil, killGrace: Timeout? = nil, withoutContact: Timeout? = nil) {

@@ -176,8 +176,8 @@ public struct Lease: WireMessage {
   public var handlerPath: String = ""
   public var schedule: String = ""
   public var correlation: String = ""
-  /// How long the attempt may go on after the last confirmed renewal, if that is longer than the session's
-  /// `ttl`. The cluster keeps the session and this lease for as long.
+  /// How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The
+  /// cluster keeps the session and this lease for as long.
   public var withoutContact: Timeout?
 
   public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: Timeout? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: Timeout? = nil, progressTimeout: Timeout? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: Timeout? = nil) {

@@ -3,7 +3,7 @@ import Raft
 import StateMachine
 import Units
 
-/// Worker sessions on their leader: expiry, credits and the leases that are sent to them.
+/// Worker sessions on their leader: credits and the leases that are sent to them.
 extension Replica {
   // MARK: Messages from workers
 
@@ -21,6 +21,9 @@ extension Replica {
     }
     guard let place = leadership.sessions.place(of: session), let state = machine.session(session)
     else { return effects.append(.sessionEnded(session: session, .closed)) }
+    guard !isLosingLeases(place) else {
+      return effects.append(.sessionEnded(session: session, .notLeader(nil)))
+    }
     leadership.sessions.attach(place)
     leadership.sessions[place].isPoll = isPoll
     leadership.sessions[place].lastMessageAt = now
@@ -88,8 +91,8 @@ extension Replica {
 
   /// A quorum confirmed this leader after the renewal had arrived.
   mutating func finish(_ id: RenewalID, of session: RecordID) {
-    let isKnown = leadership.isReady && leadership.sessions.place(of: session) != nil
-    effects.append(.renewed(id, isKnown))
+    let place = leadership.isReady ? leadership.sessions.place(of: session) : nil
+    effects.append(.renewed(id, place.map { !isLosingLeases($0) } ?? false))
   }
 
   /// Returns grants that never reached the worker and never will. If that is not possible now, the
@@ -104,7 +107,7 @@ extension Replica {
     propose(Command(CommandHeader(.returnLeases), body: ReturnCommand(leases: leases).encoded()))
   }
 
-  private var killGrace: Timeout {
+  var killGrace: Timeout {
     .milliseconds(Int64(clamping: machine.settings.killGrace))
   }
 
@@ -217,51 +220,6 @@ extension Replica {
       else { continue }
       effects.append(
         .lease(session: push.session, lease, grant: push.grant.number))
-    }
-  }
-
-  // MARK: Expiry
-
-  /// How long a session may be silent: its time to live, the grace for a kill, and the drift of two
-  /// clocks over both.
-  private var expirySpan: Timeout {
-    let span = Timeout.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
-    return span + max(.milliseconds(100), Timeout(microseconds: span.microseconds / 100))
-  }
-
-  /// Expires silent sessions. The leader may have been paused itself, so it first reads what
-  /// arrived meanwhile and confirms its term with a quorum.
-  mutating func expireSilentSessions() {
-    guard isLeader, now >= leadership.sessions.nextExpiry,
-      !leadership.sessions.isConfirming, !leadership.tasksInProgress.contains(.sessionExpiry)
-    else { return }
-    let silent = leadership.sessions.silent(for: expirySpan, at: now)
-    guard !silent.isEmpty else {
-      leadership.sessions.suspectedAt = nil
-      return
-    }
-    // Leave time to read what arrived while this event loop was paused.
-    guard let since = leadership.sessions.suspectedAt, now >= since + .milliseconds(10) else {
-      if leadership.sessions.suspectedAt == nil { leadership.sessions.suspectedAt = now }
-      leadership.sessions.nextExpiry = now + .milliseconds(10)
-      return
-    }
-    leadership.sessions.suspectedAt = nil
-    leadership.sessions.isConfirming = true
-    // Try again then if the round fails or the loss is refused.
-    leadership.sessions.nextExpiry = now + .milliseconds(100)
-    startRound(.sessionExpiry)
-  }
-
-  mutating func expireConfirmedSessions() {
-    leadership.sessions.isConfirming = false
-    guard leadership.isReady else { return }
-    let silent = leadership.sessions.silent(for: expirySpan, at: now)
-    guard !silent.isEmpty else { return }
-    leadership.sessions.nextExpiry = now + .milliseconds(100)
-    for session in silent.prefix(limits.batchCommands) {
-      let command = SessionLostCommand(session: session, term: leadership.term)
-      propose(Command(CommandHeader(.sessionLost), body: command.encoded()), .sessionExpiry)
     }
   }
 }

@@ -18,6 +18,8 @@ struct TrackedSession: Sendable {
   var pausesUntil = Monotonic.zero
   /// Since when it has had free capacity and has requested no work.
   var idleSince: Monotonic?
+  /// Whether the loss of some of its leases was proposed since it was last attached.
+  var isLosingLeases = false
 }
 
 /// The sessions of the state, by id, with what their leader knows of them.
@@ -77,6 +79,7 @@ struct SessionTable: Sendable {
     sessions[place].isAttached = true
     sessions[place].epoch = lastEpoch
     sessions[place].credits = 0
+    sessions[place].isLosingLeases = false
   }
 
   mutating func detach(_ id: RecordID) {

@@ -68,16 +68,16 @@ enum ClientCommands {
 
   /// A worker's report that an attempt has ended.
   static func report(
-    _ execution: RecordID, _ token: RecordID, isSuccess: Bool, session: RecordID
+    _ execution: RecordID, _ token: RecordID, _ outcome: Attempt.Outcome, session: RecordID
   ) -> Command {
-    if isSuccess {
+    if outcome == .completed {
       var complete = Complete(execution: execution.text, token: token.rawValue)
       complete.result = Bytes("{}".utf8)
       let body = CompleteExecutionRequest(session: session.text, complete: complete).encoded()
       return Command(CommandHeader(.complete, principal: "test", session: session), body: body)
     }
     let failure = Fail(
-      execution: execution.text, token: token.rawValue, error: "drawn", outcome: .failed)
+      execution: execution.text, token: token.rawValue, error: "drawn", outcome: outcome)
     let body = FailExecutionRequest(session: session.text, fail: failure).encoded()
     return Command(CommandHeader(.fail, principal: "test", session: session), body: body)
   }
@@ -130,14 +130,5 @@ enum ClientCommands {
           idempotency: CommandHeader.Idempotency(
             principal: principal, method: plan.method.path, key: plan.key, body: plan.body)),
         body: plan.body))
-  }
-
-  static func lease(
-    _ bytes: Bytes
-  ) -> (execution: RecordID, token: RecordID, attempt: UInt32)? {
-    guard let lease = try? Lease(decoding: bytes), let id = RecordID(text: lease.execution) else {
-      return nil
-    }
-    return (id, RecordID(lease.token), lease.attempt)
   }
 }

@@ -29,6 +29,8 @@ struct Clients {
   var firstAnswers: [String: Bytes] = [:]
   /// The time zones of the schedules, as the checkers interpret them.
   var zones: [String: ReferenceZone] = [:]
+  /// The executions that workers have started and that must never start again.
+  var startedOnce: Set<RecordID> = []
   var opens = 0
   var pushed = 0
   var renewalsConfirmed = 0
@@ -60,6 +62,8 @@ enum ClientEvent {
   case arrival
   /// An operator freezes the queues for a moment.
   case freeze
+  /// An operator changes what happens to the workload's job when its worker is silent.
+  case restrictWork
   /// The importer sends a large batch.
   case batch
   case subscriber(Int)
@@ -94,6 +98,7 @@ extension Simulation {
     }
     addWorkers(3)
     beginWorkload()
+    restrictWork()
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
@@ -133,6 +138,7 @@ extension Simulation {
     case .process(let place): act(process: place)
     case .arrival: arrive()
     case .freeze: freeze()
+    case .restrictWork: restrictWork()
     case .batch: sendBatch()
     case .subscriber(let number): poll(number)
     case .worker(let number): act(worker: number)

@@ -15,6 +15,17 @@ struct Worker {
     var plan: AttemptPlan
     /// The attempt has ended and is being reported. The lease is held until that is answered.
     var isEnded = false
+    /// How much longer than the session's time to live it goes on without a renewal.
+    var withoutContact = Timeout.zero
+    /// The supervisor has killed it, or has refused to start it.
+    var isInterrupted = false
+    /// It went on while the session's time to live had passed.
+    var hasOutlasted = false
+  }
+
+  /// Whether the supervisor still lets an attempt run.
+  func runs(_ lease: HeldLease, at now: Monotonic) -> Bool {
+    !lease.isEnded && now < confirmed + Clients.ttl + lease.withoutContact
   }
 
   var session: RecordID?
@@ -81,7 +92,9 @@ extension Simulation {
           request: .command(ClientCommands.openSession(worker: number, number: clients.opens)),
           owner: .open(worker: number), call: call, asked: now))
     }
-    if now >= clients.workers[number].confirmed + Clients.ttl { return killWorker(number) }
+    if now >= clients.workers[number].confirmed + Clients.ttl, !outlast(number, session) {
+      return killWorker(number)
+    }
     if now < clients.workers[number].silentUntil { return }
     if !isHealed, random.clients.happens(15) {
       clients.workers[number].silentUntil =
@@ -107,6 +120,26 @@ extension Simulation {
     // The worker may have died while it ended a lease.
     guard clients.workers[number].session == session else { return }
     credit(number, session, at: place)
+  }
+
+  /// No renewal was confirmed in time: ends the attempts that may not go on. False if none may.
+  private func outlast(_ number: Int, _ session: RecordID) -> Bool {
+    let worker = clients.workers[number]
+    guard worker.leases.contains(where: { worker.runs($0, at: now) }) else { return false }
+    for (place, lease) in worker.leases.enumerated() where !lease.isEnded {
+      if worker.runs(lease, at: now) {
+        clients.workers[number].leases[place].hasOutlasted = true
+      } else {
+        interrupt(place, of: number, session)
+      }
+    }
+    return true
+  }
+
+  private func interrupt(_ place: Int, of number: Int, _ session: RecordID) {
+    clients.workers[number].leases[place].isEnded = true
+    clients.workers[number].leases[place].isInterrupted = true
+    report(clients.workers[number].leases[place], of: number, session: session)
   }
 
   /// The worker's process number in the recording.
@@ -194,6 +227,7 @@ extension Simulation {
       let session = clients.workers[number].session
     else { return }
     clients.workers[number].leases[place].isEnded = true
+    if lease.hasOutlasted { report.statistics.outlasted += 1 }
     switch lease.plan.end {
     case .completes, .fails: report(lease, of: number, session: session)
     case .completesTwice:
@@ -213,7 +247,9 @@ extension Simulation {
 
   /// The handler is done: applies its effect, then reports the result.
   func report(_ lease: Worker.HeldLease, of number: Int, session: RecordID) {
-    let isSuccess = lease.plan.end != .fails || isHealed
+    let isSuccess = !lease.isInterrupted && (lease.plan.end != .fails || isHealed)
+    let outcome: Attempt.Outcome =
+      isSuccess ? .completed : lease.isInterrupted ? .interrupted : .failed
     if isSuccess { applyEffect(lease, of: number) }
     let call = clients.recording.begin(
       .report(execution: lease.execution, token: lease.token, isSuccess: isSuccess),
@@ -222,7 +258,7 @@ extension Simulation {
       Ask(
         request: .command(
           ClientCommands.report(
-            lease.execution, lease.token, isSuccess: isSuccess, session: session)),
+            lease.execution, lease.token, outcome, session: session)),
         owner: .report(worker: number, token: lease.token), call: call, asked: now))
   }
 
@@ -294,17 +330,18 @@ extension Simulation {
   }
 
   private func received(_ bytes: Bytes, _ grant: UInt64, at number: Int) {
-    guard let (execution, token, attempt) = ClientCommands.lease(bytes) else {
-      return fail("no lease: \(bytes)")
-    }
+    guard let lease = try? Lease(decoding: bytes), let execution = RecordID(text: lease.execution),
+      let session = clients.workers[number].session
+    else { return fail("no lease: \(bytes)") }
+    let (token, attempt) = (RecordID(lease.token), lease.attempt)
     guard grant > clients.workers[number].lastGrant else {
       return fail("grant \(grant) comes after \(clients.workers[number].lastGrant)")
     }
     clients.workers[number].lastGrant = grant
     // Two workers never run one execution at the same time: a supervisor kills the work at the
     // deadline.
-    for (other, worker) in clients.workers.enumerated() where now < worker.confirmed + Clients.ttl {
-      for lease in worker.leases where lease.execution == execution && !lease.isEnded {
+    for (other, worker) in clients.workers.enumerated() {
+      for lease in worker.leases where lease.execution == execution && worker.runs(lease, at: now) {
         fail(
           "\(execution) runs at worker \(other) under \(lease.token), and is given to \(number) "
             + "under \(token)")
@@ -318,10 +355,19 @@ extension Simulation {
       clients.dropped += 1
       return
     }
+    // Only the job of `restrictWork` has no retries.
+    if lease.maxAttempts == 1, !clients.startedOnce.insert(execution).inserted {
+      fail("\(execution) must never start twice, and starts again under \(token)")
+    }
     let plan = clients.workload.attemptPlan()
     clients.workers[number].leases.append(
       Worker.HeldLease(
-        execution: execution, token: token, until: now + plan.duration, plan: plan))
+        execution: execution, token: token, until: now + plan.duration, plan: plan,
+        withoutContact: lease.withoutContact ?? .zero))
+    if lease.withoutContact != nil, now >= clients.workers[number].confirmed + Clients.ttl {
+      // A supervisor starts nothing without a lease, however long it could go on.
+      interrupt(clients.workers[number].leases.count - 1, of: number, session)
+    }
     if clients.workers[number].leases.count > Clients.capacity {
       fail("worker \(number) holds \(clients.workers[number].leases.count) leases")
     }

@@ -34,6 +34,7 @@ public struct Summary: Sendable {
       \(statistics.steps) steps, \(statistics.messages) messages, \(statistics.applied) entries, \
       \(statistics.elections) elections, \(statistics.restarts) starts, \
       \(statistics.snapshots) snapshots, \(statistics.calls) calls, \(statistics.answered) answered, \
+      \(statistics.outlasted) attempts outlasted a silence, \
       \(statistics.undecided) left undecided by checkers
       faults: \(faults.joined(separator: ", "))
       """

@@ -83,8 +83,9 @@ extension FieldTable<Job> {
     JobField(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, since: .functions,
       manifest: .init(
-        "withoutContact", .span(max: maxSpan), "the setting `session_ttl`",
-        "how long an attempt goes on while its worker cannot reach the cluster", since: .functions),
+        "withoutContact", .span(max: maxSpan), "none",
+        "how much longer an attempt [goes on](workers.md#long-jobs) without the cluster",
+        since: .functions),
       check: { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxSpan) }),
   ]
 

@@ -113,12 +113,28 @@ extension StateMachine {
     }
   }
 
+  /// That of the definition which the execution runs.
+  func policy(of slot: Int32) -> JobPolicy {
+    jobs[version: executions[slot].version].definition.policy
+  }
+
+  /// Ends the execution if its job forbids to repeat an attempt that was cut off.
+  /// - Returns: whether it did.
+  mutating func failIfNotRepeatable(
+    _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
+  ) -> Bool {
+    guard policy(of: slot).failsOnLost, !mutations.contains(.repeatsLost) else { return false }
+    finish(slot, .failed, reason: "ATTEMPT_LOST", last: attempt, &output)
+    return true
+  }
+
   /// LOST and MEMORY: the execution returns to the queue, but the third such end in a row fails it.
   /// If a worker reported the end, a random backoff separates it from attempts that it took down
   /// with it.
   mutating func endLost(
     _ slot: Int32, _ attempt: AttemptRecord, waits: Bool, _ output: inout ApplyOutput
   ) {
+    if failIfNotRepeatable(slot, attempt, &output) { return }
     executions[slot].lost += 1
     guard executions[slot].lost < 3 else {
       finish(slot, .failed, reason: "POISONED", last: attempt, &output)
@@ -139,6 +155,8 @@ extension StateMachine {
   mutating func endInterrupted(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) {
+    let hasStarted = attempt.details.reason != "NOT_STARTED"
+    if hasStarted, failIfNotRepeatable(slot, attempt, &output) { return }
     guard attempt.number < StateMachine.mostAttempts else {
       finish(slot, .failed, reason: "POISONED", last: attempt, &output)
       return

@@ -4,7 +4,7 @@ public import Units
 /// The fields of a job that its definition's record has no place for. They are read from the stored
 /// message once, so that no decision decodes it.
 public struct JobPolicy: Hashable, Sendable {
-  /// How long an attempt goes on without a renewal; zero leaves it to the session's time to live.
+  /// How much longer than its session's time to live an attempt goes on without a renewal.
   public var withoutContact = Timeout.zero
   /// Whether an attempt that was cut off ends its execution.
   public var failsOnLost = false

@@ -36,6 +36,7 @@ public struct Grant: Hashable, Sendable {
   public var killGrace: Timeout
   /// Bytes of the attempt's log; zero means the worker's own default.
   public var logLimit: UInt64 = 0
+  public var withoutContact = Timeout.zero
   /// Configuration of the job, JSON.
   public var config: Bytes
   /// The encoded `carillon.v1.Job`; the worker receives its resources.

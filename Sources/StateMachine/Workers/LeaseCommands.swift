@@ -120,10 +120,14 @@ public struct TimeoutCommand: Hashable, Sendable {
 public struct SessionLostCommand: Hashable, Sendable {
   public var session: RecordID
   public var term: Term
+  /// How much longer than necessary the silence has lasted. Leases that outlast this stay, and so does
+  /// their session. It has to be zero before `MachineVersion.functions`.
+  public var overdue: Timeout
 
-  public init(session: RecordID, term: Term) {
+  public init(session: RecordID, term: Term, overdue: Timeout = .zero) {
     self.session = session
     self.term = term
+    self.overdue = overdue
   }
 
   public func encoded() -> Bytes {
@@ -131,6 +135,7 @@ public struct SessionLostCommand: Hashable, Sendable {
     record.byte(1)
     record.id(session)
     record.number(term.rawValue)
+    if overdue > .zero { record.span(overdue) }
     return record.bytes
   }
 
@@ -140,6 +145,7 @@ public struct SessionLostCommand: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     session = record.id()
     term = Term(record.number())
+    overdue = record.isAtEnd ? .zero : record.span()
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -41,6 +41,7 @@ extension Rendering {
     lease.requeuedFrom = text(grant.requeuedFrom)
     lease.handlerPath = grant.module.isEmpty ? "" : grant.handler
     lease.killGrace = grant.killGrace
+    if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     // The worker enforces or refuses limits that this state has no fields for.
     if let all = (try? Job(decoding: grant.resource))?.resources { lease.resources = all }

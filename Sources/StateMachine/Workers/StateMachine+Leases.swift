@@ -75,11 +75,13 @@ extension StateMachine {
       created: execution.created, requeuedFrom: execution.requeuedFrom, trace: "",
       limits: definition.limits, killGrace: settings.killGracePeriod, config: definition.config)
     grant.resource = definition.resource
+    grant.withoutContact = definition.policy.withoutContact
     if settings.logLimit != MachineSettings().logLimit { grant.logLimit = settings.logLimit }
     return grant
   }
 
-  /// Takes back grants that their sessions never received. They do not count as attempts.
+  /// Takes back grants that their sessions never received. They do not count as attempts, except for a job
+  /// that must not start twice: a worker that has forgotten a lease looks the same.
   mutating func returnLeases(
     _ command: ReturnCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -93,7 +95,7 @@ extension StateMachine {
           session: executions[slot].session, execution: lease.execution, token: lease.token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, record(of: slot, .cancelled), &output)
-      } else {
+      } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {
         executions[slot].attempt -= 1
         returnToQueue(slot, notBefore: time, &output)
       }

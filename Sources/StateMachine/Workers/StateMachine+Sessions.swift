@@ -36,17 +36,21 @@ extension StateMachine {
     else {
       return .success([])
     }
-    endSession(at: place, .lost, "worker.lost", &output)
+    let overdue = mutations.contains(.losesLongLeases) ? nil : command.overdue
+    endSession(at: place, .lost, overdue: overdue, "worker.lost", &output)
     return .success([])
   }
 
   /// Ends the attempts of a session, and then the session. If the entry has no room for all of
   /// them, the session stays and drains, and the command that ends it has to be repeated.
+  /// - Parameter overdue: attempts that may go on for longer without contact stay, with the session.
+  ///   Apply decides that, because the leader may not have known of the last grants.
   private mutating func endSession(
-    at place: Int, _ outcome: AttemptOutcome, _ event: String,
+    at place: Int, _ outcome: AttemptOutcome, overdue: Timeout? = nil, _ event: String,
     details: AttemptDetails = AttemptDetails(), _ output: inout ApplyOutput
   ) {
     let session = sessions[place]
+    var isKept = false
     for id in session.leases where !mutations.contains(.keepsLostLeases) {
       guard entry.room > 2 * StateMachine.margin else {
         sessions[place].isDraining = true
@@ -54,6 +58,10 @@ extension StateMachine {
         return
       }
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
+      if let overdue, policy(of: slot).withoutContact > overdue {
+        isKept = true
+        continue
+      }
       let attempt = record(of: slot, outcome, details: details)
       output.notices.append(
         .leaseEnded(session: session.id, execution: id, token: executions[slot].token))
@@ -61,12 +69,12 @@ extension StateMachine {
         endCancelled(slot, attempt, &output)
       } else if outcome == .lost {
         endLost(slot, attempt, waits: false, &output)
-      } else {
+      } else if !failIfNotRepeatable(slot, attempt, &output) {
         output.insert(Keys.attempt(id, attempt.number), attempt.encoded())
         returnToQueue(slot, notBefore: time, &output)
       }
     }
-    guard let place = sessions.place(of: session.id) else { return }
+    guard !isKept, let place = sessions.place(of: session.id) else { return }
     sessions.remove(at: place)
     output.delete(Keys.key(.session, session.id))
     output.notices.append(.sessionClosed(session.id))

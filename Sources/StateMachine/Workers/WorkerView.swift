@@ -12,6 +12,8 @@ public struct LeaseState: Hashable, Sendable {
   public var deadline: Instant
   /// Why the worker was asked to end it.
   public var cancelling: CancelReason?
+  /// How much longer than its session it lasts without a renewal.
+  public var withoutContact = Timeout.zero
 
   public var name: LeaseID { LeaseID(execution: execution, token: token) }
 }
@@ -33,7 +35,8 @@ extension StateMachine {
         let execution = executions[slot]
         return LeaseState(
           execution: id, token: execution.token, granted: execution.granted,
-          deadline: execution.deadline, cancelling: execution.cancelling)
+          deadline: execution.deadline, cancelling: execution.cancelling,
+          withoutContact: policy(of: slot).withoutContact)
       }
     }
   }

@@ -74,10 +74,12 @@ struct HandlerPlan: Sendable {
     let environment = environment(
       payload: payload, config: config, work: work,
       temporary: shortPaths.path(to: HandlerPlan.work, in: scratch))
-    return HandlerStart(
+    var start = HandlerStart(
       attempt: grant.token, arguments: arguments, environment: environment, directory: work,
       scratch: scratch, payload: lease.payload, limits: limits, deadline: deadline,
       grace: grant.killGrace)
+    start.beyondLease = grant.withoutContact
+    return start
   }
 
   // MARK: Environment
@@ -144,7 +146,8 @@ struct HandlerPlan: Sendable {
   private var limits: HandlerLimits {
     var limits = HandlerLimits()
     limits.output = grant.logLimit
-    limits.unconsumedOutput = .kibibytes(64)
+    // Without contact nothing is consumed, and a handler that has written this much is blocked.
+    limits.unconsumedOutput = grant.withoutContact > .zero ? .mebibytes(4) : .kibibytes(64)
     limits.endsAtOutputLimit = lease.logs?.overflow == .fail
     guard let wanted = lease.resources else { return limits }
     limits.memory = ByteCount(wanted.memoryBytes)

@@ -137,6 +137,7 @@ extension Grant {
     bundle = lease.bundle
     if let timeout = lease.timeout { self.timeout = timeout }
     if let grace = lease.killGrace { killGrace = grace }
+    withoutContact = max(.zero, lease.withoutContact ?? .zero)
     progressTimeout = lease.progressTimeout ?? .zero
     if let logs = lease.logs, logs.limitBytes > 0 { logLimit = ByteCount(logs.limitBytes) }
     guard let limits = lease.resources else { return }

@@ -14,6 +14,8 @@ struct Grant: Hashable, Sendable {
   var killGrace = Timeout.seconds(10)
   /// An attempt without output, progress or event for this long is ended; zero: never.
   var progressTimeout = Timeout.zero
+  /// How much longer than the session's time to live it goes on without a renewal.
+  var withoutContact = Timeout.zero
   var logLimit = ByteCount.mebibytes(16)
   /// Zero: none.
   var memoryLimit = ByteCount.zero

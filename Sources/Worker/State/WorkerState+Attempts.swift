@@ -17,7 +17,7 @@ extension WorkerState {
     if drainUntil != nil { return interrupt(place, now, &actions) }
     guard let unenforced else {
       return conclude(
-        place, EndReport.Failure(outcome: .interrupted, error: "the supervisor is not ready"), now,
+        place, .notStarted("the supervisor is not ready"), now,
         &actions)
     }
     if grant.isStrict, let first = (grant.unsupportedLimits + unenforced).first {
@@ -55,7 +55,7 @@ extension WorkerState {
     for place in attempts.indices.reversed() where attempts[place].isFetching(bundle) {
       guard unenforced != nil else {
         conclude(
-          place, EndReport.Failure(outcome: .interrupted, error: "the supervisor is not ready"),
+          place, .notStarted("the supervisor is not ready"),
           now,
           &actions)
         continue
@@ -124,7 +124,7 @@ extension WorkerState {
     } else {
       conclude(
         place,
-        EndReport.Failure(outcome: .interrupted, error: "the worker drains", reason: "DRAIN"),
+        .notStarted("the worker drains"),
         now, &actions)
     }
   }
@@ -216,5 +216,12 @@ extension WorkerState {
     }
     attempts[place].phase = .closing
     attempts[place].endReport = endReport
+  }
+}
+
+extension EndReport.Failure? {
+  /// Hands back a lease. The reason lets the cluster repeat even a job that must not start twice.
+  fileprivate static func notStarted(_ error: String) -> Self {
+    EndReport.Failure(outcome: .interrupted, error: error, reason: "NOT_STARTED")
   }
 }

@@ -97,7 +97,7 @@ class NodeCase(Case):
         super().setUp()
         self.endpoint, console = f"127.0.0.1:{free_port()}", free_port()
         flags = ["--found", "--listen", self.endpoint, "--console", f"127.0.0.1:{console}"]
-        self.start(BIN / "clusterd", "--data", self.folder / "node", *flags)
+        self.node = self.start(BIN / "clusterd", "--data", self.folder / "node", *flags)
         self.api = API(console)
 
         def is_ready():

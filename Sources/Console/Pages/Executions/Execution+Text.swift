@@ -48,6 +48,8 @@ extension Execution {
       case "OUT_OF_RETRIES": ""
       case "POISONED":
         "<code>POISONED</code> too many attempts lost their worker or ran out of memory"
+      case "ATTEMPT_LOST":
+        "<code>ATTEMPT_LOST</code> its attempt was cut off, and its job forbids another"
       default: .code(endReason)
       }
     return .line(conclusion, .excerpt(error, bytes: most))

@@ -1,0 +1,88 @@
+import Raft
+import StateMachine
+import Units
+
+/// Gives up the sessions of silent workers, and their leases.
+extension Replica {
+  /// How long a session may be silent: its time to live, the grace for a kill, and the drift of two
+  /// clocks over both.
+  private var expirySpan: Timeout {
+    let span = Timeout.milliseconds(Int64(clamping: machine.settings.sessionTTL)) + killGrace
+    return span + max(.milliseconds(100), Timeout(microseconds: span.microseconds / 100))
+  }
+
+  /// Expires silent sessions. The leader may have been paused itself, so it first reads what
+  /// arrived meanwhile and confirms its term with a quorum.
+  mutating func expireSilentSessions() {
+    guard isLeader, now >= leadership.sessions.nextExpiry,
+      !leadership.sessions.isConfirming, !leadership.tasksInProgress.contains(.sessionExpiry)
+    else { return }
+    guard !expiredSessions().isEmpty else {
+      leadership.sessions.suspectedAt = nil
+      return
+    }
+    // Leave time to read what arrived while this event loop was paused.
+    guard let since = leadership.sessions.suspectedAt, now >= since + .milliseconds(10) else {
+      if leadership.sessions.suspectedAt == nil { leadership.sessions.suspectedAt = now }
+      leadership.sessions.nextExpiry = now + .milliseconds(10)
+      return
+    }
+    leadership.sessions.suspectedAt = nil
+    leadership.sessions.isConfirming = true
+    // Try again then if the round fails or the loss is refused.
+    leadership.sessions.nextExpiry = now + .milliseconds(100)
+    startRound(.sessionExpiry)
+  }
+
+  mutating func expireConfirmedSessions() {
+    leadership.sessions.isConfirming = false
+    guard leadership.isReady else { return }
+    let expired = expiredSessions()
+    guard !expired.isEmpty else { return }
+    leadership.sessions.nextExpiry = now + .milliseconds(100)
+    for command in expired.prefix(limits.batchCommands) {
+      if command.overdue > .zero, let place = leadership.sessions.place(of: command.session) {
+        leadership.sessions[place].isLosingLeases = true
+      }
+      propose(Command(CommandHeader(.sessionLost), body: command.encoded()), .sessionExpiry)
+    }
+  }
+
+  /// A session that outlives the loss of its short leases gets nothing until that loss is applied. It
+  /// might start an attempt that is being taken from it.
+  func isLosingLeases(_ place: Int) -> Bool {
+    leadership.sessions[place].isLosingLeases && leadership.tasksInProgress.contains(.sessionExpiry)
+  }
+
+  /// The silent sessions that have something to lose by now. Sets `nextExpiry`.
+  private mutating func expiredSessions() -> [SessionLostCommand] {
+    var expired: [SessionLostCommand] = []
+    for session in leadership.sessions.silent(for: expirySpan, at: now) {
+      var command = SessionLostCommand(session: session, term: leadership.term)
+      let spans = machine.leases(of: session).map(\.withoutContact)
+      guard let shortest = spans.min(), spans.contains(where: { $0 > .zero }),
+        let place = leadership.sessions.place(of: session)
+      else {
+        expired.append(command)
+        continue
+      }
+      // The session may last for hours, and new grants to it would only be lost.
+      if leadership.sessions[place].isAttached {
+        leadership.sessions.detach(session)
+        effects.append(.sessionEnded(session: session, .notLeader(nil)))
+      }
+      let silentSince = leadership.sessions[place].lastMessageAt + expirySpan
+      // Two clocks may drift apart by a hundredth.
+      let overdue = Timeout(microseconds: (now - silentSince).microseconds / 101 * 100)
+      if overdue >= shortest {
+        command.overdue = max(overdue, .microseconds(1))
+        expired.append(command)
+      } else {
+        // Its leases may end earlier, by their timeouts.
+        let wait = min(max(shortest - overdue, .milliseconds(10)), .seconds(1))
+        leadership.sessions.nextExpiry = min(leadership.sessions.nextExpiry, now + wait)
+      }
+    }
+    return expired
+  }
+}

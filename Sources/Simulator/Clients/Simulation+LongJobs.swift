@@ -1,0 +1,28 @@
+import Messages
+import Replica
+import StateMachine
+import Units
+
+extension Simulation {
+  /// Longer than some silences of workers and outages of the cluster, and shorter than others.
+  private static let withoutContact = Timeout.milliseconds(1_500)
+
+  /// In half of the runs an operator lets the workload's job go on without contact, forbids to start it
+  /// twice, or both. Scheduled executions keep short leases, so that sessions hold both kinds.
+  func restrictWork() {
+    let (outlasts, isOnce) = ([1, 3].contains(seed / 4 % 6), [3, 5].contains(seed / 4 % 6))
+    guard outlasts || isOnce, !clients.isClosing else { return }
+    guard let leader, let version = nodes[leader].replicaBox?.summary.version, version >= .functions
+    else { return queue.add(.client(.restrictWork), at: now + .milliseconds(200)) }
+    var request = UpdateJobRequest(job: Job(name: Clients.work))
+    if outlasts {
+      request.job?.timeouts = Timeouts(withoutContact: Simulation.withoutContact)
+      request.updateMask.append("timeouts.without_contact")
+    }
+    if isOnce {
+      request.job?.retry = RetryPolicy(retries: 0, onLost: .fail)
+      request.updateMask += ["retry.retries", "retry.on_lost"]
+    }
+    ask(ClientCommands.keyed(.updateJob, "restrict", request.encoded()), .setup)
+  }
+}

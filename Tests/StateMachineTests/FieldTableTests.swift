@@ -1,0 +1,87 @@
+import Foundation
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// Every field that the API lets clients write in a job or a schedule has a row, and a key in manifests.
+@Suite struct FieldTableTests {
+  private static let noEffect = ["target", "child_policy"]
+
+  @Test func everyFieldOfAJobHasARowAndAKey() throws {
+    let paths = try FieldTableTests.writablePaths(of: "Job").filter { path in
+      path != "name" && !FieldTableTests.noEffect.contains { path.hasPrefix($0) }
+    }
+    let leaves = FieldTable.job.leaves
+    #expect(Set(paths) == Set(leaves.map(\.path)))
+    // A manifest's jobs belong to its module, and the pointer has no effect.
+    #expect(
+      leaves.filter { $0.manifest == nil }.map(\.path) == ["module", "concurrency.key_pointer"])
+  }
+
+  @Test func everyFieldOfAScheduleHasARowAndAKey() throws {
+    let paths = try FieldTableTests.writablePaths(of: "Schedule")
+    let leaves = FieldTable.schedule.leaves
+    let interval = ["interval.every", "interval.unit", "interval.anchor_time"]
+    #expect(Set(paths + ["interval"]) == Set(leaves.map(\.path) + ["name", "job"] + interval))
+    #expect(leaves.allSatisfy { $0.manifest != nil })
+  }
+
+  /// A row whose key path leads to another field would change that one in a mask.
+  @Test func rowsOfAJobAreIndependent() {
+    let rule = Retention.Rule(age: .seconds(1), count: 1, bytes: 1)
+    var full = Job(
+      module: "m", handler: "h", enabled: true, description: "d", queue: "q", priority: 1)
+    (full.config, full.payloadSchema, full.schedule, full.zone) = ([1], [1], "s", "z")
+    (full.labels, full.indexedLabels) = ([Label("a", "b")], [IndexedLabel(key: "a")])
+    full.retry = RetryPolicy(
+      retries: 1, backoff: .fixed, delay: .zero, maxDelay: .zero, jitterPercent: 1, onLost: .fail)
+    full.timeouts = Timeouts(attempt: .zero, startWithin: .zero, withoutContact: .zero)
+    full.concurrency = Concurrency(limit: 1, keyPointer: "/")
+    full.resources = ResourceLimits(
+      memoryBytes: 1, cpuTime: .zero, processes: 1, openFiles: 1, fileBytes: 1, scratchBytes: 1,
+      cpuPermille: 1, network: true, strict: true)
+    full.retention = Retention(completed: rule, failed: rule, cancelled: rule, keepLast: 1)
+    var job = Job()
+    for field in FieldTable.job.leaves {
+      let before = job
+      field.copy(full, &job)
+      let changed = FieldTable.job.leaves.filter { !$0.isSame(before, job) }
+      #expect(changed.map(\.path) == [field.path])
+    }
+    #expect(job == full)
+  }
+
+  /// The paths of the served fields of a message, down to those that a mask replaces as a whole.
+  private static func writablePaths(of message: String) throws -> [String] {
+    let folder = #filePath.replacing("Tests/StateMachineTests/FieldTableTests.swift", with: "proto")
+    var fields: [String: [(type: String, name: String)]] = [:]
+    for file in ["jobs", "schedules", "types"] {
+      let text = try String(contentsOfFile: "\(folder)/carillon/v1/\(file).proto", encoding: .utf8)
+      var scopes: [String] = []
+      for statement in text.replacing(/\/\/.*/, with: "").matches(of: /[^{};]*[{};]/).map(\.output)
+      {
+        let words = statement.split(whereSeparator: \.isWhitespace).map(String.init)
+        if statement.last == "{" {
+          scopes.append(
+            words[0] == "message" ? words[1] : words[0] == "oneof" ? scopes.last ?? "" : "")
+        } else if statement.last == "}" {
+          scopes.removeLast()
+        } else if statement.contains("(since)"), !statement.contains("(output_only)"),
+          let equals = words.firstIndex(of: "="), let scope = scopes.last
+        {
+          fields[scope, default: []].append((words[0], words[equals - 1]))
+        }
+      }
+    }
+    func paths(_ message: String) -> [String] {
+      (fields[message] ?? []).flatMap { type, name in
+        // All fields of `Placement` are refused.
+        type == "Placement"
+          ? [] : fields[type] == nil ? [name] : paths(type).map { "\(name).\($0)" }
+      }
+    }
+    return paths(message)
+  }
+}
