@@ -2,6 +2,7 @@ internal import GRPC
 internal import Messages
 internal import Node
 internal import StateMachine
+internal import Units
 
 /// `carillon.v1.SettingsService`: every limit that apply consults.
 struct SettingsService {
@@ -10,6 +11,29 @@ struct SettingsService {
   func register(into router: inout Router) {
     typealias Method = Methods.SettingsService
     context.registerRead(&router, Method.getSettings, .getSettings)
-    context.registerWrite(&router, Method.updateSettings, .updateSettings)
+    context.registerWrite(&router, Method.updateSettings, .updateSettings) {
+      (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+      guard version < .functions, let request = try? UpdateSettingsRequest(decoding: body) else {
+        return nil
+      }
+      return ServiceContext.ConvertedRequest(
+        kind: .updateSettings, body: body,
+        warnings: AnswerWarnings(request.warningsDuringUpgrade, in: \Settings.warnings))
+    }
+  }
+}
+
+extension UpdateSettingsRequest {
+  /// Release 0.2.0 accepts these fields and does not store them.
+  var warningsDuringUpgrade: [String] {
+    let retention = settings?.retention
+    return [("completed", retention?.completed), ("failed", retention?.failed)].compactMap {
+      name, rule in
+      let isRead =
+        updateMask.isEmpty
+        || updateMask.contains { ["retention", "retention.\(name)"].contains($0) }
+      guard isRead, rule?.bytes ?? 0 > 0 else { return nil }
+      return "retention.\(name).bytes has no effect: set it again once all nodes run release 0.3.0"
+    }
   }
 }
