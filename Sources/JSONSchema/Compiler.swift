@@ -12,6 +12,9 @@ struct Compiler {
   var references: [(schema: Int, target: String)] = []
   private var patterns: [Bytes: Pattern] = [:]
   private var patternStates = 0
+  private var dialect = Dialect.current
+  private(set) var firstNewFeature: SchemaError?
+  private(set) var dialectConflict: SchemaError?
 
   /// A place in the schema: a keyword of the schema `parent`, and perhaps a name or an index in it.
   struct Site {
@@ -37,17 +40,14 @@ struct Compiler {
   /// Keywords that do nothing without another.
   private static let companions = [
     "then": "if", "else": "if", "minContains": "contains", "maxContains": "contains",
+    "additionalItems": "items",
   ]
 
-  /// What to write instead of keywords from other drafts and dialects.
-  private static let replacements = [
-    "unevaluatedProperties": "additionalProperties", "unevaluatedItems": "items",
-    "additionalItems": "prefixItems and items", "nullable": "\"null\" in the list of type",
-    "dependencies": "dependentRequired or dependentSchemas", "example": "examples",
-    "$anchor": "$ref with a pointer", "$dynamicRef": "$ref", "$dynamicAnchor": "$ref",
-  ]
+  /// Keywords that may stand beside `$ref` in every draft, because they are no rules.
+  private static let containers: Set<String> = ["$defs", "definitions"]
 
   mutating func compile(_ json: JSON) throws(SchemaError) -> [Rules] {
+    if let uri = json["$schema"]?.text { dialect = Dialect(uri) }
     _ = try schema(json, Site())
     try resolveReferences()
     return rules
@@ -79,14 +79,22 @@ struct Compiler {
     case .bool(let allows): rules[place].allowsNothing = !allows
     case .object(let members):
       var own = Rules()
+      let isReference = dialect == .draft7 && json["$ref"] != nil
       for member in members {
         let site = Site(parent: place, keyword: member.key)
         if let needed = Compiler.companions[member.key], json[needed] == nil {
           throw error(site, "it does nothing without \(needed) beside it")
         }
-        if try readSubschemas(member.value, site, into: &own) { continue }
-        if try readAssertion(member.value, site, into: &own) { continue }
-        try readOther(member.value, site, of: place)
+        guard try readRule(member.value, site, in: json, into: &own) else {
+          try readOther(member.value, site, of: place)
+          continue
+        }
+        if isReference, !Compiler.containers.contains(member.key), dialectConflict == nil {
+          dialectConflict = error(
+            site,
+            "the draft that $schema names ignores it beside $ref: put both into allOf, or name "
+              + "draft 2020-12")
+        }
       }
       rules[place] = own
     default: throw error(site, "a schema is an object, true or false")
@@ -96,16 +104,59 @@ struct Compiler {
 
   // MARK: Keywords
 
+  /// Returns whether the keyword is one that is enforced.
+  private mutating func readRule(
+    _ value: JSON, _ site: Site, in parent: JSON, into own: inout Rules
+  ) throws(SchemaError) -> Bool {
+    if try readDraft7(value, site, in: parent, into: &own) {
+      noteNewFeature("this form of \(site.keyword)", site)
+      return true
+    }
+    if try readSubschemas(value, site, into: &own) { return true }
+    return try readAssertion(value, site, into: &own)
+  }
+
+  /// Returns whether the keyword has a form of draft 7 that later drafts write differently.
+  private mutating func readDraft7(
+    _ value: JSON, _ site: Site, in parent: JSON, into own: inout Rules
+  ) throws(SchemaError) -> Bool {
+    switch (site.keyword, value) {
+    // No draft allows an empty list, but generators write it for the empty tuple.
+    case ("prefixItems", .array([])): break
+    case ("items", .array(let items)):
+      guard parent["prefixItems"] == nil else {
+        throw error(site, "beside prefixItems it is one schema for all further items")
+      }
+      if !items.isEmpty { own.prefixItems = try schemas(value, site) }
+    case ("additionalItems", _):
+      guard case .array = parent["items"] else {
+        throw error(site, "it does nothing unless items is a list of schemas")
+      }
+      own.items = try schema(value, site)
+    case ("dependencies", _):
+      for member in try members(value, site) {
+        let (name, site) = (Bytes(member.key.utf8), site.at(member.key))
+        if case .array = member.value {
+          own.dependentRequired.append((name, try names(member.value, site)))
+        } else {
+          own.dependentSchemas.append((name, try schema(member.value, site)))
+        }
+      }
+    default: return false
+    }
+    return true
+  }
+
+  private mutating func noteNewFeature(_ what: @autoclosure () -> String, _ site: Site) {
+    if firstNewFeature == nil { firstNewFeature = error(site, what()) }
+  }
+
   /// Returns whether the keyword is one that holds schemas.
   private mutating func readSubschemas(
     _ value: JSON, _ site: Site, into own: inout Rules
   ) throws(SchemaError) -> Bool {
     switch site.keyword {
-    case "items":
-      if case .array = value {
-        throw error(site, "it is one schema for all items: a list of schemas is prefixItems")
-      }
-      own.items = try schema(value, site)
+    case "items": own.items = try schema(value, site)
     case "prefixItems": own.prefixItems = try schemas(value, site)
     case "contains": own.contains = try schema(value, site)
     case "additionalProperties": own.additionalProperties = try schema(value, site)
@@ -127,7 +178,7 @@ struct Compiler {
         own.patternProperties.append((try pattern(name, site.at(name)), schema))
       }
     case "dependentSchemas":
-      own.dependentSchemas = try namedSchemas(value, site).map { (Bytes($0.name.utf8), $0.schema) }
+      own.dependentSchemas += try namedSchemas(value, site).map { (Bytes($0.name.utf8), $0.schema) }
     default: return false
     }
     return true
@@ -181,12 +232,16 @@ struct Compiler {
       // Further down, they would change what keywords and references mean.
       guard place == 0 else { throw error(site, "it may only stand at the top of the schema") }
       _ = try text(value, site)
+      if keyword == "$schema", dialect == .unknown {
+        dialectConflict = error(
+          site, "other metaschemas are not read: name https://json-schema.org/draft/2020-12/schema")
+      }
     default:
       if Compiler.annotations.contains(keyword) || keyword.hasPrefix("x-") { return }
-      let remedy =
-        Compiler.replacements[keyword].map { "use \($0)" }
-        ?? "check its spelling, or begin it with 'x-' if it is a note"
-      throw error(site, "'\(keyword.shortened())' is no keyword that is enforced: \(remedy)")
+      if let remedy = UnknownKeyword.remedy(for: keyword, value) {
+        throw error(site, "'\(keyword.shortened())' is no keyword that is enforced: \(remedy)")
+      }
+      noteNewFeature("a note that does not begin with 'x-'", site)
     }
   }
 
@@ -276,6 +331,7 @@ struct Compiler {
     if let known = patterns[Bytes(source.utf8)] { return known }
     do throws(PatternError) {
       let pattern = try Pattern(source, mostStates: Pattern.mostStates - patternStates)
+      if pattern.usesNewSyntax { noteNewFeature("a lookaround or this name in \\p{…}", site) }
       patternStates += pattern.size
       patterns[Bytes(source.utf8)] = pattern
       return pattern

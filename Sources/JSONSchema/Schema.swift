@@ -2,10 +2,15 @@ public import Messages
 public import Units
 
 /// A JSON Schema of the draft 2020-12, compiled to check values. docs/schemas.md lists its keywords.
-/// A schema with any other keyword is refused, so that no rule is silently ignored.
+/// A schema with another keyword that looks like a rule is refused, so that none is silently ignored.
 public struct Schema: Sendable {
   /// The root comes first.
   let rules: [Rules]
+  /// The first thing in it that release 0.2.0 refuses. The message names it.
+  public let firstNewFeature: SchemaError?
+  /// Where `$schema` asks for another meaning than the one that is enforced. Release 0.2.0 stored such
+  /// schemas, so they still compile.
+  public let dialectConflict: SchemaError?
 
   /// The most schemas inside one, itself included.
   public static let mostSubschemas = 10_000
@@ -23,6 +28,8 @@ public struct Schema: Sendable {
   public init(_ json: JSON) throws(SchemaError) {
     var compiler = Compiler()
     rules = try compiler.compile(json)
+    firstNewFeature = compiler.firstNewFeature
+    dialectConflict = compiler.dialectConflict
   }
 
   /// What is wrong with a value, at most `most` things; empty if it satisfies the schema.

@@ -19,6 +19,16 @@ import Units
     (#"^\p{Lu}[\p{L}]\P{L}$"#, ["Éß1"], ["éß1", "Éßa"]), ("[^]", ["\n"], [""]), ("[]", [], ["a"]),
     (#"^\x41\u0042\u{1F514}\uD83D\uDD14\/\t$"#, ["AB🔔🔔/\t"], ["AB"]),
     ("^(?<year>a)(?:b*)*$", ["a", "abb"], ["b"]),
+    ("a(?=bc$)", ["abc"], ["abcd", "acb", "a"]), ("^(?:(?!ab).)*$", ["", "ba", "aa"], ["bab"]),
+    ("(?<=^a+)b(?<!aab)", ["ab"], ["aab", "cab", "b"]),
+    (#"(?=\bé|\Bb(?<=ab)(?!c))"#, ["aé", "ab"], ["abc", "é"]),
+    (
+      "^(?=.{64}🔔$)", [String(repeating: "é", count: 64) + "🔔"],
+      [String(repeating: "é", count: 65) + "🔔"]
+    ),
+    (#"^(?!^[-+.]*$)[+-]?0*\d*\.?\d*$"#, ["1.5", "-.5"], ["", "-.", "1.2.3"]),
+    (#"^[\p{Extended_Pictographic}\p{Emoji_Component}]+$"#, ["🔔", "👩‍💻", "🇳🇴", "1️⃣"], ["a", "🔔é"]),
+    (#"^\p{Letter}\P{ASCII}$"#, ["aé"], ["aa", "1é"]),
   ]
 
   @Test func findsWhatECMAScriptFinds() throws {
@@ -29,7 +39,8 @@ import Units
   }
 
   @Test(arguments: [
-    "(?=a)", "(?<!a)", #"(a)\1"#, "(?i)a", "a**", "a++", "*", "^*", "(", ")", "[a", "[b-a]",
+    "(?=a", "(?=a)*", "(?<!a{99999})", #"(a)\1"#, "(?i)a", "a**", "a++", "*", "^*", "(", ")", "[a",
+    "[b-a]",
     "a{2,1}",
     "a{", "a{,2}", #"\"#, #"\Z"#, #"\p{Greek}"#, #"\u12"#, "[[:alpha:]]", #"[a-\d]"#,
     "((a{999}){999}){999}", "((){999999999}){999999999}", String(repeating: "(", count: 100_000),
@@ -40,10 +51,11 @@ import Units
 
   @Test func workIsLinearInTheText() throws {
     let text = String(repeating: "a", count: 5_000) + "!"
-    for pattern in ["^(a+)+$", "(a|aa)*b", "^(a*)*$"] {
+    for pattern in ["^(a+)+$", "(a|aa)*b", "^(a*)*$", "(?=(a+)+$)", "(?<=b.*)"] {
       #expect(try !occurs(pattern, in: text, units: 20 * 5_000))
     }
     #expect(throws: WorkBudget.Exceeded.work) { try occurs("a{1000}b", in: text) }
+    #expect(throws: WorkBudget.Exceeded.work) { try occurs("(?=ba{1000})", in: text) }
   }
 
   /// Whatever is accepted means the same in a group, and with an alternative that never matches.
@@ -60,6 +72,9 @@ import Units
       accepted += 1
       for text in ["", "a", "ab1", "bb aé"] {
         #expect(try occurs(source, in: text) == occurs("[]|(\(source)){1}", in: text), "\(source)")
+        for look in ["(?=\(source))", "(?<=\(source))", "(?!(?!\(source)))"] {
+          #expect(try occurs(source, in: text) == occurs(look, in: text), "\(look)")
+        }
       }
     }
     #expect(accepted > 400)

@@ -64,6 +64,15 @@ func mismatches(_ schema: String, _ value: String, units: Int = 10_000_000) thro
       ##"{"$ref":"#/$defs/a~1b%20~0","maximum":2,"$defs":{"a/b ~":{"minimum":1}}}"##, ["1"],
       ["0", "3"]
     ),
+    (
+      #"{"items":[{"type":"string"}],"additionalItems":{"type":"null"}}"#, ["[]", #"["a",null]"#],
+      ["[null]", #"["a","b"]"#]
+    ),
+    (#"{"prefixItems":[],"items":false}"#, ["[]"], ["[0]"]),
+    (
+      #"{"dependencies":{"a":["b"],"c":{"maxProperties":1}},"dependentSchemas":{}}"#,
+      [#"{"a":1,"b":1}"#, #"{"c":1}"#], [#"{"a":1}"#, #"{"c":1,"d":1}"#]
+    ),
     (#"{"title":"t","format":"email","default":1,"examples":[],"x-ui":{"any":1}}"#, ["\"no\""], []),
   ]
 
@@ -98,7 +107,9 @@ func mismatches(_ schema: String, _ value: String, units: Int = 10_000_000) thro
     (#"{"$ref":"other.json"}"#, "/$ref"), (##"{"items":{"$ref":"#/$defs/none"}}"##, "/items/$ref"),
     (##"{"$ref":"#/default","default":{}}"##, "/$ref"), (##"{"$ref":"#"}"##, ""),
     (##"{"$defs":{"a":{"not":{"$ref":"#/$defs/a"}}}}"##, "/$defs/a/not"),
-    (#"{"then":false}"#, "/then"), (#"{"items":[true]}"#, "/items"), (#"{"type":"text"}"#, "/type"),
+    (#"{"then":false}"#, "/then"), (#"{"items":[true],"prefixItems":[true]}"#, "/items"),
+    (#"{"items":true,"additionalItems":false}"#, "/additionalItems"),
+    (#"{"type":"text"}"#, "/type"),
     (#"{"required":true}"#, "/required"), (#"{"minLength":-1}"#, "/minLength"),
     (#"{"exclusiveMinimum":true}"#, "/exclusiveMinimum"), (#"{"multipleOf":0}"#, "/multipleOf"),
     (#"{"patternProperties":{"(":true}}"#, "/patternProperties/("),

@@ -1,10 +1,15 @@
 /// A regular expression as a nondeterministic automaton. A search follows all its states at once
 /// (Thompson's method), so it reads each character once and never backtracks.
+///
+/// Each lookaround is an automaton of its own. Before the search it reads the text once, and notes the
+/// positions at which it holds: a lookbehind reads forwards, and a lookahead is built in reverse and
+/// reads backwards.
 struct Pattern: Sendable {
   private enum State: Sendable {
     /// Takes a character out of a set, and goes on to the next state.
     case character(set: Int32)
     case assertion(PatternNode.Assertion)
+    case lookaround(Int32, isNegated: Bool)
     /// Goes on to the next state and to this one.
     case fork(Int32)
     case jump(Int32)
@@ -12,7 +17,11 @@ struct Pattern: Sendable {
   }
 
   let source: String
+  /// Whether release 0.2.0 refuses the pattern.
+  let usesNewSyntax: Bool
+  /// The main automaton begins at state 0.
   private var states: [State] = []
+  private var lookarounds: [(start: Int32, isAhead: Bool)] = []
   private let sets: [ScalarSet]
   /// The nodes that were written out, which bounds both the states and the work to make them.
   private(set) var size = 0
@@ -25,8 +34,14 @@ struct Pattern: Sendable {
     let tree = try parser.parse()
     self.source = source
     sets = parser.sets
+    usesNewSyntax = parser.usesNewSyntax
     try append(tree, mostStates)
     states.append(.match)
+    for (body, isAhead) in parser.lookarounds {
+      lookarounds.append((end, isAhead))
+      try append(isAhead ? body.reversed : body, mostStates)
+      states.append(.match)
+    }
   }
 
   // MARK: Building
@@ -49,6 +64,8 @@ struct Pattern: Sendable {
     switch node {
     case .character(let set): states.append(.character(set: Int32(set)))
     case .assertion(let assertion): states.append(.assertion(assertion))
+    case .lookaround(let index, let isNegated):
+      states.append(.lookaround(Int32(index), isNegated: isNegated))
     case .sequence(let parts): for part in parts { try append(part, limit) }
     case .alternatives(let options):
       var exits: [Int] = []
@@ -74,26 +91,59 @@ struct Pattern: Sendable {
 
   // MARK: Searching
 
+  /// What the automata of one search share.
+  private struct Search {
+    /// For each state, the last position at which it was reached.
+    var reached: [Int]
+    /// For each lookaround so far, one bit for each position: whether its body matches there.
+    var matches: [[UInt64]] = []
+  }
+
   /// Whether the pattern matches anywhere in the text. O(characters × states).
   func occurs(in text: String, _ budget: inout WorkBudget) throws(WorkBudget.Exceeded) -> Bool {
     try budget.spend(2 * WorkBudget.step + states.count / 16)
-    // For each state, the last position at which it was reached.
-    var reached = [Int](repeating: -1, count: states.count)
+    var search = Search(reached: [Int](repeating: -1, count: states.count))
+    let scalars = text.unicodeScalars
+    let length = lookarounds.isEmpty ? 0 : scalars.count
+    for (start, isAhead) in lookarounds {
+      try budget.spend(2 * WorkBudget.step)
+      var bits = [UInt64](repeating: 0, count: length / 64 + 1)
+      func note(_ position: Int) -> Bool {
+        bits[position / 64] |= 1 << UInt64(position % 64)
+        return false
+      }
+      if isAhead {
+        _ = try scan(scalars.reversed(), backwardsFrom: length, start, &search, &budget, note)
+      } else {
+        _ = try scan(scalars, backwardsFrom: nil, start, &search, &budget, note)
+      }
+      search.matches.append(bits)
+    }
+    return try scan(scalars, backwardsFrom: nil, 0, &search, &budget) { _ in true }
+  }
+
+  /// Starts an automaton at every position. Returns true as soon as `isDone` does, which gets each
+  /// position at which a match ends.
+  private func scan(
+    _ text: some Sequence<Unicode.Scalar>, backwardsFrom length: Int?, _ start: Int32,
+    _ search: inout Search, _ budget: inout WorkBudget, _ isDone: (Int) -> Bool
+  ) throws(WorkBudget.Exceeded) -> Bool {
     var open: [Int32] = []
     var advanced: [Int32] = []
-    var scalars = text.unicodeScalars.makeIterator()
+    var scalars = text.makeIterator()
     var previous: Unicode.Scalar?
-    var position = 0
+    var position = length ?? 0
     while true {
       let scalar = scalars.next()
       var work = 0
-      open.append(0)
+      open.append(start)
       while let place = open.popLast() {
         work += 1
-        guard reached[Int(place)] != position else { continue }
-        reached[Int(place)] = position
+        guard search.reached[Int(place)] != position else { continue }
+        search.reached[Int(place)] = position
         switch states[Int(place)] {
         case .match:
+          guard isDone(position) else { continue }
           try budget.spend(work)
           return true
         case .jump(let target): open.append(target)
@@ -101,7 +151,11 @@ struct Pattern: Sendable {
           open.append(target)
           open.append(place + 1)
         case .assertion(let assertion):
-          if Pattern.holds(assertion, previous, scalar) { open.append(place + 1) }
+          let (before, after) = length == nil ? (previous, scalar) : (scalar, previous)
+          if Pattern.holds(assertion, before, after) { open.append(place + 1) }
+        case .lookaround(let index, let isNegated):
+          let bit = search.matches[Int(index)][position / 64] >> UInt64(position % 64) & 1
+          if (bit == 1) != isNegated { open.append(place + 1) }
         case .character(let set):
           // Unicode's tables are slow.
           if !sets[Int(set)].categories.isEmpty { work += 8 }
@@ -112,7 +166,7 @@ struct Pattern: Sendable {
       guard scalar != nil else { return false }
       swap(&open, &advanced)
       previous = scalar
-      position += 1
+      position += length == nil ? 1 : -1
     }
   }
 

@@ -10,19 +10,36 @@ indirect enum PatternNode {
   /// One character out of the set at this place of `PatternParser.sets`.
   case character(Int)
   case assertion(Assertion)
+  /// With its index in `PatternParser.lookarounds`.
+  case lookaround(Int, isNegated: Bool)
   case sequence([PatternNode])
   case alternatives([PatternNode])
   /// Without `most`, any number of times.
   case repeated(PatternNode, least: Int, most: Int?)
+
+  /// Matches the same texts when they are read backwards.
+  var reversed: PatternNode {
+    switch self {
+    case .character, .assertion, .lookaround: self
+    case .sequence(let parts): .sequence(parts.reversed().map(\.reversed))
+    case .alternatives(let options): .alternatives(options.map(\.reversed))
+    case .repeated(let inner, let least, let most):
+      .repeated(inner.reversed, least: least, most: most)
+    }
+  }
 }
 
-/// Reads the regular expressions of ECMA-262 by code points, without lookaround and
-/// backreferences, which no automaton can match.
+/// Reads the regular expressions of ECMA-262 by code points, without backreferences, which no
+/// automaton can match.
 struct PatternParser {
   private let text: [Unicode.Scalar]
   private var position = 0
   private var depth = 0
   private(set) var sets: [ScalarSet] = []
+  /// A lookaround comes after those inside it.
+  private(set) var lookarounds: [(body: PatternNode, isAhead: Bool)] = []
+  /// Whether release 0.2.0 refuses the pattern.
+  private(set) var usesNewSyntax = false
 
   static let mostDepth = 32
 
@@ -79,6 +96,10 @@ struct PatternParser {
     if consume("$") { return .assertion(.end) }
     if consume("\\b") { return .assertion(.wordBoundary) }
     if consume("\\B") { return .assertion(.noWordBoundary) }
+    if consume("(?=") { return try lookaround(isAhead: true, isNegated: false) }
+    if consume("(?!") { return try lookaround(isAhead: true, isNegated: true) }
+    if consume("(?<=") { return try lookaround(isAhead: false, isNegated: false) }
+    if consume("(?<!") { return try lookaround(isAhead: false, isNegated: true) }
     let node = try atom()
     guard let (least, most) = try quantifier() else { return node }
     // A lazy repetition matches the same texts.
@@ -121,10 +142,16 @@ struct PatternParser {
     return .character(sets.count - 1)
   }
 
+  private mutating func lookaround(isAhead: Bool, isNegated: Bool) throws(PatternError)
+    -> PatternNode
+  {
+    let body = try groupBody()
+    lookarounds.append((body, isAhead))
+    usesNewSyntax = true
+    return .lookaround(lookarounds.count - 1, isNegated: isNegated)
+  }
+
   private mutating func group() throws(PatternError) -> PatternNode {
-    if consume("?=") || consume("?!") || consume("?<=") || consume("?<!") {
-      throw fault("lookahead and lookbehind are not supported: combine patterns by allOf and not")
-    }
     if consume("?<") {
       guard !take(while: ScalarSet.word.contains).isEmpty, consume(">") else {
         throw fault("a named group begins with (?<name>")
@@ -132,6 +159,10 @@ struct PatternParser {
     } else if consume("?"), !consume(":") {
       throw fault("flags are not supported: a group begins with (, (?: or (?<name>")
     }
+    return try groupBody()
+  }
+
+  private mutating func groupBody() throws(PatternError) -> PatternNode {
     depth += 1
     defer { depth -= 1 }
     guard depth <= PatternParser.mostDepth else {
@@ -185,15 +216,22 @@ struct PatternParser {
     case "W": return ScalarSet.word.outsideOfRanges
     case "s": return .space
     case "S": return ScalarSet.space.outsideOfRanges
-    case "p", "P":
-      guard consume("{"),
-        let set = ScalarSet.category(take { $0 != "}" }, isInverted: letter == "P"), consume("}")
-      else { throw fault("\\p takes the short name of a general category, as \\p{L} or \\p{Lu}") }
-      return set
+    case "p", "P": return try property(isInverted: letter == "P")
     default:
       position -= 1
       return nil
     }
+  }
+
+  private mutating func property(isInverted: Bool) throws(PatternError) -> ScalarSet {
+    let name = consume("{") ? take { $0 != "}" } : ""
+    let category = ScalarSet.category(name, isInverted: isInverted)
+    guard let set = category ?? ScalarSet.property(name, isInverted: isInverted), consume("}")
+    else {
+      throw fault("\\p takes the short name of a general category, as \\p{L} or \\p{Lu}")
+    }
+    if category == nil { usesNewSyntax = true }
+    return set
   }
 
   /// After a backslash: one character.

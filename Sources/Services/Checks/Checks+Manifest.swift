@@ -95,6 +95,6 @@ extension Checks {
       return nil
     }
     return JobSchema(job: "", source: Bytes(schema.encoded.utf8))
-      .definitionRefusal(at: "\(path)/payloadSchema")
+      .definitionRefusal(at: "\(path)/payloadSchema", version: version)
   }
 }

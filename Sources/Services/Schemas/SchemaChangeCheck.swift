@@ -30,6 +30,9 @@ struct SchemaChangeCheck {
       (part?.payloads ?? []).filter { !change.replacedSchedules.contains($0.name) }
       + (from == .none ? change.newPayloads : [])
     let size = payloads.reduce(change.schema.count) { $0 + $1.payload.count }
+    let stored = context.schemas.schema(of: .nameOrID(change.name), at: context.node)
+    // A job that keeps its schema is not refused for it.
+    let version = stored?.source == change.schema ? nil : context.node.machineVersion
     context.checkOffLoop(bytes: size, refused: done) { (failure: Failure?, left: WorkBudget) in
       if let failure { return done(failure) }
       if let next = part?.next {
@@ -39,18 +42,21 @@ struct SchemaChangeCheck {
       }
     } work: {
       var left = budget
-      let failure = SchemaChangeCheck.refusal(of: change, schema, payloads, &left)
+      let failure = SchemaChangeCheck.refusal(of: change, schema, payloads, newAt: version, &left)
       return (failure, left)
     }
   }
 
   private static func refusal(
     of change: SchemaChange, _ schema: JobSchema, _ payloads: [SchedulePayload],
+    newAt version: UInt32?,
     _ budget: inout WorkBudget
   ) -> Failure? {
     let isManifest = change.path.hasPrefix("manifest")
     let field = change.path + (isManifest ? "/payloadSchema" : ".payload_schema")
-    if let failure = schema.definitionRefusal(at: field) { return failure }
+    if let version, let failure = schema.definitionRefusal(at: field, version: version) {
+      return failure
+    }
     if change.addsSchedule,
       let failure = schema.scheduleRefusal(
         at: change.path + (isManifest ? "/" : ".") + "schedule", &budget)
@@ -74,11 +80,14 @@ struct SchemaChangeCheck {
 }
 
 extension JobSchema {
-  /// Why the schema cannot be enforced; nil if it can.
-  func definitionRefusal(at field: String) -> Failure? {
+  /// Why the schema cannot be enforced as it is meant, by every node that may lead; nil if it can.
+  func definitionRefusal(at field: String, version: UInt32) -> Failure? {
     do throws(SchemaError) {
-      _ = try schema()
-      return nil
+      let schema = try schema()
+      if let conflict = schema.dialectConflict { throw conflict }
+      guard version < .functions, var feature = schema.firstNewFeature else { return nil }
+      feature.message += " works once all nodes run release 0.3.0 or a newer one"
+      throw feature
     } catch {
       return .field(field + error.pointer.prefix(bytes: 400), .fieldInvalid, error.message)
     }

@@ -1,0 +1,19 @@
+/// What a schema's `$schema` names.
+enum Dialect {
+  /// Draft 2019-09 and later, or no particular draft.
+  case current
+  /// Draft 7 and earlier, which ignore whatever stands beside `$ref`.
+  case draft7
+  /// A metaschema of somebody else, which may switch keywords off.
+  case unknown
+
+  init(_ uri: String) {
+    let address = uri.split(separator: "/").drop { $0 == "http:" || $0 == "https:" }
+    let isOpenAPI = address.starts(with: ["spec.openapis.org", "oas"])
+    guard isOpenAPI || address.first == "json-schema.org" && !address.contains("meta") else {
+      self = .unknown
+      return
+    }
+    self = address.contains { $0.hasPrefix("draft-0") } ? .draft7 : .current
+  }
+}

@@ -1,0 +1,59 @@
+import JSONSchema
+import Testing
+import Units
+
+/// Keywords and drafts other than those that are enforced.
+@Suite struct DialectTests {
+  private func schema(_ text: String) throws(SchemaError) -> Schema {
+    try Schema(parsing: Bytes(text.utf8))
+  }
+
+  @Test(arguments: [
+    "discriminator", "example", "id", "note", "enumNames", "markdownDescription", "$anchor", "xml",
+    "ge", "unit", "name", "$vocabulary", "",
+  ])
+  func unknownKeywordIsANote(_ keyword: String) throws {
+    let text = #"{"\#(keyword)":{"propertyName":"kind"},"minimum":1}"#
+    #expect(try mismatches(text, "1") == [] && mismatches(text, "0") != [])
+    #expect(try schema(text).firstNewFeature?.pointer == "/\(keyword)")
+  }
+
+  @Test(arguments: [
+    ("requierd", "write required"), ("require", "write required"),
+    ("min_length", "write minLength"),
+    ("MaxItems", "write maxItems"), ("tpye", "write type"), ("ref", "write $ref"),
+    ("oneof", "write oneOf"),
+    ("aditionalPropertys", nil), ("additionalProperty", nil), ("propertes", "write properties"),
+    ("max", "use maximum"), ("unevaluatedPropertis", "use additionalProperties"),
+  ])
+  func misspeltKeywordIsRefused(_ keyword: String, _ remedy: String?) {
+    let error = #expect(throws: SchemaError.self) { try schema(#"{"\#(keyword)":1}"#) }
+    #expect(error?.message.contains(remedy ?? "write additionalProperties") == true)
+  }
+
+  @Test func memberOutsideOfPropertiesIsRefused() {
+    let error = #expect(throws: SchemaError.self) { try schema(#"{"vm":{"type":"string"}}"#) }
+    #expect(error?.message.contains("belongs into properties") == true)
+  }
+
+  @Test(arguments: [
+    (#"{"x-a":1,"title":"t","pattern":"\\p{L}(?<a>b)","items":true}"#, nil),
+    (#"{"items":[true]}"#, "/items"), (#"{"dependencies":{}}"#, "/dependencies"),
+    (#"{"not":{"pattern":"(?=a)"}}"#, "/not/pattern"), (#"{"pattern":"\\p{Any}"}"#, "/pattern"),
+  ])
+  func whatTheLastReleaseRefusesIsKnown(_ text: String, _ pointer: String?) throws {
+    #expect(try schema(text).firstNewFeature?.pointer == pointer)
+  }
+
+  @Test(arguments: [
+    ("http://json-schema.org/draft-07/schema#", #""maxItems":1"#, "/maxItems"),
+    ("http://json-schema.org/draft-07/schema#", #""description":"d""#, nil),
+    ("https://json-schema.org/draft/2020-12/schema", #""maxItems":1"#, nil),
+    ("https://example.com/no-validation.json", #""maxItems":1"#, "/$schema"),
+  ])
+  func otherMeaningIsReported(_ uri: String, _ sibling: String, _ pointer: String?) throws {
+    let text =
+      ##"{\##(sibling),"$ref":"#/definitions/a","definitions":{"a":true},"$schema":"\##(uri)"}"##
+    #expect(try schema(text).dialectConflict?.pointer == pointer)
+  }
+}

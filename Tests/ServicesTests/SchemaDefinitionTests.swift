@@ -1,0 +1,31 @@
+import Messages
+import StateMachine
+import Testing
+import Units
+
+@testable import Services
+
+@Suite struct SchemaDefinitionTests {
+  private func refusal(_ text: String, at version: MachineVersion) -> String? {
+    JobSchema(job: "j", source: Bytes(text.utf8)).definitionRefusal(
+      at: "s", version: version.rawValue)?.message
+  }
+
+  /// A leader of release 0.2.0 would refuse every payload of such a job.
+  @Test(arguments: [#"{"discriminator":{}}"#, #"{"pattern":"(?!a)"}"#, #"{"items":[true]}"#])
+  func newFeaturesWaitForTheEndOfAnUpgrade(_ text: String) {
+    #expect(refusal(text, at: .lists)?.contains("once all nodes run release 0.3.0") == true)
+    #expect(refusal(text, at: .functions) == nil)
+  }
+
+  @Test func storedSchemaOfAnotherDialectIsStillEnforced() {
+    let text = #"{"$schema":"https://example.com/own","required":["a"]}"#
+    #expect(refusal(text, at: .functions)?.hasPrefix("s/$schema: ") == true)
+    var budget = JobSchema.budget
+    let stored = JobSchema(job: "j", source: Bytes(text.utf8))
+    #expect(
+      stored.finalRefusal(of: Payload(bytes: Bytes(#"{"a":1}"#.utf8), contentType: ""), &budget)
+        == nil)
+    #expect(stored.finalRefusal(of: Payload(bytes: [], contentType: ""), &budget) != nil)
+  }
+}
