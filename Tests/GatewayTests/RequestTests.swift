@@ -62,6 +62,24 @@ import Units
       SubscribeRequest(
         start: .startTime(Instant(seconds: 0)), filter: EventFilter(names: ["a", "b"])),
       "GET /events:subscribe?filter.names=a&startTime=1970-01-01T01:00:00%2B01:00&filter.names=b")
+    let null = Bytes("null".utf8)
+    add(EnqueueRequest(payload: null), #"POST /executions {"payload":null}"#)
+    add(
+      EnqueueRequest(contentType: "a/b"), #"POST /executions {"payload":null,"contentType":"a/b"}"#)
+    add(
+      PublishEventsRequest(events: [EventDraft(name: "a", payload: null)]),
+      #"POST /events {"payload":null,"name":"a"}"#,
+      #"POST /events {"payload":null,"name":null,"events":[{"name":"a","payload":null}]}"#)
+    add(CreateJobRequest(job: Job()), #"POST /jobs {"config":null,"payloadSchema":null}"#)
+    add(TriggerScheduleRequest(schedule: "a"), #"POST /schedules/a:trigger {"payload":null}"#)
+    add(RequeueExecutionsRequest(), #"POST /executions:requeue {"payload":null}"#)
+    add(
+      UpdateScheduleRequest(
+        schedule: Schedule(name: "b", job: "a"), updateMask: ["name", "payload"]),
+      #"PATCH /schedules/a/b {"payload":null}"#)
+    // The job, its resources, and field 8 with 0.
+    all.append(
+      (#"POST /jobs {"resources":{"network":false,"strict":false}}"#, [10, 5, 0xC2, 1, 2, 64, 0]))
     return all
   }()
 

@@ -48,17 +48,20 @@ import Units
     #expect(found?.resource.routes.first.map { String($0.method.name) } == name)
   }
 
-  @Test func documentHasEveryRouteAndNoDanglingReference() throws {
+  @Test func documentHasEveryServedRouteAndNoDanglingReference() throws {
     let document = try JSON(parsing: OpenAPIDocument.json)
     let text = String(decoding: OpenAPIDocument.json, as: UTF8.self)
     let operations = text.matches(of: /"operationId":"(\w+)"/).map(\.1)
-    #expect(Set(operations).count == RouteTable.annotated.count)
+    guard case .array(let others)? = document["x-not-served"] else { throw CancellationError() }
+    #expect(Set(operations).count + others.count == RouteTable.annotated.count)
+    #expect(others.contains(.string("POST /api/v1/sessions:work")) && !operations.contains("Work"))
     for pointer in Set(text.matches(of: /"\$ref":"#([^"]+)"/).map(\.1)) {
       let target = document.value(at: String(pointer))
       #expect(target != nil && target != .null, "\(pointer)")
     }
-    #expect(document.value(at: "/components/schemas/SecretInput/properties/value") != nil)
-    #expect(document.value(at: "/components/schemas/Secret/properties/value") == nil)
+    #expect(document.value(at: "/components/schemas/TokenInput/required/0")?.text == "principal")
+    let job = document.value(at: "/components/schemas/JobInput/properties")
+    #expect(job?["approval"]?["x-not-served"] != nil && job?["retry"]?["x-not-served"] == nil)
   }
 
   @Test func dateHasTheFormOfHTTP() {

@@ -17,6 +17,7 @@ extension ProcessTests {
         [
           #""schedule":"30 2 * * *","timezone":"Europe/Berlin","retry":{"retries":1,"delay":"30s"}"#
         ],
+        [#"{"site":"west","team":"ops"}"#],
         [#""schedule":"30 2 * * *","timeouts":{"attempt":"90s"}"#],
         [#"rel="next""#],
         ["unchanged: 304", "first write: 200", "second write: 412"],

@@ -26,6 +26,11 @@ enum EntityTag {
       throw HTTPProblem(
         .field("If-Match", .fieldInvalid, "expected one ETag with its quotes, such as \"17\""))
     }
+    guard !tag.hasPrefix("W/") else {
+      throw mismatch(
+        "If-Match: \(tag.prefix(60)) is a weak tag, which never matches: leave out the W/ that a "
+          + "compressing proxy has added")
+    }
     let digits = String(tag.dropFirst().dropLast().prefix { $0 != "-" })
     // Version 0 would switch the node's check off.
     guard let version = ScalarText.integer(digits, as: UInt64.self), version > 0 else {

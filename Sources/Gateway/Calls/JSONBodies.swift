@@ -20,10 +20,12 @@ final class JSONBodies: Sendable {
         .field("body", .fieldInvalid, "this request has none; its fields belong in the query"))
     }
     if head.contentLength ?? 0 > limits.body { throw JSONBodies.tooLarge(limits.body) }
-    let type = head.headerFields[.contentType] ?? ""
-    guard JSONBodies.isJSON(type) else {
+    let accepted = ["application/json"] + (route.verb == .patch ? [MergePatch.contentType] : [])
+    guard let type = JSONBodies.mediaType(of: head), accepted.contains(type) else {
+      let type = head.headerFields[.contentType] ?? ""
       throw JSONBodies.unsupported(
-        "Content-Type", "'\(type.prefix(bytes: 80))' is not application/json in UTF-8")
+        "Content-Type",
+        "'\(type.prefix(bytes: 80))' is not \(accepted.joined(separator: " or ")) in UTF-8")
     }
     try JSONBodies.checkIsPlain(head)
   }
@@ -70,11 +72,13 @@ final class JSONBodies: Sendable {
     HTTPProblem(.field("body", .payloadTooLarge, "it has more than \(most) bytes"))
   }
 
-  private static func isJSON(_ type: String) -> Bool {
-    if type == "application/json" { return true }
+  /// The content type without its parameters; nil if its charset is not UTF-8.
+  static func mediaType(of head: HTTPRequest) -> String? {
+    let type = head.headerFields[.contentType] ?? ""
+    if type == "application/json" { return type }
     let parts = type.lowercased().filter { $0 != " " && $0 != "\"" }.split(separator: ";")
-    return parts.first == "application/json"
-      && parts.dropFirst().allSatisfy { !$0.hasPrefix("charset=") || $0 == "charset=utf-8" }
+    let isUTF8 = parts.dropFirst().allSatisfy { !$0.hasPrefix("charset=") || $0 == "charset=utf-8" }
+    return isUTF8 ? parts.first.map(String.init) : nil
   }
 
   private static func unsupported(_ header: String, _ what: String) -> HTTPProblem {

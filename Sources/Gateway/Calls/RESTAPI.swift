@@ -14,6 +14,7 @@ final class RESTAPI: Sendable {
   }
 
   struct Call {
+    let resource: RouteTable.Resource
     let route: Route
     let target: RequestTarget
     let values: [ArraySlice<UInt8>]
@@ -56,7 +57,8 @@ final class RESTAPI: Sendable {
     guard route.transfer != .unavailable else { throw RESTAPI.needsGRPC(route) }
     if route.transfer != .upload { try node.bodies.check(head, of: route) }
     let options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
-    return .call(Call(route: route, target: target, values: values, options: options))
+    return .call(
+      Call(resource: resource, route: route, target: target, values: values, options: options))
   }
 
   func respond(to request: Request, _ plan: Plan) async throws -> Response {
@@ -65,7 +67,10 @@ final class RESTAPI: Sendable {
     }
     if call.route.transfer == .upload { return try await upload(request, call) }
     return try await node.withBody(of: request) { body in
-      switch call.route.transfer {
+      if let patch = mergePatch(in: body, request.head, call) {
+        return try await apply(patch, request.head, call)
+      }
+      return switch call.route.transfer {
       case .events: try await events(request, call, body: body)
       case .download: try await download(encode(call, request.head), call)
       default: try await unary(encode(call, request.head, body: body), request.head, call)
@@ -108,7 +113,7 @@ final class RESTAPI: Sendable {
     try builder.add(version, to: field, header: "If-Match")
   }
 
-  private func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call) async throws -> Response {
+  func unary(_ message: Bytes, _ head: HTTPRequest, _ call: Call) async throws -> Response {
     let answer: Client.Answer
     do throws(HTTPProblem) {
       answer = try await node.unary(call.route.method, message, call.options)

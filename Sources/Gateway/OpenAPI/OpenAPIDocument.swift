@@ -5,19 +5,22 @@ import Units
 struct OpenAPIDocument {
   /// Made when it is first asked for.
   static let json: Bytes = {
-    var document = OpenAPIDocument(.api)
-    return Bytes(document.make((try? RouteTable(in: .api))?.routes ?? []).encoded.utf8)
+    let routes = (try? RouteTable(in: .api))?.routes ?? []
+    var document = OpenAPIDocument(.api, routes: routes)
+    return Bytes(document.make(routes).encoded.utf8)
   }()
 
   private let schema: Schema
   private var catalog: SchemaCatalog
 
-  private init(_ schema: Schema) {
+  private init(_ schema: Schema, routes: [Route]) {
     self.schema = schema
-    catalog = SchemaCatalog(schema)
+    catalog = SchemaCatalog(schema, routes: routes)
   }
 
-  private mutating func make(_ routes: [Route]) -> JSON {
+  private mutating func make(_ all: [Route]) -> JSON {
+    let routes = all.filter(NodeFacts.isServed)
+    let others = all.filter { !NodeFacts.isServed($0) }
     var paths: [String: [JSON.Member]] = [:]
     for route in routes {
       let member = JSON.Member(route.verb.rawValue.lowercased(), operation(route))
@@ -35,6 +38,8 @@ struct OpenAPIDocument {
         }),
       "paths": .object(
         paths.sorted { $0.key < $1.key }.map { JSON.Member($0.key, .object($0.value)) }),
+      "x-not-served": .strings(
+        others.map { "\($0.verb.rawValue) \(OpenAPIDocument.path(of: $0))" }),
       "components": .of([
         "securitySchemes": .of([
           "token": .of(["type": .string("http"), "scheme": .string("bearer")])
@@ -60,11 +65,13 @@ struct OpenAPIDocument {
     let suffix = route.variables.map { "By" + $0.name.prefix(1).uppercased() + $0.name.dropFirst() }
     let comment = catalog.comment(on: "\(method.service).\(method.name)")?.text
     let role = "Role: \(method.role.protoName?.lowercased() ?? "none")."
-    var note = route.transfer == .unavailable ? "Only over gRPC; this route answers 501." : nil
+    var note: String?
     var name = String(method.name) + (isMain ? "" : suffix.joined())
     if route.verb == .patch {
       name = name.replacing("Update", with: "Patch")
-      note = "Changes the fields that the body names; `null` resets one."
+      note =
+        "Changes the fields that the body names; `null` resets one. "
+        + "As `\(MergePatch.contentType)` the body also merges labels, configuration and payload."
     }
     return .of([
       "operationId": .string(name),
@@ -88,11 +95,14 @@ struct OpenAPIDocument {
     where !route.hasPositions || spelling.name != "position" {
       let text = catalog.comment(on: "\(route.request.name).\(spelling.field.name)")
       let value = catalog.value(of: spelling, .parameter)
-      all.append(
-        .of([
-          "name": .string(spelling.name), "in": .string("query"), "description": text,
-          "schema": value,
-        ]))
+      let isRequired = NodeFacts.requiredFields(of: route.request).contains {
+        $0 === spelling.field
+      }
+      let parameter = JSON.of([
+        "name": .string(spelling.name), "in": .string("query"),
+        "required": isRequired ? .bool(true) : nil, "schema": value,
+      ])
+      all.append(catalog.describe(parameter, as: spelling.field, of: route.request, text))
     }
     var shared = route.verb == .get ? ["Carillon-Read", "Carillon-Min-Index"] : []
     if route.transfer == .unary {
@@ -107,22 +117,27 @@ struct OpenAPIDocument {
     if route.transfer == .upload {
       return .of(["required": .bool(true), "content": SharedParts.bytes])
     }
-    guard route.transfer != .unavailable else { return nil }
     switch route.body {
     case .none: return nil
     case .whole:
       let object = catalog.object(route.request, .body, without: route.variables.map(\.field))
-      return .of(["content": SharedParts.content("application/json", object)])
+      return .of([
+        "required": NodeFacts.requiredFields(of: route.request).isEmpty ? nil : .bool(true),
+        "content": SharedParts.content("application/json", object),
+      ])
     case .field(let field):
       guard let type = schema.type(of: field) else { return nil }
-      let content = SharedParts.content("application/json", catalog.reference(to: type, .body))
+      // Beside the reference, so that a generated client has one type for creating and updating.
+      let object = SchemaCatalog.requiring(
+        NodeFacts.requiredFields(of: type, in: route), of: type,
+        in: catalog.reference(to: type, .body))
+      let content = SharedParts.content("application/json", object)
       return .of(["required": .bool(true), "content": content])
     }
   }
 
   private mutating func responses(_ route: Route) -> JSON {
     let error = JSON.reference("responses", "Error")
-    guard route.transfer != .unavailable else { return .of(["4XX": error, "5XX": error]) }
     let isCached = route.verb == .get && route.transfer == .unary
     return .of([
       "200": success(route, hasTag: isCached || route.version != nil),
@@ -152,7 +167,10 @@ struct OpenAPIDocument {
     return .of([
       "description": .string("A \(route.response.shortName) in each event, or in each line."),
       "content": .of([
-        EventFormat.lines: .of(["x-itemSchema": message]), EventFormat.eventStream: .of([:]),
+        EventFormat.lines: .of(["schema": catalog.line(of: route), "x-itemSchema": message]),
+        EventFormat.eventStream: .of([
+          "schema": .of(["type": .string("string")]), "x-itemSchema": message,
+        ]),
       ]),
     ])
   }

@@ -8,11 +8,19 @@ struct SchemaCatalog {
   private let schema: Schema
   private var made: [String: JSON] = [:]
   private let comments: [Substring: String]
+  /// The messages in the requests of writes, where the option `since` says what is served.
+  private var written: Set<String> = []
 
-  init(_ schema: Schema) {
+  init(_ schema: Schema, routes: [Route]) {
     self.schema = schema
     let lines = Comments.text.split(separator: "\n").map { $0.split(separator: " ", maxSplits: 1) }
     comments = Dictionary(lines.map { ($0[0], String($0[$0.count - 1])) }) { first, _ in first }
+    var pending = routes.filter { $0.method.since != nil }.map(\.request)
+    while let type = pending.popLast() {
+      guard written.insert(type.name).inserted else { continue }
+      pending += type.fields.filter { $0.options.hasSince && !$0.options.isOutputOnly }.compactMap(
+        schema.type)
+    }
   }
 
   var members: [JSON.Member] {
@@ -20,6 +28,52 @@ struct SchemaCatalog {
   }
 
   func comment(on name: String) -> JSON? { comments[name[...]].map(JSON.string) }
+
+  /// The description of a field in a request, and a mark if the node refuses the field.
+  func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
+    guard written.contains(type.name) else { return value.adding(["description": text]) }
+    guard field.options.hasSince else {
+      return value.adding([
+        "description": .string("Not served by this release: a value is refused with 501."),
+        "x-not-served": .bool(true),
+      ])
+    }
+    guard case .enumeration(let index) = field.kind,
+      case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
+    else { return value.adding(["description": text]) }
+    let note = "Not served by this release: \(names.joined(separator: ", "))."
+    return value.adding([
+      "description": .string([text?.text, note].compactMap { $0 }.joined(separator: " "))
+    ])
+  }
+
+  /// A field with a short name is only required if that is absent, which takes a condition.
+  static func requiring(_ fields: [Field], of type: MessageType, in object: JSON) -> JSON {
+    func alias(_ field: Field) -> Spelling? {
+      type.aliases.first { $0.parents.first ?? $0.field === field }
+    }
+    let plain = fields.filter { alias($0) == nil }.map(\.jsonName)
+    let object = object.adding(["required": plain.isEmpty ? nil : .strings(plain)])
+    let aliased = fields.filter { alias($0) != nil }
+    guard !aliased.isEmpty else { return object }
+    return object.adding([
+      "if": .of(["not": .of(["required": .strings(aliased.compactMap { alias($0)?.name })])]),
+      "then": .of(["required": .strings(aliased.map(\.jsonName))]),
+    ])
+  }
+
+  /// A line of a stream: a response with its position, a heartbeat without members, or an error.
+  mutating func line(of route: Route) -> JSON {
+    let name = route.response.shortName + "Line"
+    let addsPosition = route.hasPositions && route.response["position"] == nil
+    let own = object(route.response, .answer)["properties"] ?? .of([:])
+    let properties = own.adding([
+      "position": addsPosition ? .of(["type": .string("string")]) : nil,
+      "error": SharedParts.error["properties"]?["error"],
+    ])
+    made[name] = .of(["type": .string("object"), "properties": properties])
+    return .reference("schemas", name)
+  }
 
   mutating func reference(to type: MessageType, _ use: Use) -> JSON {
     let name = type.shortName + (use == .answer ? "" : "Input")
@@ -40,14 +94,15 @@ struct SchemaCatalog {
         use != .answer || !field.options.isSealed
       else { continue }
       let text = comment(on: "\(type.name).\(field.name)")
-      properties.append(JSON.Member(field.jsonName, property(spelling, use, text)))
+      properties.append(JSON.Member(field.jsonName, property(spelling, of: type, use, text)))
     }
     for alias in type.aliases {
       let path = (alias.parents + [alias.field]).map(\.jsonName).joined(separator: ".")
       let text = "The same as `\(path)`" + (alias.isMilliseconds ? ", in milliseconds." : ".")
       let isOwn = alias.name == path
       properties.append(
-        JSON.Member(alias.name, property(alias, use, .string(isOwn ? "In milliseconds." : text))))
+        JSON.Member(
+          alias.name, property(alias, of: type, use, .string(isOwn ? "In milliseconds." : text))))
     }
     if type.hasReadValues {
       let text = "Send it back as it was read: it tells which spelling of a field you have changed."
@@ -55,21 +110,36 @@ struct SchemaCatalog {
       properties.append(
         JSON.Member(ReadValues.name, .of(["type": types, "description": .string(text)])))
     }
-    return .of([
+    let object = JSON.of([
       "type": .string("object"), "description": comment(on: type.name),
       "properties": .object(properties),
       "additionalProperties": use == .answer ? nil : .bool(false),
     ])
+    let required =
+      use == .answer ? type.pageItems.map { [$0] } ?? [] : NodeFacts.requiredFields(of: type)
+    return SchemaCatalog.requiring(required, of: type, in: object)
   }
 
-  private mutating func property(_ spelling: Spelling, _ use: Use, _ description: JSON?) -> JSON {
-    var value = value(of: spelling, use)
-    if use == .body, spelling.field.kind != .json {
+  private mutating func property(
+    _ spelling: Spelling, of type: MessageType, _ use: Use, _ description: JSON?
+  ) -> JSON {
+    var (value, description) = (value(of: spelling, use), description)
+    let field = spelling.field
+    guard use == .body else { return value.adding(["description": description]) }
+    let isRequired = NodeFacts.requiredFields(of: type).contains { $0 === field }
+    let alias = type.aliases.first { $0.parents.first ?? $0.field === field }
+    if isRequired, let alias, alias !== spelling {
+      let note = "Required, unless `\(alias.name)` is given."
+      description = .string([note, description?.text].compactMap { $0 }.joined(separator: " "))
+    }
+    if field.kind != .json, !isRequired || alias != nil {
       value = .of(["anyOf": .array([value, .of(["type": .string("null")])])])
     }
-    let isIgnored = use == .body && spelling.field.options.isOutputOnly
+    guard field.options.isOutputOnly else {
+      return describe(value, as: field, of: type, description)
+    }
     let note = "Only the cluster sets it; it may be sent back as it was read."
-    return value.adding(["description": isIgnored ? .string(note) : description])
+    return value.adding(["description": .string(note)])
   }
 
   mutating func value(of spelling: Spelling, _ use: Use) -> JSON {

@@ -33,6 +33,12 @@ final class Field: Sendable {
     var group: Int?
     /// The number of the field whose value says whether this one holds JSON.
     var contentType: Int?
+    /// Whether a JSON null is the field's value, and not its absence.
+    var holdsNull = false
+    /// Whether a default that the caller wrote is sent, because the node answers it with a warning.
+    var sendsDefault = false
+    /// Whether it has the option `since`, without which no write acts on it.
+    var hasSince = false
   }
 
   let name: String
@@ -56,7 +62,7 @@ final class Field: Sendable {
   var hasPresence: Bool {
     switch kind {
     case .timestamp, .duration, .message: true
-    default: options.isRepeated || options.group != nil
+    default: options.isRepeated || options.group != nil || options.sendsDefault
     }
   }
 }
@@ -126,4 +132,6 @@ final class MessageType: Sendable {
 struct EnumType: Sendable {
   var name: String
   var values: [(name: String, number: Int32)]
+  /// The values besides the default that lack the option `value_since`.
+  var valuesWithoutSince: [String]
 }

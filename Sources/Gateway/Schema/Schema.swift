@@ -47,6 +47,10 @@ final class Schema: Sendable {
 private struct Declarations {
   /// The numbers of the options in `options.proto`.
   private static let (sealed, json, outputOnly) = (50_001, 50_002, 50_008)
+  private static let (since, valueSince) = (50_004, 50_006)
+  /// Without a payload these keep an existing one, which a client that writes null for what it has not
+  /// set must not lose.
+  private static let keepingPayloads = ["TriggerScheduleRequest", "RequeueExecutionsRequest"]
   private static let scalars: [UInt64: Field.Kind] = [
     3: .int64, 4: .uint64, 5: .int32, 6: .fixed64, 7: .fixed32, 8: .bool, 9: .string, 12: .bytes,
     13: .uint32,
@@ -67,7 +71,11 @@ private struct Declarations {
         (name: $0.text(1), number: Int32(truncatingIfNeeded: $0.number(2)))
       }
       named[name] = .enumeration(enums.count)
-      enums.append(EnumType(name: name, values: values))
+      let withoutSince = descriptor.messages(2).filter {
+        $0.number(2) != 0 && $0.messages(3).first?.last(Declarations.valueSince) == nil
+      }
+      enums.append(
+        EnumType(name: name, values: values, valuesWithoutSince: withoutSince.map { $0.text(1) }))
     }
     for descriptor in new {
       let name = "\(scope).\(descriptor.text(1))"
@@ -101,7 +109,10 @@ private struct Declarations {
       options.group = descriptor.last(9).map { Int($0.value) }
       if name == "payload" || name == "result" {
         options.contentType = number("\(name)_content_type") ?? number("content_type")
+        options.holdsNull = !Declarations.keepingPayloads.contains(message.text(1))
       }
+      options.sendsDefault = name == "network" && message.text(1) == "ResourceLimits"
+      options.hasSince = declared.last(Declarations.since) != nil
       return Field(
         name: name, jsonName: descriptor.text(10), number: Int(descriptor.number(3)),
         kind: declared.number(Declarations.json) != 0 ? .json : kind, options: options)

@@ -1,6 +1,7 @@
 import HummingbirdCore
 import Logging
 import NIOCore
+import NIOHTTP1
 import Synchronization
 import Units
 
@@ -46,7 +47,12 @@ final class Connections: ServerChildChannel {
       let pipeline = channel.pipeline.syncOperations
       if let certificate { try pipeline.addHandlers(certificate.handlers()) }
       try pipeline.addHandler(ConnectionWatch(stallTime: idleTime))
-    }.flatMap { self.serving.setup(channel: channel, logger: logger) }
+    }.flatMap { self.serving.setup(channel: channel, logger: logger) }.flatMapThrowing { value in
+      let pipeline = channel.pipeline.syncOperations
+      let decoder = try pipeline.handler(type: ByteToMessageHandler<HTTPRequestDecoder>.self)
+      try pipeline.addHandler(LastRequest(), position: .after(decoder))
+      return value
+    }
   }
 
   func handle(value: Value, logger: Logger) async {

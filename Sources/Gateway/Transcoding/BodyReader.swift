@@ -1,9 +1,11 @@
 import Messages
 import Units
 
-/// Reads a JSON body into a draft. A null counts as an absent field.
+/// Reads a JSON body into a draft. A null counts as an absent field, except as a payload or a result.
 struct BodyReader {
   let encoder: FieldEncoder
+  /// In a PATCH a null resets every field.
+  var isPatch = false
 
   /// The most elements of a list or a map. The node's own limits are lower.
   static let mostElements = 100_000
@@ -29,7 +31,7 @@ struct BodyReader {
         throw place.failure("it comes twice")
       }
       seen.append(spelling)
-      guard value.kind != .null else { continue }
+      guard value.kind != .null || spelling.field.options.holdsNull && !isPatch else { continue }
       if spelling.field.kind == .json {
         payloads.append((spelling, value, place))
       } else {
@@ -38,6 +40,8 @@ struct BodyReader {
     }
     // Last, since the content type may follow them.
     for (spelling, value, place) in payloads {
+      // A null does not begin the only element of a list, which the body may give in full.
+      if value.kind == .null, let list = spelling.parents.first, !draft.hasChild(list) { continue }
       try readPayload(value, as: spelling, into: draft.holder(of: spelling, at: place), at: place)
     }
   }
@@ -75,6 +79,7 @@ struct BodyReader {
     let field = spelling.field
     let contentType = field.options.contentType.map { draft.text(ofField: $0) } ?? ""
     guard contentType.isEmpty || contentType == "application/json" else {
+      if value.kind == .null { return }
       return try draft.set(field, to: scalar(value, as: spelling, at: place), at: place)
     }
     var bytes = Bytes()

@@ -34,6 +34,14 @@ final class Draft {
   /// Gives a field its value. Giving it another value a second time is a contradiction, unless one
   /// of the two is what the client has read.
   func set(_ field: Field, to encoded: Bytes, at place: Place) throws(Failure) {
+    if let rival = rival(of: field) {
+      // The client has chosen another member of a oneof, and left one spelling of the former.
+      let isRead = readValues.contains(field, encoded)
+      if isRead != readValues.contains(rival.field, rival.encoded) {
+        if isRead { return }
+        remove(rival.field)
+      }
+    }
     guard let earlier = try entry(of: field, at: place) else {
       return entries.append(Entry(field: field, place: place, encoded: encoded))
     }
@@ -56,6 +64,9 @@ final class Draft {
 
   /// The draft of the message in a field, or of the only element of a list.
   func child(_ field: Field, at place: Place) throws(Failure) -> Draft {
+    if let rival = rival(of: field), readValues.contains(rival.field, rival.encoded) {
+      remove(rival.field)
+    }
     if let earlier = try entry(of: field, at: place) {
       guard let child = earlier.child else { throw Draft.contradiction(place, earlier.place) }
       return child
@@ -80,6 +91,10 @@ final class Draft {
     entries.contains { $0.field === field && !$0.encoded.isEmpty }
   }
 
+  func hasChild(_ field: Field) -> Bool {
+    entries.contains { $0.field === field && $0.child != nil }
+  }
+
   func text(ofField number: Int) -> String {
     entries.first { $0.field.number == number }.map { WireView($0.encoded).text(number) } ?? ""
   }
@@ -98,13 +113,14 @@ final class Draft {
   }
 
   private func entry(of field: Field, at place: Place) throws(Failure) -> Entry? {
-    for entry in entries {
-      if entry.field === field { return entry }
-      if let group = field.options.group, entry.field.options.group == group {
-        throw Draft.contradiction(place, entry.place)
-      }
-    }
-    return nil
+    if let rival = rival(of: field) { throw Draft.contradiction(place, rival.place) }
+    return entries.first { $0.field === field }
+  }
+
+  /// The entry of another member of the field's oneof.
+  private func rival(of field: Field) -> Entry? {
+    guard let group = field.options.group else { return nil }
+    return entries.first { $0.field !== field && $0.field.options.group == group }
   }
 
   private static func contradiction(_ place: Place, _ earlier: Place) -> Failure {

@@ -18,8 +18,7 @@ struct FieldEncoder {
       if field.hasPresence || !content.isEmpty { bytes.appendField(field.number, content: content) }
     } else {
       guard let value = number(text, field.kind) else { throw mismatch(text, spelling, place) }
-      // The node warns that `network: false` keeps no handler off the network, so it has to see it.
-      guard field.hasPresence || value != 0 || field.name == "network" else { return [] }
+      guard field.hasPresence || value != 0 else { return [] }
       bytes.appendVarint(UInt64(field.number << 3) | field.kind.wireType)
       switch field.kind {
       case .fixed32: bytes.append(littleEndian: UInt32(value))

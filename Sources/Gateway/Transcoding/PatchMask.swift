@@ -2,6 +2,9 @@ import Messages
 
 /// The update mask of a PATCH: the fields that its body names.
 enum PatchMask {
+  /// Only a job has messages whose members can change one by one.
+  static func namesMembers(in type: MessageType) -> Bool { type.name == Job.typeName }
+
   /// The paths in the names of the proto, sorted. `BodyReader` has accepted the body.
   static func paths(of body: JSONSlice, as type: MessageType, in schema: Schema) -> [String] {
     // An empty mask would replace the whole resource, and this path changes nothing.
@@ -12,8 +15,7 @@ enum PatchMask {
         continue
       }
       let path = (spelling.parents + [spelling.field]).map(\.name).joined(separator: ".")
-      // Only a job has messages whose members can change one by one.
-      guard type.name == Job.typeName, value.kind == .object,
+      guard namesMembers(in: type), value.kind == .object,
         let inner = schema.type(of: spelling.field)
       else {
         paths.insert(path)

@@ -34,7 +34,8 @@ struct RequestBuilder {
     guard object.kind == .object else {
       throw place.failure("expected an object, found \(object.kind.rawValue)")
     }
-    try BodyReader(encoder: encoder).read(object, as: type, into: target)
+    try BodyReader(encoder: encoder, isPatch: route.verb == .patch).read(
+      object, as: type, into: target)
     if route.verb == .patch { patched = PatchMask.paths(of: object, as: type, in: encoder.schema) }
   }
 

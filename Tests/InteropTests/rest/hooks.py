@@ -21,6 +21,21 @@ def before_load_schema(context, document):
             operation["parameters"] = [
                 found for found in operation["parameters"] if "$ref" not in found
             ]
+            for media in operation.get("requestBody", {}).get("content", {}).values():
+                leave_required_fields_to_the_node(media["schema"])
+    for name, schema in document["components"]["schemas"].items():
+        if name.endswith("Input"):
+            leave_required_fields_to_the_node(schema)
+
+
+def leave_required_fields_to_the_node(schema):
+    """It is the node that refuses a request without them, which test_document.py checks."""
+    schema.pop("if", None)
+    schema.pop("then", None)
+    properties = schema.get("properties", {})
+    for name in schema.pop("required", []):
+        if name in properties:
+            properties[name] = {"anyOf": [properties[name], {"type": "null"}]}
 
 
 @schemathesis.check

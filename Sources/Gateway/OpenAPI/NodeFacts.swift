@@ -1,0 +1,59 @@
+import Messages
+
+/// What the node does and `proto/` does not say. Tests/InteropTests/rest/test_document.py compares it
+/// with a running node.
+enum NodeFacts {
+  /// The methods that the API declares and that this release answers with 501.
+  private static let notServed: Set<Substring> = [
+    "CreateCalendar", "ListCalendars", "GetCalendar", "UpdateCalendar", "DeleteCalendar",
+    "CreateConsumer", "ListConsumers", "GetConsumer", "UpdateConsumer", "DeleteConsumer",
+    "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject",
+    "ListDeadLetters", "DiscardDeadLetters", "RequeueDeadLetters",
+    "CreateEventType", "ListEventTypes", "GetEventType", "UpdateEventType", "DeleteEventType",
+    "ReplayEvents", "GetFlow", "ApproveExecution", "RefuseExecution",
+    "CreatePool", "ListPools", "GetPool", "UpdatePool", "DeletePool",
+    "CreateSecret", "ListSecrets", "UpdateSecret", "DeleteSecret", "ResolveSecrets",
+    "ListSettingsHistory", "Compact",
+  ]
+
+  /// By message, the fields without which every request is refused. The path gives further ones.
+  private static let required: [String: [String]] = [
+    "CheckAccessRequest": ["method"], "SignInRequest": ["secret_hash"],
+    "CreateTokenRequest": ["token"], "Token": ["principal"],
+    "RotateTokenRequest": ["secret_hash"], "SetLogLevelRequest": ["level"],
+    "AddMemberRequest": ["address"], "ReplaceMemberRequest": ["address"],
+    "PublishEventsRequest": ["events"], "EventDraft": ["name"],
+    "EnqueueRequest": ["job"], "EnqueueBatchRequest": ["requests"],
+    "CancelExecutionsRequest": ["selection"], "DiscardExecutionsRequest": ["selection"],
+    "RequeueExecutionsRequest": ["selection"], "ApplyModuleRequest": ["manifest"],
+    "ReprioritizeQueueRequest": ["priority"], "BackfillScheduleRequest": ["range"],
+    "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],
+    "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
+    "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
+  ]
+
+  /// By method, the fields of its resource that it needs and other methods do not.
+  private static let requiredInResource: [Substring: [String]] = [
+    "CreateJob": ["name", "handler"], "CreateSchedule": ["job"],
+    "CreateBinding": ["principal", "role"],
+  ]
+
+  static func isServed(_ route: Route) -> Bool {
+    route.transfer != .unavailable && !notServed.contains(route.method.name)
+  }
+
+  static func requiredFields(of type: MessageType) -> [Field] {
+    fields(required[type.shortName], of: type)
+  }
+
+  static func requiredFields(of resource: MessageType, in route: Route) -> [Field] {
+    fields(requiredInResource[route.method.name], of: resource)
+  }
+
+  private static func fields(_ names: [String]?, of type: MessageType) -> [Field] {
+    (names ?? []).map { name in
+      guard let field = type[name] else { preconditionFailure("\(type.name) has no field \(name)") }
+      return field
+    }
+  }
+}
