@@ -44,7 +44,8 @@ extension Rendering {
     execution.cancelling = live.cancelling != nil
     execution.cancelReason = live.cancelNote ?? ""
     execution.createTime = live.created
-    execution.dueTime = live.due
+    // Only the record of its creation has the due time of a backfilled run.
+    if !live.role.isBackfill { execution.dueTime = live.due }
     execution.startByTime = self.time(live.startBy)
     execution.requeuedFrom = text(live.requeuedFrom)
     execution.causation = text(live.cause)
@@ -89,14 +90,17 @@ extension Rendering {
     execution.causation = text(creation.cause)
     execution.startByTime = time(creation.startBy)
     if !creation.trace.isEmpty { execution.trace = TraceContext(traceparent: creation.trace) }
-    if creation.schedule != .none {
-      var due = DueTime(schedule: creation.scheduleName, dueTime: creation.due)
-      due.fireTime = creation.created
-      due.standsFor = creation.standsFor
-      due.backfill = text(creation.backfill)
-      due.jitteredTime = creation.notBefore == creation.due ? nil : creation.notBefore
-      execution.due = due
-    }
+    let cause = creation.firstCause
+    if cause.schedule != .none { execution.due = due(cause) }
+  }
+
+  static func due(_ cause: ExecutionCause) -> DueTime {
+    var due = DueTime(schedule: cause.scheduleName, dueTime: cause.due)
+    due.fireTime = cause.fired
+    due.standsFor = cause.standsFor
+    due.backfill = text(cause.backfill)
+    due.jitteredTime = cause.jittered == cause.due ? nil : cause.jittered
+    return due
   }
 
   static func fill(_ execution: inout Execution, _ ended: FinishedExecution) {

@@ -14,6 +14,8 @@ struct LiveExecution: Sendable, Hashable {
   var id = RecordID.none
   var phase = Phase.free
   var priority: UInt8 = 5
+  /// Stored in the upper half of the byte of `phase`.
+  var role = ScheduleRole.own
   /// Slots in `StateMachine.jobs`, `.versions` and `.queues`; not stored.
   var job: Int32 = -1
   var version: Int32 = -1
@@ -116,7 +118,7 @@ struct LiveExecution: Sendable, Hashable {
     record.id(job)
     record.number(version)
     record.text(queue)
-    record.byte(phase.rawValue)
+    record.byte(phase.rawValue | role.rawValue << 4)
     record.byte(priority)
     record.time(created)
     record.signed((due - created).microseconds)
@@ -180,8 +182,12 @@ struct LiveExecution: Sendable, Hashable {
     let job = record.id()
     let version = record.number()
     let queue = record.text()
-    guard let phase = Phase(rawValue: record.byte()), phase != .free else { return nil }
+    let byte = record.byte()
+    guard let phase = Phase(rawValue: byte & 0x0F), phase != .free,
+      let role = ScheduleRole(rawValue: byte >> 4)
+    else { return nil }
     live.phase = phase
+    live.role = role
     live.priority = record.byte()
     live.created = record.time()
     live.due = live.created + record.span()

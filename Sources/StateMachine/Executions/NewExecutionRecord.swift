@@ -37,6 +37,8 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
+  /// Of a requeue, from machine version 9 on.
+  var inherited: ExecutionCause?
   public var labels: [Label] = []
   public var contentType = ""
   /// Payloads above this many bytes have a record of their own, so that lists need not read them.
@@ -96,6 +98,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     }
     if let payload { record.blob(payload) }
     if backfill != .none { record.id(backfill) }
+    inherited?.write(to: &record)
   }
 
   public init?(job: RecordID, id: RecordID, _ bytes: Bytes) {
@@ -134,6 +137,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     }
     if mask & 128 != 0 { payload = record.blob() }
     if origin == .backfill { backfill = record.id() }
+    if origin == .requeue, !record.isAtEnd { inherited = ExecutionCause(from: &record) }
     if record.isDamaged { return nil }
   }
 }

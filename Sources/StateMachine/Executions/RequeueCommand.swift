@@ -11,6 +11,8 @@ public struct RequeueSource: Hashable, Sendable {
   public var priority: UInt8
   public var root: RecordID
   public var labels: [Label]
+  /// Nil before machine version 9, whose builds cannot read a command that has one.
+  var cause: ExecutionCause?
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,
@@ -26,14 +28,26 @@ public struct RequeueSource: Hashable, Sendable {
   }
 
   /// - Parameter separate: the payload, if it has a record of its own.
-  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?) {
+  /// - Parameter version: the machine version in force.
+  init(_ execution: RecordID, _ creation: NewExecutionRecord, separate: Bytes?, version: UInt32) {
     self.init(
       execution: execution, job: creation.job, payload: creation.payload ?? separate ?? [],
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
+    if version >= .functions { cause = creation.firstCause }
   }
 
-  func write(to record: inout RecordWriter) {
+  /// The first byte of a command that contains sources.
+  enum Format: UInt8 {
+    case plain = 1
+    case withCauses = 2
+
+    init(of sources: some Sequence<RequeueSource>) {
+      self = sources.contains { $0.cause != nil } ? .withCauses : .plain
+    }
+  }
+
+  func write(to record: inout RecordWriter, _ format: Format) {
     record.id(execution)
     record.id(job)
     record.blob(payload)
@@ -41,9 +55,12 @@ public struct RequeueSource: Hashable, Sendable {
     record.byte(priority)
     record.id(root)
     record.labels(labels)
+    guard format == .withCauses else { return }
+    record.flag(cause != nil)
+    cause?.write(to: &record)
   }
 
-  init(from record: inout RecordReader) {
+  init(from record: inout RecordReader, _ format: Format) {
     execution = record.id()
     job = record.id()
     payload = record.blob()
@@ -54,21 +71,7 @@ public struct RequeueSource: Hashable, Sendable {
     for _ in 0..<record.items() {
       labels.append(Label(record.text(), record.text()))
     }
-  }
-
-  public func encoded() -> Bytes {
-    var record = RecordWriter(capacity: payload.count + 64)
-    record.byte(1)
-    write(to: &record)
-    return record.bytes
-  }
-
-  /// Nil if the bytes cannot be read.
-  public init?(_ bytes: ArraySlice<UInt8>) {
-    var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
-    self.init(from: &record)
-    if record.isDamaged || !record.isAtEnd { return nil }
+    if format == .withCauses, record.flag() { cause = ExecutionCause(from: &record) }
   }
 }
 
@@ -87,7 +90,7 @@ public struct RequeueCandidate: Hashable, Sendable {
     record.byte(state.rawValue)
     record.number(jobVersion)
     record.id(before)
-    source.write(to: &record)
+    source.write(to: &record, .withCauses)
     return record.bytes
   }
 
@@ -105,7 +108,7 @@ public struct RequeueCandidate: Hashable, Sendable {
     self.state = state
     jobVersion = record.number()
     before = record.id()
-    source = RequeueSource(from: &record)
+    source = RequeueSource(from: &record, .withCauses)
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }
@@ -195,9 +198,10 @@ public struct RequeueCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 256 * sources.count + 8)
-    record.byte(1)
+    let format = RequeueSource.Format(of: sources)
+    record.byte(format.rawValue)
     record.number(sources.count)
-    for source in sources { source.write(to: &record) }
+    for source in sources { source.write(to: &record, format) }
     if let options { options.write(to: &record) }
     return record.bytes
   }
@@ -205,9 +209,9 @@ public struct RequeueCommand: Hashable, Sendable {
   /// Nil if the bytes are not such a command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    guard let format = RequeueSource.Format(rawValue: record.byte()) else { return nil }
     sources = []
-    for _ in 0..<record.items() { sources.append(RequeueSource(from: &record)) }
+    for _ in 0..<record.items() { sources.append(RequeueSource(from: &record, format)) }
     if !record.isDamaged && !record.isAtEnd { options = Options(from: &record) }
     if record.isDamaged || !record.isAtEnd { return nil }
   }

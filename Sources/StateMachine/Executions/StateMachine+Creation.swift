@@ -27,10 +27,12 @@ struct NewExecution {
   var scheduleName = ""
   var standsFor: UInt64 = 0
   var backfill = RecordID.none
+  var role = ScheduleRole.own
   var cause = RecordID.none
   var root = RecordID.none
   var chain: [RecordID] = []
   var requeuedFrom = RecordID.none
+  var inherited: ExecutionCause?
   var principal = ""
   var trace = ""
 
@@ -71,12 +73,14 @@ extension StateMachine {
     live.version = current
     live.queue = new.queue ?? jobs[version: current].queue
     live.created = new.created ?? time
-    live.due = new.due ?? new.notBefore ?? time
+    // A backfilled run has waited since its creation, not since its due time.
+    live.due = new.role.isBackfill ? time : new.due ?? new.notBefore ?? time
     live.notBefore = max(new.notBefore ?? time, time)
     live.startBy = new.startBy
     let startWithin = jobs[version: current].definition.startWithin
     if new.startBy == .epoch && startWithin > .zero { live.startBy = live.due + startWithin }
     live.schedule = new.schedule
+    live.role = new.role
     live.cause = new.cause
     live.root = new.root == .none ? id : new.root
     live.chain = new.chain
@@ -118,6 +122,7 @@ extension StateMachine {
     creation.cause = new.cause
     creation.root = live.root
     creation.requeuedFrom = new.requeuedFrom
+    creation.inherited = new.inherited
     creation.labels = new.labels
     if new.payload.count <= NewExecutionRecord.inlineLimit {
       creation.payload = new.payload
@@ -140,7 +145,7 @@ extension StateMachine {
       creation.priority = live.priority
       creation.origin = new.origin
       creation.created = live.created
-      creation.due = live.due
+      creation.due = new.due ?? live.due
       creation.notBefore = live.notBefore
       creation.principal = new.principal
       creation.contentType = new.contentType

@@ -74,7 +74,7 @@ extension StateMachine {
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {
       removeJob(before.job, &output)
     }
-    if before.schedule != .none { finishRun(of: before.schedule, before.id, &output) }
+    if before.schedule != .none { finishRun(before, &output) }
   }
 
   /// Removes a live execution's reference to a version. An old version is deleted with its last

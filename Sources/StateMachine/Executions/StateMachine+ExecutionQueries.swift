@@ -46,6 +46,7 @@ extension StateMachine {
         "the execution \(id) is \(executions[slot].state(at: time).name): only one that has ended "
           + "can be requeued")
     }
+    let version = version
     return .read(
       [.get(Keys.key(.finished, id)), .get(Keys.key(.requeued, id))],
       QueryRun { found throws(Failure) in
@@ -62,7 +63,7 @@ extension StateMachine {
               let creation = NewExecutionRecord(job: ended.job, id: id, record.value)
             else { throw ExecutionReads.lost(id) }
             let separate = found.count > 1 ? found[1].first?.value : nil
-            let source = RequeueSource(id, creation, separate: separate)
+            let source = RequeueSource(id, creation, separate: separate, version: version)
             return .answer(
               RequeueCandidate(
                 source: source, state: ended.state, jobVersion: creation.version,

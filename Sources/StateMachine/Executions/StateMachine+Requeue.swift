@@ -50,6 +50,8 @@ extension StateMachine {
       new.contentType = source.contentType
       new.priority = source.priority
       new.requeuedFrom = source.execution
+      // It is told of the schedule, but is none of its runs: overlap and counts do not see it.
+      if version >= .functions { new.inherited = source.cause }
       new.cause = source.execution
       new.root = source.root
       new.labels = source.labels

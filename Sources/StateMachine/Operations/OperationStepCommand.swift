@@ -35,7 +35,8 @@ public struct OperationStepCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 64 + 10 * executions.count)
-    record.byte(1)
+    let format = RequeueSource.Format(of: requeues.lazy.map(\.source))
+    record.byte(format.rawValue)
     record.id(operation)
     record.number(version)
     record.flag(tally != nil)
@@ -44,7 +45,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     record.byte(liveStates)
     record.number(requeues.count)
     for item in requeues {
-      item.source.write(to: &record)
+      item.source.write(to: &record, format)
       record.number(item.jobVersion)
       record.flag(item.wasDeadLetter)
     }
@@ -59,7 +60,7 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// Nil if the bytes are not such a command.
   init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    guard let format = RequeueSource.Format(rawValue: record.byte()) else { return nil }
     operation = record.id()
     version = record.number()
     if record.flag() { tally = Tally(from: &record) }
@@ -67,7 +68,7 @@ public struct OperationStepCommand: Hashable, Sendable {
     liveStates = record.byte()
     requeues = (0..<record.items()).map { _ in
       Requeue(
-        source: RequeueSource(from: &record), jobVersion: record.number(),
+        source: RequeueSource(from: &record, format), jobVersion: record.number(),
         wasDeadLetter: record.flag())
     }
     last = record.id()

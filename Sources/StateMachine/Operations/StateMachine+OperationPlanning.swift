@@ -108,8 +108,8 @@ extension StateMachine {
       return plan.begin(
         ExecutionSearch.Goal(
           most: StateMachine.mostPerStep, parts: [.state, .creation, .deadLetter]
-        ) {
-          StateMachine.requeueStep(empty, $0)
+        ) { [version] in
+          StateMachine.requeueStep(empty, $0, at: version)
         })
     }
     let most =
@@ -133,7 +133,7 @@ extension StateMachine {
   }
 
   private static func requeueStep(
-    _ empty: OperationStepCommand, _ result: ExecutionSearch.Result
+    _ empty: OperationStepCommand, _ result: ExecutionSearch.Result, at version: UInt32
   ) -> QueryStep {
     var step = empty
     (step.last, step.isFinal) = (result.next, result.next == .none)
@@ -151,7 +151,7 @@ extension StateMachine {
       bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
       step.requeues.append(
         OperationStepCommand.Requeue(
-          source: RequeueSource(match.id, creation, separate: nil), jobVersion: creation.version,
+          source: RequeueSource(match.id, creation, separate: nil, version: version), jobVersion: creation.version,
           wasDeadLetter: match.isDeadLetter))
     }
     if large.isEmpty { return .answer(step.encoded()) }

@@ -180,6 +180,9 @@ extension StateMachine {
     var new = NewExecution(job: job)
     new.origin = .backfill
     new.backfill = operation.id
+    if version >= .functions {
+      new.role = operation.spec.backfill.overlap == .allow ? .parallelBackfill : .backfill
+    }
     new.principal = operation.creator
     new.payload = schedules[place].payload
     new.contentType = schedules[place].contentType

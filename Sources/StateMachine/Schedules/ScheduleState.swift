@@ -117,6 +117,12 @@ public struct ScheduleState: Sendable, Hashable {
     isEnabled && !isPaused && !isSuspended && (runs == 0 || fired < runs)
   }
 
+  /// Whether its next due time is left out on request.
+  var skipsNextRun: Bool {
+    guard isActive, let next, next != .distantFuture else { return false }
+    return skipNext > 0 || skipTimes.contains(next)
+  }
+
   /// The anchor of its intervals.
   public var intervalAnchor: Instant {
     anchor != .epoch ? anchor : start != .epoch ? start : created

@@ -162,17 +162,24 @@ extension StateMachine {
     _ place: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
-    let isBusy = !schedules[place].live.isEmpty || !schedules[place].buffered.isEmpty
+    let other = overlap == .allow ? nil : occupant(of: place)
+    let isBusy = other != nil || !schedules[place].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(place, waiting, &output) }
-    switch overlap {
+    // The caller of a trigger learns at once that it is skipped.
+    let isSkippedTrigger = waiting.standsFor == 0 && overlap == .skip
+    switch isSkippedTrigger ? overlap : overlap.behind(other?.role ?? .own) {
     case .allow: return nil
     case .skip: return .overlap
     case .bufferOne:
-      guard schedules[place].buffered.isEmpty else { return .bufferFull }
+      guard schedules[place].buffered.isEmpty, hasRunLeft(for: waiting, place) else {
+        return .bufferFull
+      }
       schedules[place].buffered.append(waiting)
     case .bufferAll:
       let limit = min(Int(schedules[place].bufferLimit), ScheduleState.mostBuffered)
-      guard schedules[place].buffered.count < limit else { return .bufferFull }
+      guard schedules[place].buffered.count < limit, hasRunLeft(for: waiting, place) else {
+        return .bufferFull
+      }
       schedules[place].buffered.append(waiting)
     case .cancelOther:
       // The newest due time replaces those that waited for the other executions to end.
@@ -187,23 +194,35 @@ extension StateMachine {
     return nil
   }
 
+  /// Whether `max_runs` has room for a due time beside those that wait in the buffer.
+  private func hasRunLeft(for waiting: ScheduleState.Buffered, _ place: Int) -> Bool {
+    guard version >= .functions, schedules[place].runs > 0, waiting.standsFor > 0 else {
+      return true
+    }
+    let promised = UInt64(schedules[place].buffered.count { $0.standsFor > 0 })
+    return schedules[place].fired + promised < schedules[place].runs
+  }
+
   /// The most live executions of a schedule that one due time ends.
   private static let mostEnded = 200
 
   private mutating func endLive(
     _ place: Int, _ reason: CancelReason, _ output: inout ApplyOutput
   ) {
-    for id in schedules[place].live.prefix(StateMachine.mostEnded) {
-      guard entry.room > 1_024 else { return }
-      if let slot = executions.slot(of: id), executions[slot].cancelling == nil {
-        cancel(slot, reason, &output)
-      }
+    var left = StateMachine.mostEnded
+    for id in schedules[place].live {
+      let slot = executions.slot(of: id)
+      if let slot, executions[slot].role.isBackfill { continue }
+      guard left > 0, entry.room > 1_024 else { return }
+      left -= 1
+      if let slot, executions[slot].cancelling == nil { cancel(slot, reason, &output) }
     }
   }
 
   /// Creates the execution of a due time; else returns why it cannot.
   private mutating func start(
-    _ place: Int, _ waiting: ScheduleState.Buffered, _ output: inout ApplyOutput
+    _ place: Int, _ waiting: ScheduleState.Buffered, as role: ScheduleRole = .own,
+    _ output: inout ApplyOutput
   ) -> SkipReason? {
     // `isDeleting` would first copy the job, which has a dozen references.
     guard let job = jobs.slot(of: schedules[place].job), jobs[job: job].deletion == .none,
@@ -223,6 +242,7 @@ extension StateMachine {
     new.schedule = schedules[place].id
     new.scheduleName = schedules[place].name
     new.standsFor = waiting.standsFor
+    new.role = role
     let id = createExecution(new, &output)
     schedules[place].lastExecution = id
     if waiting.standsFor > 0 {
@@ -243,30 +263,33 @@ extension StateMachine {
     _ place: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += 1
+    let other = occupant(of: place)?.id
     if times.count > 0 {
-      let other = reason == .overlap || reason == .bufferFull ? schedules[place].live.first : nil
-      recordSkip(times, reason, on: other ?? .none, of: place, &output)
+      let obstacle = reason == .overlap || reason == .bufferFull ? other : nil
+      recordSkip(times, reason, on: obstacle ?? .none, of: place, &output)
     }
     guard entry.room >= StateMachine.recordsPerEvent else { return }
     var text = scheduleText(place, "")
     text.member("due", times.last)
     text.member("reason", reason.name)
-    if let other = schedules[place].live.first { text.member("on", other) }
+    if let other { text.member("on", other) }
     announce("schedule.skipped", key: scheduleKey(place), text, &output)
   }
 
   /// Removes an ended execution from its schedule, and starts the next buffered due time.
-  mutating func finishRun(
-    of schedule: RecordID, _ execution: RecordID, _ output: inout ApplyOutput
-  ) {
-    guard let place = schedules.place(of: schedule) else { return }
-    if let known = schedules[place].live.firstIndex(of: execution) {
+  mutating func finishRun(_ ended: LiveExecution, _ output: inout ApplyOutput) {
+    guard let place = schedules.place(of: ended.schedule) else { return }
+    if let known = schedules[place].live.firstIndex(of: ended.id) {
       schedules[place].live.remove(at: known)
     }
-    guard schedules[place].live.isEmpty, !schedules[place].buffered.isEmpty else { return }
+    guard !schedules[place].buffered.isEmpty, occupant(of: place) == nil else { return }
     let waiting = schedules[place].buffered.removeFirst()
-    if let reason = start(place, waiting, &output) {
+    // Runs that outlast their period never catch up, so the schedule's own policy takes over again.
+    let isCatchingUp = ended.role == .delayed && time - ended.created < waiting.due - ended.due
+    let role: ScheduleRole = ended.role == .backfill || isCatchingUp ? .delayed : .own
+    if let reason = start(place, waiting, as: role, &output) {
       skip(place, waiting.dueTimes, reason, &output)
+      if version >= .functions { skipBuffered(place, reason, &output) }
     } else if let range = schedules[place].skips?.newest, range.reason == .missed,
       range.last == waiting.due, range.count == waiting.standsFor
     {
@@ -276,6 +299,19 @@ extension StateMachine {
     }
     schedules.refresh(place)
     putSchedule(place, &output)
+  }
+
+  /// Empties the buffer after its first due time could not start. No execution is left whose end would
+  /// start the others, and they would block the schedule for ever.
+  private mutating func skipBuffered(
+    _ place: Int, _ reason: SkipReason, _ output: inout ApplyOutput
+  ) {
+    schedules[place].skipped += UInt64(schedules[place].buffered.count)
+    let dues = schedules[place].buffered.filter { $0.standsFor > 0 }.map(\.due)
+    schedules[place].buffered = []
+    guard let first = dues.first, let last = dues.last else { return }
+    let times = DueTimes(first: first, last: last, count: UInt64(dues.count))
+    recordSkip(times, reason, of: place, &output)
   }
 
   // MARK: By hand

@@ -34,6 +34,8 @@ extension Filter.Term {
 extension NewExecutionRecord {
   /// Its schedule as an id, as `job/name` or as a name: whichever `text` is.
   fileprivate func schedule(spelledLike text: String) -> String {
+    let schedule = inherited?.schedule ?? schedule
+    let scheduleName = inherited?.scheduleName ?? scheduleName
     if schedule == .none { return "" }
     if text.utf8.count == 13, text == schedule.text { return text }
     return text.utf8.contains(UInt8(ascii: "/")) ? "\(jobName)/\(scheduleName)" : scheduleName

@@ -26,7 +26,7 @@ public struct Grant: Hashable, Sendable {
   public var deadline: Instant
   /// When it was first due.
   public var due: Instant
-  /// The schedule that created it; empty for others.
+  /// The schedule that fired it; empty for others, such as those of a backfill or a requeue.
   public var schedule: String
   public var created: Instant
   public var requeuedFrom: RecordID

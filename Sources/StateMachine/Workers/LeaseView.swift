@@ -50,22 +50,21 @@ extension Rendering {
       lease.lastError = error(of: last)
     }
     if grant.logLimit > 0 { lease.logs = LogPolicy(limitBytes: grant.logLimit) }
-    var due = DueTime(dueTime: grant.due, fireTime: grant.created, grantTime: grant.granted)
+    var due = DueTime(dueTime: grant.due, fireTime: grant.created)
     if let creation {
       lease.payload = creation.payload ?? separate ?? []
       lease.contentType = creation.contentType
       lease.queue = creation.queue
       lease.labels = creation.labels
       lease.origin = origin(creation.origin)
-      lease.schedule = creation.scheduleName
       lease.correlation = creation.root == grant.execution ? "" : creation.root.text
       if !creation.trace.isEmpty { lease.trace = TraceContext(traceparent: creation.trace) }
-      if creation.origin == .listener { lease.event = text(creation.cause) }
-      due.schedule = creation.scheduleName
-      due.standsFor = creation.standsFor
-      due.backfill = text(creation.backfill)
-      due.jitteredTime = creation.notBefore == creation.due ? nil : creation.notBefore
+      let cause = creation.firstCause
+      lease.schedule = cause.scheduleName
+      lease.event = text(cause.event)
+      due = self.due(cause)
     }
+    due.grantTime = grant.granted
     lease.due = due
     return lease.encoded()
   }

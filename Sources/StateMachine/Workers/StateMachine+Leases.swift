@@ -65,7 +65,8 @@ extension StateMachine {
     let job = jobs[job: execution.job]
     let version = jobs[version: execution.version]
     let definition = version.definition
-    let schedule = schedules.place(of: execution.schedule).map { schedules[$0].name } ?? ""
+    let place = execution.role.isBackfill ? nil : schedules.place(of: execution.schedule)
+    let schedule = place.map { schedules[$0].name } ?? ""
     var grant = Grant(
       execution: execution.id, token: execution.token, session: execution.session, job: job.id,
       jobName: job.name, jobVersion: version.number, module: definition.module,

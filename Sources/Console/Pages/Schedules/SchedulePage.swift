@@ -116,10 +116,10 @@ enum SchedulePage {
     let due = execution.due?.dueTime ?? execution.dueTime ?? .epoch
     var how: HTML? = execution.due?.fireTime.map { "\(HTML.span($0 - due)) late" }
     if execution.origin == .manual { how = "triggered by \(HTML.excerpt(execution.creator))" }
-    if execution.origin == .requeue { how = execution.source }
     if let backfill = execution.due?.backfill, !backfill.isEmpty {
       how = "made up by the backfill \(HTML.id(backfill, .operation(backfill)))"
     }
+    if execution.origin == .requeue { how = execution.source }
     let missed = execution.due?.standsFor ?? 0
     let story = HTML.line(
       .execution(execution.id), execution.duration.map { "ran \(HTML.span($0))" }, how,

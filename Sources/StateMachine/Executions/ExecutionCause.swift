@@ -1,0 +1,51 @@
+import Units
+
+/// What a handler is told about why it runs. A requeue passes it on, so that a report for 10 March
+/// is still made for 10 March.
+struct ExecutionCause: Hashable, Sendable {
+  var due = Instant.epoch
+  /// `due`, unless jitter or a late decision delayed it.
+  var jittered = Instant.epoch
+  var fired = Instant.epoch
+  var schedule = RecordID.none
+  var scheduleName = ""
+  var standsFor: UInt64 = 0
+  var backfill = RecordID.none
+  /// The event that a listener answers.
+  var event = RecordID.none
+}
+
+extension ExecutionCause {
+  func write(to record: inout RecordWriter) {
+    record.time(due)
+    record.span(jittered - due)
+    record.span(fired - due)
+    record.id(schedule)
+    record.text(scheduleName)
+    record.number(standsFor)
+    record.id(backfill)
+    record.id(event)
+  }
+
+  init(from record: inout RecordReader) {
+    due = record.time()
+    jittered = due + record.span()
+    fired = due + record.span()
+    schedule = record.id()
+    scheduleName = record.text()
+    standsFor = record.number()
+    backfill = record.id()
+    event = record.id()
+  }
+}
+
+extension NewExecutionRecord {
+  /// Its own cause or, after any number of requeues, that of the first execution.
+  var firstCause: ExecutionCause {
+    inherited
+      ?? ExecutionCause(
+        due: due, jittered: notBefore, fired: created, schedule: schedule,
+        scheduleName: scheduleName, standsFor: standsFor, backfill: backfill,
+        event: origin == .listener ? cause : .none)
+  }
+}
