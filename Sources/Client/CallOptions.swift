@@ -7,6 +7,11 @@ public struct CallOptions: Sendable {
   public var timeout = Timeout.seconds(10)
   /// Sent as `idempotency-key`. Repeating a write with the same key returns the first answer.
   public var idempotencyKey: String?
+  /// Sent as `idempotency-ttl`: for how long the call may be repeated under its key. If it is nil, the
+  /// cluster keeps the key for as long as its setting says, a day by default.
+  public var idempotencyTTL: Timeout?
+  /// Whether only the attempts of this call know the key.
+  private var hasOneTimeKey = false
   /// Whether the call changes nothing and can therefore be sent twice.
   public var isRead = false
   public var retry = CallRetryPolicy()
@@ -19,6 +24,17 @@ public struct CallOptions: Sendable {
   public var metadata = Metadata()
 
   public init() {}
+
+  /// Gives the call a new key, which the cluster forgets soon after the call's timeout.
+  public mutating func useOneTimeKey() {
+    idempotencyKey = Client.newIdempotencyKey()
+    hasOneTimeKey = true
+  }
+
+  /// The life to ask for. An attempt may still wait at a node when its caller has given up.
+  var keyTTL: Timeout? {
+    idempotencyTTL ?? (hasOneTimeKey && timeout < .hours(24) ? timeout + .minutes(2) : nil)
+  }
 
   /// Whether the call can be repeated safely.
   var isRepeatable: Bool { isRead || idempotencyKey != nil }

@@ -111,6 +111,9 @@ public final class ClusterChannel {
     guard let key = options.idempotencyKey else { return options.metadata }
     var metadata = options.metadata
     metadata.add("idempotency-key", key, isVolatile: true)
+    if let ttl = options.keyTTL {
+      metadata.add("idempotency-ttl", "\((ttl.microseconds - 1) / 1_000_000 + 1)s")
+    }
     return metadata
   }
 

@@ -238,6 +238,10 @@ extension ClusterService {
       status.workers = UInt32(totals.workers)
       status.events = totals.events
       status.lateP99 = node.lateP99
+      if let keys = node.readMachine({ $0.keyUsage }) {
+        (status.idempotencyKeys, status.maxIdempotencyKeys) = (keys.count, keys.limit)
+        if let warning = keys.warning { status.warnings.append("\(warning): \(KeyUsage.remedy)") }
+      }
     }
     return withTotals(status)
   }

@@ -265,6 +265,8 @@ struct ServiceContext {
           principal: BuiltInPrincipal.anonymous, method: method.path, key: key, hash: hash)
         if node.isAnswered(earlier) { idempotency = earlier }
       }
+      let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
+      if node.machineVersion >= .functions { idempotency?.ttl = ttl }
     }
     // A call that was answered before an upgrade gets the same answer again, so it is not checked.
     if idempotency.map(node.isAnswered) != true {
@@ -278,6 +280,16 @@ struct ServiceContext {
     header.idempotency = idempotency
     header.trace = call.requester.trace
     return header
+  }
+
+  /// The value of `idempotency-ttl` as in `CommandHeader.Idempotency.ttl`.
+  static func keyTTL(_ text: String?) throws(Failure) -> UInt16 {
+    guard let text else { return 0 }
+    guard let span = Timeout(text: text), span > .zero else {
+      throw Failure.field(
+        "idempotency-ttl", .fieldInvalid, "'\(text.prefix(bytes: 40))' is not a span such as 5m")
+    }
+    return UInt16(exactly: (span.microseconds - 1) / 1_000_000 + 1) ?? 0
   }
 
   /// The header of a command that a message of a stream becomes. The trace of the call is that of

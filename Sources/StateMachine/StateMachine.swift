@@ -192,7 +192,9 @@ public struct StateMachine: Sendable {
       }
       return .deferred(.repeated(known.record))
     }
-    if let refusal = checkKeyCapacity() { return .refused(refusal) }
+    guard let lane = lane(for: key, of: kind) else {
+      return .refused(.idempotencyKeysFull(count: idempotency.count))
+    }
     // The answer is stored under the idempotency key, so every node needs it.
     let wanted = output.wantsAnswers
     output.wantsAnswers = true
@@ -202,7 +204,7 @@ public struct StateMachine: Sendable {
       // A repeat is answered without fields that the version in force does not know.
       outcome = .success(rules.known(answer, at: version))
     }
-    storeAnswer(key, kind, outcome, &output)
+    storeAnswer(key, in: lane, kind, outcome, &output)
     return outcome
   }
 }

@@ -114,7 +114,7 @@ struct FillCommand: AsyncParsableCommand {
 
   private func keyed() -> CallOptions {
     var options = CallOptions()
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     options.timeout = .seconds(30)
     return options
   }

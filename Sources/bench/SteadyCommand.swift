@@ -73,7 +73,7 @@ struct SteadyCommand: AsyncParsableCommand {
 
   private func keyed() -> CallOptions {
     var options = CallOptions()
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     return options
   }
 

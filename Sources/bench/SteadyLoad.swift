@@ -81,7 +81,7 @@ final class SteadyLoad {
   private func send(due: Monotonic) {
     open += 1
     var options = CallOptions()
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     let request = EnqueueRequest(job: job, payload: payload)
     channel.unary(Methods.ExecutionService.enqueue.path, request.encoded(), options) { result in
       self.answered(result, due: due)

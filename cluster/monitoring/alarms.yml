@@ -214,6 +214,17 @@ groups:
             fail after all their retries
           runbook: docs/alarms.md#carillonexecutionsfail
 
+      - alert: CarillonIdempotencyKeysFill
+        expr: |
+          max by (job) (last_over_time(carillon_idempotency_keys[2m]))
+          / max by (job) (last_over_time(carillon_max_idempotency_keys[2m])) >= 0.7
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: the table of idempotency keys is {{ $value | humanizePercentage }} full"
+          runbook: docs/alarms.md#carillonidempotencykeysfill
+
       - alert: CarillonDeadLetters
         expr: |
           max by (job) (last_over_time(carillon_dead_letters[2m])) > 0

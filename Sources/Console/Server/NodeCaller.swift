@@ -35,7 +35,7 @@ struct NodeCaller: Sendable {
   }
 
   /// - Parameter form: identifies the form that was sent. The same form with the same content is
-  ///   carried out once, however often it arrives.
+  ///   carried out once, however often it arrives within an hour.
   /// - Parameter isDrawn: whether the request has a random part. A repeat of its form is then refused.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Answer: WireMessage>(
@@ -43,10 +43,14 @@ struct NodeCaller: Sendable {
   ) async throws -> Answer {
     let message = request.encoded()
     var options = options(isRead: false)
-    options.idempotencyKey =
-      form.isEmpty
-      ? Client.newIdempotencyKey()
-      : ContentHash(of: Bytes((form + method.path).utf8) + (isDrawn ? [] : message)).description
+    if form.isEmpty {
+      options.useOneTimeKey()
+    } else {
+      options.idempotencyKey =
+        ContentHash(of: Bytes((form + method.path).utf8) + (isDrawn ? [] : message)).description
+      // A person repeats a form by a second click, or by a reload after an error.
+      options.idempotencyTTL = .hours(1)
+    }
     return try Answer(decoding: await access.unary(method, message, options).message)
   }
 

@@ -53,7 +53,7 @@ struct Cluster {
   ) async throws -> Response {
     var options = CallOptions()
     options.timeout = timeout
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     return try await call(method, request, options)
   }
 

@@ -6,6 +6,7 @@ import Units
 
 extension HTTPField.Name {
   static let idempotencyKey = named("Idempotency-Key")
+  static let idempotencyTTL = named("Idempotency-TTL")
   static let timeout = named("Carillon-Timeout")
   static let read = named("Carillon-Read")
   static let minIndex = named("Carillon-Min-Index")
@@ -49,7 +50,9 @@ extension CallOptions {
   static let defaultTimeout = Timeout.seconds(30)
   static let longestTimeout = Timeout.hours(1)
   /// Nothing else reaches the node: the other fields of a call are what nodes say about its caller.
-  private static let passed: [HTTPField.Name] = [.authorization, .read, .minIndex, .traceparent]
+  private static let passed: [HTTPField.Name] = [
+    .authorization, .read, .minIndex, .traceparent, .idempotencyTTL,
+  ]
 
   /// The options of a call to the gateway's own node.
   package init(gatewayRead isRead: Bool) {

@@ -106,7 +106,8 @@ struct OpenAPIDocument {
     }
     var shared = route.verb == .get ? ["Carillon-Read", "Carillon-Min-Index"] : []
     if route.transfer == .unary {
-      shared += ["Carillon-Timeout", route.verb == .get ? "If-None-Match" : "Idempotency-Key"]
+      shared.append("Carillon-Timeout")
+      shared += route.verb == .get ? ["If-None-Match"] : ["Idempotency-Key", "Idempotency-TTL"]
     }
     if route.expectedVersion != nil { shared.append("If-Match") }
     if route.hasPositions { shared += ["position", "Last-Event-ID"] }

@@ -22,6 +22,7 @@ enum SharedParts {
     parameter("Carillon-Min-Index", "The `Carillon-Index` of an earlier answer."),
     parameter("Carillon-Timeout", "How long the call may take, such as `90s`: 30s, at most 1h."),
     parameter("Idempotency-Key", "1 to 128 printable characters. A repeat gets the first answer."),
+    parameter("Idempotency-TTL", "For how long the key is needed, such as `5m`; else a day."),
     parameter("If-Match", "The `ETag` that was read. Another version is refused with 412."),
     parameter("If-None-Match", "The `ETag` that was read. The same answer is a 304."),
     parameter("Last-Event-ID", "As `position`, and counts before it."),

@@ -45,6 +45,10 @@ enum Family {
   static let retainedBytes = MetricFamily(
     "carillon_retained_bytes", .gauge, labels: ["outcome"],
     "The size of those executions, as retention counts it.")
+  static let idempotencyKeys = MetricFamily(
+    "carillon_idempotency_keys", .gauge, "Idempotency keys that are remembered.")
+  static let maxIdempotencyKeys = MetricFamily(
+    "carillon_max_idempotency_keys", .gauge, "The setting `idempotency_keys`.")
   static let jobs = MetricFamily("carillon_jobs", .gauge, "Jobs that exist.")
   static let queues = MetricFamily("carillon_queues", .gauge, "Queues that exist.")
   static let queueWaitingExecutions = MetricFamily(

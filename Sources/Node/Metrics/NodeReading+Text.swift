@@ -32,6 +32,8 @@ extension NodeReading {
     for (group, volume) in zip(OutcomeGroup.allCases, work.retained) {
       text.add(Family.retainedBytes, [group.name], count: volume.bytes)
     }
+    text.add(Family.idempotencyKeys, count: work.keys.count)
+    text.add(Family.maxIdempotencyKeys, count: work.keys.limit)
     text.add(Family.jobs, count: work.jobs)
     text.add(Family.queues, count: work.queueCount)
     text.add(Family.workers, ["active"], count: work.workers.active)

@@ -70,6 +70,7 @@ struct Diagnosis {
     facts.machineVersion = node.machineVersion
     facts.knownVersion = node.options.machineVersion
     facts.zones = node.zones?.release
+    facts.keys = node.readMachine { $0.keyUsage }
     facts.workers =
       node.readMachine { machine in
         machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }

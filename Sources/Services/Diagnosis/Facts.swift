@@ -1,5 +1,6 @@
 internal import Certificates
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// What one node finds out about itself and its cluster. `Findings` judges it.
@@ -63,6 +64,8 @@ struct Facts {
   /// The release of the cluster's zone data; nil if it has none.
   var zones: String?
   var workers: [Worker] = []
+  /// Nil while the node belongs to no cluster.
+  var keys: KeyUsage?
   var certificate = Certificate()
   var space = Space()
   /// Nil if the measurement did not return in time.

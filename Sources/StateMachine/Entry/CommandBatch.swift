@@ -5,11 +5,11 @@ public import Units
 /// ```
 /// version u8 = 1 | flags u8 | time i64 | seed u64 | count u32 | command × count
 /// command: kind u16 | flags u8 | principal: u8 length, bytes
-///        | [session u64] | [scope 2 × u64, body 2 × u64] | [trace: u8 length, bytes]
+///        | [session u64] | [scope 2 × u64, body 2 × u64 | [ttl u16]] | [trace: u8 length, bytes]
 ///        | [origin: u8 length, bytes] | body: u32 length, bytes
 /// ```
 /// Little-endian. Flags of the entry: 1 small step.
-/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin.
+/// Flags of a command: 1 session, 2 idempotency, 4 trace, 8 origin, 16 ttl.
 public struct CommandBatch: Sendable {
   /// A batch grows no further than this many bytes, unless its first command is larger.
   public static let softLimit = 1 << 20
@@ -48,9 +48,11 @@ public struct CommandBatch: Sendable {
 
   public mutating func append(_ header: CommandHeader, body: Bytes) {
     count += 1
+    let ttl = header.idempotency?.ttl ?? 0
     let flags: UInt8 =
       (header.session == .none ? 0 : 1) | (header.idempotency == nil ? 0 : 2)
       | (header.trace.isEmpty ? 0 : 4) | (header.origin.isEmpty ? 0 : 8)
+      | (ttl == 0 ? 0 : 16)
     bytes.append(littleEndian: header.kind.rawValue)
     bytes.append(flags)
     appendShort(header.principal)
@@ -60,6 +62,7 @@ public struct CommandBatch: Sendable {
       bytes.append(littleEndian: key.scope.low)
       bytes.append(littleEndian: key.body.high)
       bytes.append(littleEndian: key.body.low)
+      if ttl != 0 { bytes.append(littleEndian: ttl) }
     }
     if !header.trace.isEmpty { appendShort(header.trace) }
     if !header.origin.isEmpty { appendShort(header.origin) }
@@ -144,6 +147,10 @@ public struct CommandBatchReader: Sendable {
     if flags & 2 != 0 {
       guard let scope = hash(), let body = hash() else { return nil }
       item.idempotency = CommandHeader.Idempotency(scope: scope, body: body)
+      if flags & 16 != 0 {
+        guard let ttl = reader.littleEndian(UInt16.self) else { return nil }
+        item.idempotency?.ttl = ttl
+      }
     }
     if flags & 4 != 0 {
       guard let trace = short() else { return nil }

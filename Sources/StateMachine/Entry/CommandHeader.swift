@@ -20,6 +20,9 @@ public struct CommandHeader: Hashable, Sendable {
     public var scope: Hash128
     /// Hash of the request's bytes.
     public var body: Hash128
+    /// For how many seconds the client needs the key; 0 for as long as the cluster keeps keys. It has
+    /// to be 0 before `MachineVersion.functions`, because older builds cannot read an entry that has one.
+    public var ttl: UInt16 = 0
 
     public init(scope: Hash128, body: Hash128) {
       self.scope = scope

@@ -1,71 +1,47 @@
 import Messages
 import Units
 
-/// The idempotency keys of recent requests. A repeat gets the first answer and changes nothing.
-struct IdempotencyWindow: Sendable {
-  struct StoredKey: Sendable, Hashable {
-    /// Hash of the request's body.
-    var body: Hash128
-    /// The id under which the answer is stored.
-    var record: RecordID
-    /// When the first request came.
-    var time = Instant.epoch
-  }
-
-  private struct Aged: Sendable {
-    var scope: Hash128
-    var record: RecordID
-    var time: Instant
-  }
-
-  private var known = PartitionedDictionary<Hash128, StoredKey>()
-  /// Oldest first.
-  private var ages = ChunkedDeque<Aged>()
-
-  init() {}
-
-  var count: Int { known.count }
-
-  func find(_ scope: Hash128) -> StoredKey? { known[scope] }
-
-  mutating func insert(_ scope: Hash128, _ entry: StoredKey, at time: Instant) {
-    known[scope] = StoredKey(body: entry.body, record: entry.record, time: time)
-    ages.append(Aged(scope: scope, record: entry.record, time: time))
-  }
-
-  /// Removes the oldest key if it came before `time`, and returns the id of its answer.
-  mutating func popFirst(before time: Instant) -> RecordID? {
-    guard let oldest = ages.first, oldest.time < time else { return nil }
-    ages.removeFirst()
-    known[oldest.scope] = nil
-    return oldest.record
-  }
-
-  /// In the order of their age, for tests.
-  var records: [RecordID] { ages.map(\.record) }
-}
-
 extension StateMachine {
-  /// Whether a request is a repeat that the stored answer can answer. At least half of the window
-  /// must be left, so that the key does not expire before the command is applied.
+  /// Whether a request is a repeat that the stored answer can answer. At least half of the key's life
+  /// must be left, so that it does not expire before the command is applied.
   public func isAnswered(_ key: CommandHeader.Idempotency) -> Bool {
     guard let known = idempotency.find(key.scope), known.body == key.body else { return false }
-    return known.time > time - .milliseconds(Int64(settings.idempotencyWindow / 2))
+    let life = known.lane.life(within: keyWindow)
+    return Instant(seconds: Int64(known.seconds)) > time - .microseconds(life.microseconds / 2)
   }
 
-  /// The most expired keys that one entry removes. That is more than an entry usually adds, so that
-  /// they do not pile up.
+  private var keyWindow: Timeout { .milliseconds(Int64(settings.idempotencyWindow)) }
+
+  /// The most expired keys that one entry removes from a lane. That is more than an entry usually
+  /// adds, so that they do not pile up.
   static let expiredKeysPerEntry = 600
 
-  /// Why no other key can be stored; nil if one can. Keys are never removed early to make room.
-  func checkKeyCapacity() -> Refusal? {
-    guard UInt64(idempotency.count) >= settings.idempotencyKeys else { return nil }
-    return .idempotencyKeysFull(count: idempotency.count)
+  /// The most keys of one life that a full table admits. Each life has its own reserve, so that a
+  /// program with long-lived keys cannot use up that of `clusterctl`.
+  static let maxReservedKeys = 20_000
+
+  /// The lane for a new key; nil if it has no room. Keys are never removed early to make room.
+  func lane(for key: CommandHeader.Idempotency, of kind: CommandKind) -> KeyLane? {
+    guard version >= .functions else { return keyUsage.isFull ? nil : KeyLane() }
+    let lane = KeyLane(ttl: key.ttl)
+    guard keyUsage.isFull else { return lane }
+    guard !kind.has(.floods), idempotency.count(in: lane.reserve) < StateMachine.maxReservedKeys
+    else { return nil }
+    return lane.reserve
+  }
+
+  /// When a leader writes an entry only to remove expired keys, which a quiet cluster would go on
+  /// counting. It waits some seconds, so that one entry removes many.
+  var keyCleanupTime: Instant? {
+    guard version >= .functions, let end = idempotency.soonestEnd(within: keyWindow) else {
+      return nil
+    }
+    return max(end + .seconds(10), time + StateMachine.pauseBetweenSteps)
   }
 
   mutating func storeAnswer(
-    _ key: CommandHeader.Idempotency, _ kind: CommandKind, _ outcome: CommandOutcome,
-    _ output: inout ApplyOutput
+    _ key: CommandHeader.Idempotency, in lane: KeyLane, _ kind: CommandKind,
+    _ outcome: CommandOutcome, _ output: inout ApplyOutput
   ) {
     let answer: Bytes
     switch outcome {
@@ -83,12 +59,13 @@ extension StateMachine {
     guard entry.room > 0 else { return }
     let record = entry.nextID()
     idempotency.insert(
-      key.scope, IdempotencyWindow.StoredKey(body: key.body, record: record), at: time)
+      key.scope, IdempotencyWindow.StoredKey(body: key.body, record: record, lane: lane), at: time)
     var stored = RecordWriter()
     stored.byte(1)
     stored.hash(key.scope)
     stored.hash(key.body)
     stored.time(time)
+    if lane.number != 0 { stored.byte(lane.number) }
     output.insert(Keys.key(.idempotency, record), stored.bytes)
     output.insert(Keys.key(.answer, record), answer)
   }
@@ -114,12 +91,14 @@ extension StateMachine {
   }
 
   mutating func removeExpiredKeys(_ output: inout ApplyOutput) {
-    var oldest = time - .milliseconds(Int64(settings.idempotencyWindow))
-    if mutations.contains(.forgetsKeysEarly) { oldest = time - .milliseconds(50) }
-    for _ in 0..<StateMachine.expiredKeysPerEntry {
-      guard let record = idempotency.popFirst(before: oldest) else { return }
-      output.delete(Keys.key(.idempotency, record))
-      output.delete(Keys.key(.answer, record))
+    for lane in idempotency.lanes {
+      var oldest = time - lane.life(within: keyWindow)
+      if mutations.contains(.forgetsKeysEarly) { oldest = time - .milliseconds(50) }
+      for _ in 0..<StateMachine.expiredKeysPerEntry {
+        guard let record = idempotency.popFirst(before: oldest, in: lane) else { break }
+        output.delete(Keys.key(.idempotency, record))
+        output.delete(Keys.key(.answer, record))
+      }
     }
   }
 
@@ -129,8 +108,10 @@ extension StateMachine {
     let scope = reader.hash()
     let body = reader.hash()
     let time = reader.time()
-    if reader.isDamaged { return false }
-    idempotency.insert(scope, IdempotencyWindow.StoredKey(body: body, record: record), at: time)
+    let lane = KeyLane(number: reader.isAtEnd ? 0 : reader.byte())
+    guard !reader.isDamaged, lane.number < KeyLane.all.count else { return false }
+    idempotency.insert(
+      scope, IdempotencyWindow.StoredKey(body: body, record: record, lane: lane), at: time)
     return true
   }
 }

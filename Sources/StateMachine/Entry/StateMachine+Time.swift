@@ -10,12 +10,12 @@ extension StateMachine {
   var hasUnfinishedSteps: Bool { !sweeps.isEmpty || !batches.isEmpty || !removals.isEmpty }
 
   /// The soonest time at which something becomes due by itself: a delay, an attempt's end, a
-  /// schedule's due time, the end of a freeze. Nil if nothing waits for time. O(1).
+  /// schedule's due time, the end of a freeze or of keys. Nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {
     var soonest = delays.soonest
     let step = hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
     let due = heldSince == nil ? schedules.due.soonest : nil
-    for time in [step, deadlines.soonest, due, freezes.soonestEnd] {
+    for time in [step, deadlines.soonest, due, freezes.soonestEnd, keyCleanupTime] {
       if let time, time < soonest ?? .distantFuture { soonest = time }
     }
     return soonest
@@ -27,6 +27,7 @@ extension StateMachine {
     hasUnfinishedSteps && now >= time + StateMachine.pauseBetweenSteps
       || min(delays.soonest ?? .distantFuture, deadlines.soonest ?? .distantFuture) <= now
       || (freezes.soonestEnd ?? .distantFuture) <= now
+      || (keyCleanupTime ?? .distantFuture) <= now
   }
 
   /// The most executions that one entry ends, or asks to end. The next entry continues.

@@ -38,6 +38,7 @@ package struct WorkFigures: Sendable {
   package var nextDue: Instant?
   package var isHeld: Bool
   package var freezes: Int
+  package var keys: KeyUsage
   package var workers = (active: 0, draining: 0)
   package var slots = (busy: 0, free: 0)
   /// The ended executions that retention has counted, in the order of `OutcomeGroup.allCases`.
@@ -51,7 +52,8 @@ extension StateMachine {
       queues: queueFigures(limits), queueCount: queues.queues.count, counts: counts,
       deadLetters: deadLetters.count, jobs: jobs.count - jobs.hiddenCount,
       schedules: schedules.schedules.count - schedules.suspendedCount,
-      nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count)
+      nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count,
+      keys: keyUsage)
     if ledger.isOpen { figures.retained = ledger.totals }
     for place in sessions.sessions.indices {
       if sessions[place].isDraining {

@@ -24,7 +24,7 @@ struct HabitClient: Sendable {
   @discardableResult
   func write(_ method: Messages.Method, _ request: Bytes) async throws -> Bytes {
     var options = CallOptions()
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     options.timeout = .seconds(120)
     return try await calls.unary(method.path, request, options).message
   }

@@ -95,7 +95,7 @@ final class MeasuredClient {
 
   private func enqueue(due: Monotonic) {
     var options = CallOptions()
-    options.idempotencyKey = Client.newIdempotencyKey()
+    options.useOneTimeKey()
     options.timeout = MeasuredClient.completionTimeout
     channel.unary(Methods.ExecutionService.enqueue.path, request, options) { [self] result in
       answered += 1
