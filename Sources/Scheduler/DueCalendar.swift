@@ -30,6 +30,9 @@ struct DueCalendar: Sendable {
 
   init() {}
 
+  /// A calendar for the schedules of one zone, which needs no bundle.
+  init(zone: Zone, named name: String) { zones[name] = zone }
+
   /// Switches to the zone data in `state`, if it is different.
   mutating func setZones(_ state: ZoneState) {
     if hash == state.hash { return }
@@ -97,7 +100,7 @@ struct DueCalendar: Sendable {
 
   /// The delay of a schedule within its `spread`. It is derived from the id, so it never changes
   /// and differs between schedules.
-  private static func shift(of schedule: ScheduleState) -> Timeout {
+  static func shift(of schedule: ScheduleState) -> Timeout {
     guard schedule.spread >= .seconds(1) else { return .zero }
     var generator = SeededGenerator(seed: schedule.id.rawValue)
     let seconds = UInt64(schedule.spread.microseconds / 1_000_000)

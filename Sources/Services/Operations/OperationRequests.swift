@@ -91,6 +91,26 @@ enum OperationRequests {
   static let mostDueTimes: UInt64 = 1_000_000
   private static let mostDays: Int64 = 3_660
 
+  /// Why a range has fewer due times than its length suggests.
+  static func warnings(
+    about range: OperationSpec.Backfill, of schedule: ScheduleState, count: UInt64
+  ) -> [String] {
+    var warnings: [String] = []
+    let isInterval = schedule.expression.hasPrefix("@every")
+    if isInterval, range.start < schedule.intervalAnchor, schedule.start <= schedule.intervalAnchor {
+      warnings.append(
+        "the interval has no due times before it starts, at \(schedule.intervalAnchor): to make up "
+          + "earlier ones, give the schedule an earlier "
+          + (schedule.anchor == .epoch ? "start_time" : "anchor_time"))
+    } else if range.start < schedule.start {
+      warnings.append("the schedule has no due times before its start_time, \(schedule.start)")
+    }
+    if schedule.end != .epoch, schedule.end < range.end {
+      warnings.append("the schedule has no due times after its end_time, \(schedule.end)")
+    }
+    return count == 0 && warnings.isEmpty ? ["the schedule is never due in this range"] : warnings
+  }
+
   /// - Parameter now: the range ends here at the latest.
   static func backfill(_ request: BackfillScheduleRequest, now: Instant) throws(Failure)
     -> OperationSpec.Backfill

@@ -70,7 +70,9 @@ struct OperationStart {
           return fail(
             .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
         }
-        finish(StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly)
+        finish(
+          StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly,
+          warnings: OperationRequests.warnings(about: range, of: schedule, count: count))
       } work: {
         Scheduler.countDueTimes(
           of: schedule, from: range.start, before: range.end, zones: zones)
@@ -78,15 +80,24 @@ struct OperationStart {
     }
   }
 
-  private func finish(_ start: StartOperationCommand, isDryRun: Bool) {
+  private func finish(_ start: StartOperationCommand, isDryRun: Bool, warnings: [String] = []) {
     let node = context.node
     guard isDryRun else {
       return node.submit(Command(header, body: start.encoded()), for: call) {
-        call.finish(render($0))
+        call.finish(render($0, warnings: warnings))
       }
     }
     let operation = Rendering.dryRun(start.spec, start.tally)
-    call.finish(render(NodeAnswer(.success(operation.encoded()), at: node.appliedPosition)))
+    let answer = NodeAnswer(.success(operation.encoded()), at: node.appliedPosition)
+    call.finish(render(answer, warnings: warnings))
+  }
+
+  private func render(_ answer: NodeAnswer, warnings: [String]) -> NodeAnswer {
+    guard !warnings.isEmpty, case .success(let bytes) = answer.result,
+      var operation = try? Operation(decoding: bytes)
+    else { return render(answer) }
+    operation.warnings += warnings
+    return render(NodeAnswer(.success(operation.encoded()), at: answer.position))
   }
 
   private func fail(_ failure: Failure) {

@@ -1,4 +1,4 @@
-import Messages
+public import Messages
 public import Units
 
 /// Read-only views for the scheduler.
@@ -35,6 +35,29 @@ extension StateMachine {
 
   /// A copy of them all.
   public var allSchedules: [ScheduleState] { Array(eachSchedule) }
+}
+
+extension ScheduleState {
+  /// A schedule that is not stored, with the fields of its message that decide when it runs.
+  ///
+  /// - Parameter expression: the message's timing; empty for a single time.
+  /// - Parameter time: when it would be created, unless the message says so.
+  public init(previewing message: Schedule, expression: String, at time: Instant) {
+    self.init()
+    self.expression = expression
+    if case .atTime(let due) = message.timing { once = due }
+    if case .interval(let interval) = message.timing { anchor = interval.anchorTime ?? .epoch }
+    id = RecordID(text: message.id) ?? .none
+    // The id decides the delay within the spread.
+    if id != .none { spread = message.spread ?? .zero }
+    zone = message.zone.isEmpty ? "UTC" : message.zone
+    start = message.startTime ?? .epoch
+    end = message.endTime ?? .epoch
+    runs = message.maxRuns
+    fired = message.runs
+    created = message.createTime ?? Instant(seconds: time.seconds)
+    decided = time
+  }
 }
 
 extension Rendering {

@@ -101,9 +101,8 @@ enum ScheduleEditor {
   }
 
   private static func preview(_ schedule: Schedule, _ visit: Visit) async throws -> HTML {
-    var timing = Schedule(
-      zone: schedule.zone, startTime: schedule.startTime, endTime: schedule.endTime)
-    timing.timing = schedule.timing
+    var timing = schedule
+    timing.payload = []
     let preview: PreviewScheduleResponse = try await visit.read(
       Methods.ScheduleService.previewSchedule, PreviewScheduleRequest(definition: timing, count: 10)
     )
