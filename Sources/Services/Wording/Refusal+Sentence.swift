@@ -103,6 +103,8 @@ extension Refusal {
         + "is kept: leave keep_definition out, or bring the definition back first"
     case .moduleDisabled(let job, let module):
       "the job \(quoted(job)) belongs to the module \(quoted(module)), which is disabled: enable that"
+    case .versionMismatch(let kind, let id, 0, _):
+      "the \(kind.name) \(quoted(id)) is deleted, and another has its name: read it again and decide anew"
     case .versionMismatch(let kind, let name, let has, let expected):
       "\(kind.name) \(quoted(name)) has version \(has), not \(expected): read it again and decide anew"
     case .foreignJob(let job):
@@ -155,7 +157,7 @@ extension Refusal {
       "there are \(count) \(kind.plural), as many as may be: delete some"
     case .idempotencyKeysFull(let count):
       "\(count) idempotency keys are kept, as many as the setting allows: try again later or write "
-        + "without a key"
+        + "without a key; keys that come with an idempotency-ttl leave sooner"
     case .idempotencyKeyReused:
       "this idempotency key came before with another body: take a new key for a new request"
     case .tooManyListeners(let event, let count):

@@ -13,6 +13,8 @@ struct EntryContext: Sendable {
   var draws: UInt64 = 0
   /// Slots of jobs whose counts changed, in the order of their first change.
   var touchedJobs: [Int32] = []
+  /// The job that got a new version last in the current command.
+  var versionedJob = RecordID.none
   /// Jobs whose sweeps may be complete.
   var sweptJobs: [RecordID] = []
   /// Roots of chains whose counts changed, in the order of their first change.

@@ -11,6 +11,7 @@ extension StateMachine {
   /// nothing.
   mutating func perform(_ command: Invocation, _ output: inout ApplyOutput) -> CommandOutcome {
     guard entry.room >= StateMachine.margin else { return .refused(.entryFull) }
+    entry.versionedJob = .none
     do throws(Refusal) {
       guard access.isOn || command.kind.has(.changesAccess) else {
         return try dispatch(command, &output)

@@ -29,7 +29,7 @@ extension StateMachine {
         options.origins.indices.contains(place)
       {
         let (version, newest) = (options.origins[place].jobVersion, jobs[job: job].number)
-        guard version == newest else {
+        guard (jobs[job: job].definedAt ?? newest) <= version, version <= newest else {
           throw .definitionGone(source.execution, version: version, newest: newest)
         }
       }

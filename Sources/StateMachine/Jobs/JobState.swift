@@ -8,6 +8,8 @@ struct JobState: Sendable {
   var current: Int32 = -1
   /// Grows with every change.
   var number: UInt64 = 1
+  /// The first version with the newest definition, if only the job's schedule has changed since.
+  var definedAt: UInt64?
   var created = Instant.epoch
   var updated = Instant.epoch
   var creator = ""
@@ -88,6 +90,8 @@ struct JobState: Sendable {
 
   /// The bit for `isAttached` in the stored byte of `deletion`.
   private static let attachedBit: UInt8 = 0x80
+  /// The bit that says that `definedAt` follows that byte.
+  private static let definedAtBit: UInt8 = 0x40
 
   var lastStart: ReadyIndex.LastStart {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
@@ -119,7 +123,10 @@ struct JobState: Sendable {
     record.text(creator)
     record.id(module)
     record.text(owner)
-    record.byte(deletion.rawValue | (isAttached ? JobState.attachedBit : 0))
+    record.byte(
+      deletion.rawValue | (isAttached ? JobState.attachedBit : 0)
+        | (definedAt == nil ? 0 : JobState.definedAtBit))
+    if let definedAt { record.number(definedAt) }
     definition.write(to: &record)
     // Up to machine version 2 a record ends here.
     if disableRecord == nil && lastDeclaration == nil { return record.bytes }
@@ -149,8 +156,9 @@ struct JobState: Sendable {
     job.module = record.id()
     job.owner = record.text()
     let service = record.byte()
-    job.deletion = Deletion(rawValue: service & ~attachedBit) ?? .none
+    job.deletion = Deletion(rawValue: service & ~(attachedBit | definedAtBit)) ?? .none
     job.isAttached = service & attachedBit != 0
+    if service & definedAtBit != 0 { job.definedAt = record.number() }
     let definition = JobDefinition(from: &record)
     job.name = definition.name
     if !record.isAtEnd {

@@ -45,14 +45,18 @@ extension Rendering {
     if let last = ExecutionState(rawValue: state.counts.lastState) {
       job.lastState = self.state(last)
     }
-    job.nextRunTime = state.schedules.compactMap { id in
-      machine.schedules.place(of: id).flatMap { place -> Instant? in
-        let schedule = machine.schedules[place]
-        return schedule.isActive && schedule.next != .distantFuture ? schedule.next : nil
-      }
-    }.min()
     // The due times of a disabled job are skipped.
-    if !definition.isEnabled, machine.version >= .functions { job.nextRunTime = nil }
+    let isDue = definition.isEnabled || machine.version < .functions
+    for place in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
+      let schedule = machine.schedules[place]
+      guard schedule.isActive, let next = schedule.next, next != .distantFuture,
+        next <= job.nextRunTime ?? .distantFuture
+      else { continue }
+      // The job runs at that time unless all schedules that are due then skip it.
+      let othersSkip = next != job.nextRunTime || job.nextRunSkipped
+      job.nextRunSkipped = machine.version >= .functions && othersSkip && schedule.skipsNextRun
+      job.nextRunTime = next
+    }
     job.counts = counts(of: state)
     job.usualDuration = state.counts.figures.usualDuration
     job.lastSuccess = state.counts.figures.lastSuccess.message
@@ -72,6 +76,12 @@ extension Rendering {
       job.warnings.append(warning)
     }
     return job
+  }
+
+  /// The warning for an update that replaces a disabled job or schedule and has no `enabled`.
+  static func enabledByOmission(_ kind: String, decision: String = "") -> String {
+    "the \(kind) was disabled\(decision), and this enables it, because the request replaces the whole "
+      + "\(kind) and has no 'enabled': PATCH, or an update mask, leaves it as it is"
   }
 
   /// For a job of an earlier release that is out of step with its module.

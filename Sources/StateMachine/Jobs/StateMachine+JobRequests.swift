@@ -50,6 +50,14 @@ extension StateMachine {
     guard let new = request.job.map(namingModule) else { throw .required("job") }
     let slot = try editableJob(new.name.isEmpty ? new.id : new.name, "job.name")
     try expect(request.expectedVersion, of: slot)
+    // Versions begin again if a job is deleted and another is created under its name.
+    if version >= .functions, request.expectedVersion != 0, new.version == request.expectedVersion,
+      !new.name.isEmpty,
+      let id = RecordID(text: new.id), id != jobs[job: slot].id
+    {
+      throw .versionMismatch(
+        .job, name: new.id, has: 0, expected: request.expectedVersion)
+    }
     let before = Rendering.jobSource(self, slot)
     let old = jobs[version: jobs[job: slot].current].definition
     var merged = try JobReading.merge(before, new, request.updateMask, at: version)
@@ -63,14 +71,40 @@ extension StateMachine {
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
     try checkLimits(queues: [definition.queue], schedules: addsSchedule ? 1 : 0)
-    if request.validateOnly { return answer(output) { merged.encoded() } }
+    let warnings = omissions(of: request, from: before, slot)
+    if request.validateOnly {
+      merged.warnings += warnings
+      return answer(output) { merged.encoded() }
+    }
     recordEnabledChange(slot, to: definition, principal: command.principal)
     update(slot, to: definition, principal: command.principal, &output)
     attachToModule(slot, &output)
     if merged.schedule != before.schedule || merged.zone != before.zone {
       setDefaultSchedule(slot, schedule, principal: command.principal, &output)
     }
-    return answer(output) { Rendering.job(self, slot).encoded() }
+    return answer(output) {
+      var job = Rendering.job(self, slot)
+      job.warnings += warnings
+      return job.encoded()
+    }
+  }
+
+  /// What a request that replaces a whole job does to it by leaving a field out.
+  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [String] {
+    guard request.updateMask.isEmpty, let new = request.job else { return [] }
+    var warnings: [String] = []
+    if before.enabled == false, new.enabled == nil {
+      let record = jobs[job: slot].disableRecord
+      let author = record.map { $0.author.isEmpty ? "" : " by \($0.author)" } ?? ""
+      let note = record.map { $0.note.isEmpty ? "" : " (\($0.note))" } ?? ""
+      warnings.append(Rendering.enabledByOmission("job", decision: author + note))
+    }
+    if !before.schedule.isEmpty, new.schedule.isEmpty {
+      warnings.append(
+        "the schedule '\(before.schedule)' is deleted, because the request replaces the whole job "
+          + "and has no 'schedule'")
+    }
+    return warnings
   }
 
   mutating func deleteJob(

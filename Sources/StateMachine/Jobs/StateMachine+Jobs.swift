@@ -78,6 +78,7 @@ extension StateMachine {
     job.module = module
     job.owner = owner
     let slot = jobs.insert(job)
+    entry.versionedJob = job.id
     var version = JobVersion()
     version.job = slot
     version.number = 1
@@ -103,6 +104,28 @@ extension StateMachine {
       jobs[version: old].definition != definition
         || owner ?? jobs[job: slot].owner != jobs[job: slot].owner
     else { return false }
+    jobs[job: slot].definedAt = nil
+    if let owner { jobs[job: slot].owner = owner }
+    addVersion(slot, definition, &output)
+    if let event { announceJob(event, slot, principal, &output) }
+    return true
+  }
+
+  /// Gives a job a new version because its message shows the expression and the zone of its schedule
+  /// `default`. Else a client could write back an older copy under `expected_version`.
+  mutating func defaultScheduleChanged(of job: RecordID, _ output: inout ApplyOutput) {
+    guard version >= .functions, job != entry.versionedJob, let slot = jobs.slot(of: job) else {
+      return
+    }
+    jobs[job: slot].definedAt = jobs[job: slot].definedAt ?? jobs[job: slot].number
+    addVersion(slot, jobs[version: jobs[job: slot].current].definition, &output)
+  }
+
+  private mutating func addVersion(
+    _ slot: Int32, _ definition: JobDefinition, _ output: inout ApplyOutput
+  ) {
+    let old = jobs[job: slot].current
+    entry.versionedJob = jobs[job: slot].id
     var version = JobVersion()
     version.job = slot
     version.number = jobs[job: slot].number + 1
@@ -112,7 +135,6 @@ extension StateMachine {
     jobs[job: slot].current = new
     jobs[job: slot].number += 1
     jobs[job: slot].updated = time
-    if let owner { jobs[job: slot].owner = owner }
     if jobs[version: old].live == 0 {
       jobs.remove(version: old)
     } else {
@@ -123,8 +145,6 @@ extension StateMachine {
         Keys.key(.jobVersion, jobs[job: slot].id.rawValue, jobs[version: old].number), record.bytes)
     }
     put(job: slot, &output)
-    if let event { announceJob(event, slot, principal, &output) }
-    return true
   }
 
   /// Writes a job and its newest definition.

@@ -42,9 +42,16 @@ extension StateMachine {
       Rendering.schedule(self, place), message, request.updateMask)
     merged.name = schedules[place].name
     let definition = try ScheduleReading.definition(merged, settings, "schedule")
-    if request.validateOnly { return answer(output) { merged.encoded() } }
-    updateSchedule(at: place, to: definition, principal: command.principal, &output)
-    return answer(output) { Rendering.schedule(self, place).encoded() }
+    let isEnabledByOmission =
+      request.updateMask.isEmpty && message.enabled == nil && !schedules[place].isEnabled
+    if !request.validateOnly {
+      updateSchedule(at: place, to: definition, principal: command.principal, &output)
+    }
+    return answer(output) {
+      var schedule = request.validateOnly ? merged : Rendering.schedule(self, place)
+      if isEnabledByOmission { schedule.warnings.append(Rendering.enabledByOmission("schedule")) }
+      return schedule.encoded()
+    }
   }
 
   mutating func deleteSchedule(

@@ -78,6 +78,7 @@ extension StateMachine {
     jobs[job: job].schedules.append(schedule.id)
     let place = schedules.schedules.count - 1
     output.insert(Keys.key(.schedule, schedule.id), schedules[place].encoded())
+    if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
     announceSchedule("schedule.created", place, principal, &output)
     return place
   }
@@ -101,6 +102,9 @@ extension StateMachine {
     schedules[place] = new
     schedules.refresh(place)
     putSchedule(place, &output)
+    if new.name == "default", new.expression != old.expression || new.zone != old.zone {
+      defaultScheduleChanged(of: new.job, &output)
+    }
     announceSchedule("schedule.updated", place, principal, &output)
     return true
   }
@@ -145,6 +149,7 @@ extension StateMachine {
     if let job = jobs.slot(of: schedule.job) {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }
+    if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
   }
 
   /// No due time is decided during a pause. The event of the resumption names the range that was
