@@ -82,11 +82,13 @@ import Units
         "Authorization: Bearer x", "Carillon-Forwarded: 1", "Carillon-Caller-Node: n1",
         "Cookie: a=b",
         "Carillon-Read: stale", "Carillon-Min-Index: 1", "Traceparent: t", "Idempotency-Key: k",
+        "Idempotency-TTL: 5m",
       ]
       try await Socket(gateway.address, "GET /jobs/a", headers: headers).wait(for: "from a client")
       #expect(
         seen.metadata.withLock { $0.sorted() } == [
-          "authorization", "carillon-min-index", "carillon-read", "idempotency-key", "traceparent",
+          "authorization", "carillon-min-index", "carillon-read", "idempotency-key",
+          "idempotency-ttl", "traceparent",
         ])
     }
   }

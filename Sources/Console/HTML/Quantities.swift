@@ -85,6 +85,12 @@ extension HTML {
     return #"<time datetime="\#(stamp)"\#(place)>\#(time.utc)</time>"#
   }
 
+  /// The next due time, marked if it will not run.
+  static func nextRun(_ due: Instant?, zone: String = "", isSkipped: Bool) -> HTML {
+    isSkipped
+      ? "\(time(due, zone: zone)) \(Badge.html("skipped", .warning))" : time(due, zone: zone)
+  }
+
   static func span(_ span: Timeout?) -> HTML { text(span?.brief ?? "") }
 
   /// A count as a link to what it counts. Zero stays quiet.

@@ -66,7 +66,8 @@ enum JobText {
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for job in jobs {
       var cells = [
-        job.name, job.module, job.handler, job.schedule, moment(job.nextRunTime),
+        job.name, job.module, job.handler, job.schedule,
+        ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
         job.enabled ?? true ? ExecutionText.state(job.lastState) : "disabled",
       ]
@@ -100,7 +101,7 @@ enum JobText {
     if let retries = job.retry?.retries { add("retries", "\(retries)") }
     add("schedule", job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone)")
     let now = TimeText.now()
-    add("next", job.nextRunTime.map { TimeText.moment($0, now: now) } ?? "")
+    add("next", ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "")
     add("last", job.lastRunTime.map { TimeText.moment($0, now: now) } ?? "")
     for case (let key, let ended?) in [("success", job.lastSuccess), ("failure", job.lastFailure)] {
       add(

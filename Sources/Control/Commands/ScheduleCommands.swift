@@ -35,6 +35,11 @@ enum ScheduleText {
     return count == 1 ? "every \(name)" : "every \(count) \(name)s"
   }
 
+  /// The next due time, marked if it will not run.
+  static func next(_ time: Instant?, isSkipped: Bool, now: Instant) -> String? {
+    time.map { TimeText.moment($0, now: now) + (isSkipped ? " (skipped)" : "") }
+  }
+
   static func table(_ schedules: [Schedule], wide: Bool) -> Table {
     let now = TimeText.now()
     var table = Table(
@@ -50,7 +55,7 @@ enum ScheduleText {
       table.add(
         [
           schedule.name, schedule.job, timing(schedule), schedule.zone,
-          schedule.nextRunTime.map { TimeText.moment($0, now: now) } ?? "–",
+          next(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped, now: now) ?? "–",
           schedule.lastRunTime.map { TimeText.moment($0, now: now) } ?? "–", "\(schedule.runs)",
           "\(schedule.skips)", "\(schedule.missed)", state,
         ] + (wide ? [schedule.id] : []))

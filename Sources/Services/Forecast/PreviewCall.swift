@@ -76,7 +76,9 @@ struct PreviewCall {
     if let thaw { response.warnings.append("a freeze leaves out the due times before \(thaw)") }
     let obstacles = [
       (state.isPaused, "the schedule is paused"), (!state.isEnabled, "the schedule is disabled"),
-      (node.readMachine { $0.outlook(ofJob: state.job) }?.isEnabled == false, "its job is disabled"),
+      (
+        node.readMachine { $0.outlook(ofJob: state.job) }?.isEnabled == false, "its job is disabled"
+      ),
       (ends.contains(nil), "schedules are frozen"),
       (node.heldSince != nil, "the cluster is held after a restore"),
     ]

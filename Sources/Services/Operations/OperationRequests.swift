@@ -97,7 +97,8 @@ enum OperationRequests {
   ) -> [String] {
     var warnings: [String] = []
     let isInterval = schedule.expression.hasPrefix("@every")
-    if isInterval, range.start < schedule.intervalAnchor, schedule.start <= schedule.intervalAnchor {
+    if isInterval, range.start < schedule.intervalAnchor, schedule.start <= schedule.intervalAnchor
+    {
       warnings.append(
         "the interval has no due times before it starts, at \(schedule.intervalAnchor): to make up "
           + "earlier ones, give the schedule an earlier "

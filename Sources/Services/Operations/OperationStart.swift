@@ -70,9 +70,10 @@ struct OperationStart {
           return fail(
             .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
         }
+        let warnings = OperationRequests.warnings(about: range, of: schedule, count: count)
         finish(
           StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly,
-          warnings: OperationRequests.warnings(about: range, of: schedule, count: count))
+          warnings: AnswerWarnings(warnings, in: \Operation.warnings))
       } work: {
         Scheduler.countDueTimes(
           of: schedule, from: range.start, before: range.end, zones: zones)
@@ -80,24 +81,18 @@ struct OperationStart {
     }
   }
 
-  private func finish(_ start: StartOperationCommand, isDryRun: Bool, warnings: [String] = []) {
+  private func finish(
+    _ start: StartOperationCommand, isDryRun: Bool, warnings: AnswerWarnings? = nil
+  ) {
     let node = context.node
     guard isDryRun else {
       return node.submit(Command(header, body: start.encoded()), for: call) {
-        call.finish(render($0, warnings: warnings))
+        call.finish(render($0).with(warnings))
       }
     }
     let operation = Rendering.dryRun(start.spec, start.tally)
     let answer = NodeAnswer(.success(operation.encoded()), at: node.appliedPosition)
-    call.finish(render(answer, warnings: warnings))
-  }
-
-  private func render(_ answer: NodeAnswer, warnings: [String]) -> NodeAnswer {
-    guard !warnings.isEmpty, case .success(let bytes) = answer.result,
-      var operation = try? Operation(decoding: bytes)
-    else { return render(answer) }
-    operation.warnings += warnings
-    return render(NodeAnswer(.success(operation.encoded()), at: answer.position))
+    call.finish(render(answer).with(warnings))
   }
 
   private func fail(_ failure: Failure) {

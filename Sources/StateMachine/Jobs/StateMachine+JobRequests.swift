@@ -90,7 +90,8 @@ extension StateMachine {
   }
 
   /// What a request that replaces a whole job does to it by leaving a field out.
-  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [String] {
+  private func omissions(of request: UpdateJobRequest, from before: Job, _ slot: Int32) -> [String]
+  {
     guard request.updateMask.isEmpty, let new = request.job else { return [] }
     var warnings: [String] = []
     if before.enabled == false, new.enabled == nil {

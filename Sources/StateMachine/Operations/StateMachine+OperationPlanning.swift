@@ -151,7 +151,8 @@ extension StateMachine {
       bytes += creation.labels.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
       step.requeues.append(
         OperationStepCommand.Requeue(
-          source: RequeueSource(match.id, creation, separate: nil, version: version), jobVersion: creation.version,
+          source: RequeueSource(match.id, creation, separate: nil, version: version),
+          jobVersion: creation.version,
           wasDeadLetter: match.isDeadLetter))
     }
     if large.isEmpty { return .answer(step.encoded()) }

@@ -92,7 +92,10 @@ enum BulkForms {
     var form = form
     try await form.tryOut(visit) { values in
       let count = try await start(values, true)
-      return #"<p class="count">\#(count.counting ? "At least " : "")\#(count.total.of(noun))</p>"#
+      return """
+        <p class="count">\(count.counting ? "At least " : "")\(count.total.of(noun))</p>\
+        \(HTML.warnings(count.warnings))
+        """
     }
     return form.submits(verb + " them") { values in
       .done("", at: .operation(try await start(values, false).id))

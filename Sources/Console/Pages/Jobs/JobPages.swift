@@ -35,7 +35,7 @@ enum JobPages {
         [
           .link(job.name, job.link), outcome(job), about, ended(job.lastSuccess),
           ended(job.lastFailure),
-          .time(job.nextRunTime),
+          .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
           job.isEnabled ? visit.button("Run…", job.link / "run") : enable(job, visit),
         ])
     }
@@ -94,7 +94,8 @@ enum JobPages {
   private static func health(_ job: Job) -> HTML {
     let facts = HTML.facts([
       ("Last outcome", outcome(job)), ("Last success", ended(job.lastSuccess)),
-      ("Last failure", ended(job.lastFailure)), ("Next run", .time(job.nextRunTime)),
+      ("Last failure", ended(job.lastFailure)),
+      ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
       ("Usually takes", .span(job.usualDuration)), ("Live", live(job)),
     ])
     return #"<div class="figures">\#(facts)</div>"#

@@ -83,7 +83,8 @@ enum SchedulesPage {
         schedule.id,
         [
           .link(schedule.path, schedule.link), schedule.when, remarks, last ?? "",
-          .time(schedule.nextRunTime, zone: schedule.zone), pauseButton(schedule, visit),
+          .nextRun(schedule.nextRunTime, zone: schedule.zone, isSkipped: schedule.nextRunSkipped),
+          pauseButton(schedule, visit),
         ])
     }
     return table

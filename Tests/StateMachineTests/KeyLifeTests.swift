@@ -1,0 +1,123 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// Idempotency keys with short lives, and the reserve for operators.
+@Suite struct KeyLifeTests {
+  private func command(
+    _ kind: CommandKind, _ request: some WireMessage, key: String, ttl: UInt16 = 0
+  ) -> Command {
+    var header = CommandHeader(kind, principal: "ann")
+    header.idempotency = CommandHeader.Idempotency(
+      principal: "ann", method: "\(kind)", key: key, body: request.encoded())
+    header.idempotency?.ttl = ttl
+    return Command(header, body: request.encoded())
+  }
+
+  private func enqueue(_ key: String, ttl: UInt16 = 0) -> Command {
+    command(.enqueue, EnqueueRequest(job: "a"), key: key, ttl: ttl)
+  }
+
+  private func disable(_ key: String, ttl: UInt16 = 0) -> Command {
+    command(.disableJob, DisableJobRequest(job: "a"), key: key, ttl: ttl)
+  }
+
+  private func limit(_ keys: UInt64, _ node: inout SingleNode) {
+    var settings = Settings()
+    settings.idempotencyKeys = keys
+    node.send(
+      .updateSettings, UpdateSettingsRequest(settings: settings, updateMask: ["idempotency_keys"]))
+  }
+
+  private func node(version: UInt32 = StateMachine.newestVersion) -> SingleNode {
+    var node = SingleNode(version: version)
+    _ = node.job("a")
+    return node
+  }
+
+  @Test(arguments: [
+    (UInt16(1), Int64(120)), (120, 120), (121, 300), (3_600, 3_600), (21_601, 86_400), (0, 86_400),
+  ])
+  func keyLivesAtLeastAsLongAsItsClientAsks(ttl: UInt16, life: Int64) throws {
+    var node = node()
+    // An older key with a longer life must not hold it back.
+    node.apply([enqueue("long"), enqueue("k", ttl: ttl)])
+    try node.expectSameAfterRestart()
+    node.machine = try node.reloaded()
+    #expect(node.apply([enqueue("k")], after: .seconds(life))[0].isDeferred)
+    #expect(node.apply([enqueue("k")])[0].isSuccess)
+    #expect(node.apply([enqueue("long")])[0].isDeferred == (life < 86_400))
+  }
+
+  @Test func settingBoundsEveryLife() {
+    var node = node()
+    node.apply([enqueue("k", ttl: 3_600)])
+    var settings = Settings()
+    settings.idempotencyAge = .minutes(3)
+    node.send(
+      .updateSettings, UpdateSettingsRequest(settings: settings, updateMask: ["idempotency_age"]))
+    node.tick(after: .minutes(3))
+    #expect(node.machine.keyUsage.count == 0)
+  }
+
+  @Test func repeatSkipsItsChecksOnlyInTheFirstHalfOfItsOwnLife() throws {
+    var node = node()
+    let key = try #require(enqueue("k", ttl: 120).header.idempotency)
+    node.apply([enqueue("k", ttl: 120)])
+    node.tick(after: .seconds(58))
+    #expect(node.machine.isAnswered(key))
+    node.tick(after: .seconds(3))
+    #expect(!node.machine.isAnswered(key))
+  }
+
+  @Test func quietClusterRemovesAllExpiredKeys() throws {
+    var node = node()
+    node.apply((0..<700).map { disable("\($0)", ttl: 120) })
+    var ticks = 0
+    while let time = node.machine.soonestWakeUp, ticks < 5 {
+      #expect(node.machine.needsTick(at: time) && !node.machine.needsTick(at: node.clock))
+      node.tick(after: time - node.clock)
+      ticks += 1
+    }
+    #expect(ticks == 2 && KeepingTests.count(node, [.idempotency, .answer]) == 0)
+  }
+
+  @Test func operatorsPassAFullTableAlsoFarAboveItsLimit() throws {
+    var node = node()
+    node.apply((0..<10).map { enqueue("\($0)") })
+    limit(2, &node)
+    #expect(node.apply([enqueue("new", ttl: 120)])[0].reason == .idempotencyWindowFull)
+    #expect(node.apply([disable("d")])[0].isSuccess)
+    node.send(.enableJob, EnableJobRequest(job: "a"))
+    try node.expectSameAfterRestart()
+    #expect(node.apply([disable("d")])[0].isDeferred && node.shownJob("a")?.enabled == true)
+  }
+
+  @Test func reserveIsBoundedAndLongKeysLeaveThatOfShortOnes() {
+    var node = node()
+    node.apply([enqueue("first")])
+    limit(1, &node)
+    let most = StateMachine.maxReservedKeys
+    for number in 1..<most {
+      let key = IdempotencyWindow.StoredKey(
+        body: .zero, record: RecordID(UInt64(number)), lane: KeyLane().reserve)
+      node.machine.idempotency.insert(Hash128(of: Bytes("\(number)".utf8)), key, at: node.clock)
+    }
+    let outcomes = node.apply([disable("last"), disable("more"), disable("short", ttl: 130)])
+    #expect(outcomes.map(\.reason) == [nil, .idempotencyWindowFull, nil])
+  }
+
+  @Test func releasedVersionHasNeitherLivesNorReserve() {
+    var node = node(version: MachineVersion.smallSteps.rawValue)
+    limit(1, &node)
+    node.apply([enqueue("k", ttl: 120)])
+    #expect(node.apply([disable("d")], after: .hours(1))[0].reason == .idempotencyWindowFull)
+    #expect(node.machine.soonestWakeUp == nil)
+  }
+
+  @Test func keyKeepsItsSizeInMemory() {
+    #expect(MemoryLayout<IdempotencyWindow.StoredKey>.stride == 32)
+  }
+}
