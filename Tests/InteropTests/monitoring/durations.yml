@@ -212,3 +212,18 @@ tests:
             exp_annotations:
               summary: "j: the console certificate of a1 has ended"
               runbook: docs/alarms.md#carilloncertificateends
+
+  - name: keys that pass 70 % across a change of leader, and keys that stay below
+    interval: 1m
+    input_series:
+      - {series: 'carillon_idempotency_keys{job="carillon-a", instance="n1"}', values: 69 70x2 stale}
+      - {series: 'carillon_max_idempotency_keys{job="carillon-a", instance="n1"}', values: 100x3 stale}
+      - {series: 'carillon_idempotency_keys{job="carillon-a", instance="n2"}', values: _x5 71x3}
+      - {series: 'carillon_max_idempotency_keys{job="carillon-a", instance="n2"}', values: _x5 100x3}
+      - {series: 'carillon_idempotency_keys{job="carillon-b", instance="n1"}', values: 69x8}
+      - {series: 'carillon_max_idempotency_keys{job="carillon-b", instance="n1"}', values: 100x8}
+    promql_expr_test:
+      - {eval_time: 5m30s, expr: *firing}
+      - eval_time: 6m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonIdempotencyKeysFill", job="carillon-a"}', value: 1}]

@@ -142,13 +142,15 @@ class Disk(Cluster):
 
 
 class Work(Cluster):
-    """A job fails, one occupies the only slot, a queue has no worker, and the certificate ends."""
+    """A job fails, one occupies the only slot, a queue has no worker, the certificate ends, and the
+    table of idempotency keys is full."""
 
     size = 1
     alarms = (
         "CarillonCertificateEnds",
         "CarillonExecutionsFail",
         "CarillonDeadLetters",
+        "CarillonIdempotencyKeysFill",
         "CarillonNoWorker",
         "CarillonWorkWaits",
     )
@@ -168,6 +170,7 @@ class Work(Cluster):
             n1.api.ok("POST", "/jobs/report/execute", {"wait": True})
         self.enqueue("long", priority=1)
         self.enqueue("short")
+        n1.api.ok("PATCH", "/settings", {"idempotencyKeys": 1})
 
         self.fires("CarillonExecutionsFail", job_name="report")
         self.fires("CarillonCertificateEnds", instance=n1.instance, certificate="node")
@@ -175,6 +178,8 @@ class Work(Cluster):
         self.fires("CarillonNoWorker", queue="nightly")
         self.fires("CarillonWorkWaits", queue="default")
         self.fires("CarillonDeadLetters")
+        self.fires("CarillonIdempotencyKeysFill")
+        n1.api.ok("PATCH", "/settings", {"idempotencyKeys": 1000})
 
         self.apply_module(report="true", long="sleep 200", short="true")
         self.spawn("worker", ["clusterd", "worker", "--data", "worker", "--name", "w1"])
