@@ -50,6 +50,7 @@ import Units
   func presentDueTimeWaitsForTheBackfilledRunAndGoesNext(overlap: Schedule.Overlap) throws {
     var scene = try Scene(overlap)
     let backfilled = try scene.grant()
+    #expect(!scene.node.machine.skipsForOverlap(schedule: scene.schedule))
     let due = scene.node.fire(scene.schedule)
     #expect(scene.state.live == [backfilled.execution] && scene.state.buffered.count == 1)
     #expect(scene.node.machine.liveExecution(backfilled.execution)?.cancelling == false)
@@ -68,6 +69,7 @@ import Units
     var scene = try Scene(.skip, backfill: .allow)
     scene.node.fire(scene.schedule)
     #expect(scene.state.live.count == 2 && scene.state.skipped == 0)
+    #expect(scene.node.machine.skipsForOverlap(schedule: scene.schedule))
     scene.node.fire(scene.schedule)
     #expect(scene.state.skipped == 1 && scene.state.skips?.newest.on == scene.state.live[1])
   }

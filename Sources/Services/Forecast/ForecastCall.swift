@@ -55,11 +55,14 @@ struct ForecastCall {
     for item in items {
       // The job may have been deleted since.
       guard let job = node.readMachine({ $0.outlook(ofJob: item.schedule.job) }) else { continue }
+      let isBusy =
+        item.due == item.schedule.next
+        && node.readMachine { $0.skipsForOverlap(schedule: item.schedule.id) } == true
       response.items.append(
         ForecastResponse.Item(
           schedule: "\(job.name)/\(item.schedule.name)", job: job.name, dueTime: item.due,
           usualDuration: job.usualDuration,
-          note: ForecastCall.note(item, job, freezes, isHeld: isHeld),
+          note: ForecastCall.note(item, job, freezes, isHeld: isHeld, isBusy: isBusy),
           skipped: item.isSkipped, zone: item.schedule.zone))
     }
     if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
@@ -67,7 +70,7 @@ struct ForecastCall {
   }
 
   private static func note(
-    _ item: Forecast.Item, _ job: JobOutlook, _ freezes: [FreezeRecord], isHeld: Bool
+    _ item: Forecast.Item, _ job: JobOutlook, _ freezes: [FreezeRecord], isHeld: Bool, isBusy: Bool
   ) -> String {
     var notes: [String] = []
     if item.isSkipped { notes.append("skipped on request") }
@@ -83,10 +86,7 @@ struct ForecastCall {
       if !covering.isEmpty { notes.append("will wait: the queues are frozen") }
       if isHeld { notes.append("may not run: the cluster is held after a restore") }
       if let queue = job.pausedQueue { notes.append("will wait: the queue \(queue) is paused") }
-      if item.due == item.schedule.next, item.schedule.overlap == .skip, !item.schedule.live.isEmpty
-      {
-        notes.append("may not run: an earlier execution has not ended")
-      }
+      if isBusy { notes.append("may not run: an earlier execution has not ended") }
     }
     if !item.transition.isEmpty { notes.append(item.transition) }
     return notes.joined(separator: "; ")

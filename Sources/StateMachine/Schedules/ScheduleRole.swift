@@ -1,4 +1,4 @@
-import Units
+public import Units
 
 /// What a live execution means for the overlap policy of its schedule. Before machine version 9 all
 /// are `own`.
@@ -23,6 +23,12 @@ extension StateMachine {
       if role != .parallelBackfill { return (id, role) }
     }
     return nil
+  }
+
+  /// Whether the overlap policy would skip a due time of the schedule that came now.
+  public func skipsForOverlap(schedule id: RecordID) -> Bool {
+    guard let place = schedules.place(of: id), let other = occupant(of: place) else { return false }
+    return schedules[place].overlap.behind(other.role) == .skip
   }
 }
 

@@ -105,6 +105,16 @@ public struct ScheduleState: Sendable, Hashable {
     public internal(set) var due: Instant
     /// The number of due times that it stands for; 0 for a trigger.
     public internal(set) var standsFor: UInt64
+    /// Of a trigger that has its own, from machine version 9 on.
+    var payload: TriggerPayload?
+
+    /// Stored in the place of `standsFor` if a payload follows.
+    fileprivate static let payloadMark = UInt64.max
+  }
+
+  struct TriggerPayload: Sendable, Hashable {
+    var bytes: Bytes
+    var contentType: String
   }
 
   /// The most due times that BUFFER_ALL holds, whatever the schedule's limit is.
@@ -182,7 +192,11 @@ public struct ScheduleState: Sendable, Hashable {
     record.number(buffered.count)
     for waiting in buffered {
       record.time(waiting.due)
-      record.number(waiting.standsFor)
+      record.number(waiting.payload == nil ? waiting.standsFor : Buffered.payloadMark)
+      if let payload = waiting.payload {
+        record.blob(payload.bytes)
+        record.text(payload.contentType)
+      }
     }
     if let skips {
       skips.newest.write(to: &record)
@@ -238,7 +252,12 @@ public struct ScheduleState: Sendable, Hashable {
     lastFired = record.time()
     lastExecution = record.id()
     for _ in 0..<record.items() {
-      buffered.append(Buffered(due: record.time(), standsFor: record.number()))
+      var waiting = Buffered(due: record.time(), standsFor: record.number())
+      if waiting.standsFor == Buffered.payloadMark {
+        waiting.standsFor = 0
+        waiting.payload = TriggerPayload(bytes: record.blob(), contentType: record.text())
+      }
+      buffered.append(waiting)
     }
     if !record.isAtEnd {
       skips = SkipHistory(newest: SkipRange(from: &record), number: record.number())

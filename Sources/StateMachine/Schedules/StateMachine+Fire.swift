@@ -171,13 +171,13 @@ extension StateMachine {
     case .allow: return nil
     case .skip: return .overlap
     case .bufferOne:
-      guard schedules[place].buffered.isEmpty, hasRunLeft(for: waiting, place) else {
+      guard schedules[place].buffered.isEmpty, mayWait(waiting, place) else {
         return .bufferFull
       }
       schedules[place].buffered.append(waiting)
     case .bufferAll:
       let limit = min(Int(schedules[place].bufferLimit), ScheduleState.mostBuffered)
-      guard schedules[place].buffered.count < limit, hasRunLeft(for: waiting, place) else {
+      guard schedules[place].buffered.count < limit, mayWait(waiting, place) else {
         return .bufferFull
       }
       schedules[place].buffered.append(waiting)
@@ -194,8 +194,13 @@ extension StateMachine {
     return nil
   }
 
-  /// Whether `max_runs` has room for a due time beside those that wait in the buffer.
-  private func hasRunLeft(for waiting: ScheduleState.Buffered, _ place: Int) -> Bool {
+  /// Whether `max_runs` has room for a due time beside those that wait in the buffer. The payloads of
+  /// waiting triggers are bounded together, because each due time writes them again.
+  private func mayWait(_ waiting: ScheduleState.Buffered, _ place: Int) -> Bool {
+    if let payload = waiting.payload {
+      let held = schedules[place].buffered.reduce(0) { $0 + ($1.payload?.bytes.count ?? 0) }
+      return UInt64(held + payload.bytes.count) <= settings.payloadLimit
+    }
     guard version >= .functions, schedules[place].runs > 0, waiting.standsFor > 0 else {
       return true
     }
@@ -231,8 +236,8 @@ extension StateMachine {
     guard checkCapacity(job) == nil else { return .queueFull }
     var new = NewExecution(job: job)
     new.origin = waiting.standsFor == 0 ? .trigger : .schedule
-    new.payload = schedules[place].payload
-    new.contentType = schedules[place].contentType
+    new.payload = waiting.payload?.bytes ?? schedules[place].payload
+    new.contentType = waiting.payload?.contentType ?? schedules[place].contentType
     new.due = waiting.due
     if schedules[place].jitter > .zero {
       var generator = entry.generator()
@@ -323,12 +328,15 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) -> (execution: RecordID, reason: SkipReason?) {
     let own = (schedules[place].payload, schedules[place].contentType)
-    if let payload {
+    var waiting = ScheduleState.Buffered(due: time, standsFor: 0)
+    if let payload, version >= .functions {
+      waiting.payload = ScheduleState.TriggerPayload(bytes: payload, contentType: contentType)
+    } else if let payload {
+      // Under earlier versions a trigger that has to wait loses its payload.
       schedules[place].payload = payload
       schedules[place].contentType = contentType
     }
     let before = schedules[place].lastExecution
-    let waiting = ScheduleState.Buffered(due: time, standsFor: 0)
     let reason = startOrBuffer(place, waiting, overlap ?? schedules[place].overlap, &output)
     (schedules[place].payload, schedules[place].contentType) = own
     putSchedule(place, &output)
