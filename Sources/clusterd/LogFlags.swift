@@ -51,7 +51,7 @@ struct LogSettings {
   private static func choice<Value: CaseIterable & RawRepresentable<String>>(
     _ text: String, else failure: (String) -> UsageFailure
   ) throws(UsageFailure) -> Value {
-    if let value = Value(rawValue: text) { return value }
+    if let value = Value(rawValue: text.lowercased()) { return value }
     let names = Value.allCases.map(\.rawValue).joined(separator: ", ")
     throw failure("'\(text)' is not one of \(names)")
   }

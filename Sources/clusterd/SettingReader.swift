@@ -21,7 +21,7 @@ struct SettingReader {
   }
 
   func int(_ key: String, _ range: ClosedRange<Int>) throws(UsageFailure) -> Int? {
-    guard let value = config.int(forKey: ConfigKey(key)) else {
+    guard let value = number(key) else {
       if isSet(key) { throw invalid(key, "a whole number is expected") }
       return nil
     }
@@ -36,7 +36,7 @@ struct SettingReader {
     _ key: String, in unit: Timeout, _ range: ClosedRange<Int64>
   ) throws(UsageFailure) -> Timeout? {
     let span: Timeout
-    if let count = config.int(forKey: ConfigKey(key)) {
+    if let count = number(key) {
       span = unit * Int64(count)
     } else if let text = config.string(forKey: ConfigKey(key)), let read = Timeout(text: text) {
       span = read
@@ -54,8 +54,9 @@ struct SettingReader {
 
   func bool(_ key: String) throws(UsageFailure) -> Bool? {
     if let value = config.bool(forKey: ConfigKey(key)) { return value }
-    if let number = config.int(forKey: ConfigKey(key)), number == 0 || number == 1 {
-      return number == 1
+    if let number = number(key), number == 0 || number == 1 { return number == 1 }
+    if let value = config.string(forKey: ConfigKey(key)).flatMap({ Bool($0.lowercased()) }) {
+      return value
     }
     if isSet(key) { throw invalid(key, "true or false is expected") }
     return nil
@@ -126,6 +127,11 @@ struct SettingReader {
         words[words.count - 1] += letter.lowercased()
       }
     }
+  }
+
+  /// Also a number in quotes, as templates write it into a file.
+  private func number(_ key: String) -> Int? {
+    config.int(forKey: ConfigKey(key)) ?? config.string(forKey: ConfigKey(key)).flatMap { Int($0) }
   }
 
   private func isSet(_ key: String) -> Bool {

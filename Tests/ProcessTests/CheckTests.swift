@@ -58,6 +58,7 @@ extension ProcessTests {
         // The node's "settings"
         {
           "data": "\(directory.path)//d",  // with two slashes
+          "workers": "4", "log": { "level": "ERROR" },
           // "gone": true
         }
         """

@@ -37,7 +37,7 @@ struct LogLevelCommand: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let members = try await Roster(cluster).chosen(node)
     let request = SetLogLevelRequest(
-      level: level, label: part ?? "", expiresAfter: SpanText.parse(span)
+      level: level.lowercased(), label: part ?? "", expiresAfter: SpanText.parse(span)
     ).encoded()
     let problems = await concurrently(members) { member -> Problem? in
       guard let address = member.address else {
