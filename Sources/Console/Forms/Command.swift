@@ -14,7 +14,11 @@ struct Command: Sendable {
 
   /// Left out if the value is empty.
   func option(_ name: StaticString, _ value: String) -> Command {
-    guard !value.isEmpty else { return self }
+    value.isEmpty ? self : option(named: name.description, value)
+  }
+
+  /// Also with an empty value. The name comes from a table, never from a user.
+  func option(named name: String, _ value: String) -> Command {
     // Apart from its option, a value with a leading dash would be read as another option.
     let word = Command.quoted(value.prefix(bytes: Command.mostBytes + 4))
     return adding("--\(name)" + (value.hasPrefix("-") ? "=" : " ") + word)
@@ -40,6 +44,8 @@ struct Command: Sendable {
   func flag(_ name: StaticString, if isSet: Bool = true) -> Command {
     isSet ? adding("--\(name)") : self
   }
+
+  func flag(named name: String) -> Command { adding("--\(name)") }
 
   var text: String {
     let quoted = arguments.map { $0.isEmpty ? "…" : Command.quoted($0) }

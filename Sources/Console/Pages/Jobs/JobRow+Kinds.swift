@@ -1,0 +1,95 @@
+import Messages
+import Units
+
+/// A row for each type of value.
+extension JobRow {
+  static func text(
+    _ path: String, _ value: any Path<String>, _ flag: String, _ label: String,
+    _ kind: Field.Kind = .text, hint: String = ""
+  ) -> JobRow {
+    JobRow(path, flag, { Field(path, label, kind, $0[keyPath: value], hint: hint) }) {
+      values, job throws(Failure) in job[keyPath: value] = values.text(path)
+    }
+  }
+
+  static func span(
+    _ path: String, _ value: any Path<Timeout?>, _ flag: String, _ label: String, hint: String = ""
+  ) -> JobRow {
+    JobRow(path, flag, { Field(path, label, .text, $0[keyPath: value]?.exact ?? "", hint: hint) }) {
+      values, job throws(Failure) in job[keyPath: value] = try values.span(path)
+    }
+  }
+
+  /// For a number whose zero stands for none.
+  static func number<Value: FixedWidthInteger & Sendable>(
+    _ path: String, _ value: any Path<Value>, _ flag: String, _ label: String, zero: String = "",
+    hint: String = ""
+  ) -> JobRow {
+    JobRow(
+      path, flag,
+      {
+        Field(
+          path, label, .number, $0[keyPath: value] == 0 ? zero : String($0[keyPath: value]),
+          hint: hint)
+      }
+    ) {
+      values, job throws(Failure) in job[keyPath: value] = try values.number(path) ?? 0
+    }
+  }
+
+  /// For a number whose zero differs from none.
+  static func count(
+    _ path: String, _ value: any Path<UInt32?>, _ flag: String, _ label: String, hint: String = ""
+  ) -> JobRow {
+    JobRow(
+      path, flag,
+      { Field(path, label, .number, $0[keyPath: value].map { String($0) } ?? "", hint: hint) }
+    ) {
+      values, job throws(Failure) in job[keyPath: value] = try values.number(path)
+    }
+  }
+
+  static func flag(
+    _ path: String, _ value: any Path<Bool>, _ flag: String, _ label: String, hint: String = ""
+  ) -> JobRow {
+    JobRow(
+      path, flag, { Field(path, label, .checkbox, $0[keyPath: value] ? "true" : "", hint: hint) }
+    ) {
+      values, job throws(Failure) in job[keyPath: value] = values.flag(path)
+    }
+  }
+
+  static func json(
+    _ path: String, _ value: any Path<Bytes>, _ flag: String, _ label: String, _ rows: Int,
+    hint: String = ""
+  ) -> JobRow {
+    JobRow(
+      path, flag,
+      { Field(path, label, .lines(rows), Payload($0[keyPath: value]).text ?? "", hint: hint) }
+    ) {
+      values, job throws(Failure) in job[keyPath: value] = values.bytes(path)
+    }
+  }
+
+  static func labels(
+    _ path: String, _ value: any Path<[Label]>, _ flag: String, _ label: String, hint: String = ""
+  ) -> JobRow {
+    JobRow(
+      path, flag,
+      { Field(path, label, .lines(2), FormValues.text(of: $0[keyPath: value]), hint: hint) }
+    ) {
+      values, job throws(Failure) in job[keyPath: value] = try values.labels(path)
+    }
+  }
+
+  static func choice<Value: WireEnum>(
+    _ path: String, _ value: any Path<Value>, _ flag: String, _ label: String,
+    _ choices: KeyValuePairs<Value, String>, usual: Value
+  ) -> JobRow {
+    let kind = Field.Kind.choice(choices.map { ($0.key.word, $0.value) })
+    let field: @Sendable (Job) -> Field = {
+      Field(path, label, kind, ($0[keyPath: value].rawValue == 0 ? usual : $0[keyPath: value]).word)
+    }
+    return JobRow(path, flag, field) { values, job in job[keyPath: value] = values.choice(path) }
+  }
+}

@@ -1,0 +1,181 @@
+import Messages
+import Units
+
+/// A field of a job in its form: how it is shown and read, and the flag of `clusterctl` for it.
+struct JobRow: Sendable {
+  typealias Path<Value> = WritableKeyPath<Job, Value> & Sendable
+
+  static let all =
+    general + timing.under("Schedule") + attempts.under("Waits and lost attempts")
+    + limits.under("Limits of an attempt") + retention.under("Retention")
+    + data.under("Labels, configuration and schema")
+
+  private static let general: [JobRow] = [
+    text(
+      "handler", \.handler, "handler", "Handler",
+      hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."
+    ).with { $0.required },
+    text("module", \.module, "module", "Module"),
+    text("description", \.description, "description", "Description", .lines(2)),
+    text("queue", \.queue, "queue", "Queue"),
+    JobRow("priority", "priority", { .priority($0.priority) }) { values, job throws(Failure) in
+      job.priority = try values.number("priority") ?? 0
+    },
+    span(
+      "timeouts.attempt", \.timeouts.orEmpty.attempt, "attempt-timeout", "Timeout of an attempt"),
+    count("retry.retries", \.retry.orEmpty.retries, "retries", "Retries"),
+    number(
+      "concurrency.limit", \.concurrency.orEmpty.limit, "concurrency", "At a time",
+      hint: "Empty is any number."),
+    flag("enabled", \.enabledOrDefault, "enable", "Enabled"),
+  ]
+
+  private static let timing: [JobRow] = [
+    text(
+      "schedule", \.schedule, "schedule", "Cron expression",
+      hint: "Of the schedule named default. Empty is none, and deletes that schedule."),
+    text("zone", \.zone, "zone", "Time zone").with { $0.suggesting("zones") },
+    span(
+      "timeouts.start_within", \.timeouts.orEmpty.startWithin, "start-within", "Start within",
+      hint: "An execution expires if it has not started this long after it was due."),
+  ]
+
+  private static let attempts: [JobRow] = [
+    choice(
+      "retry.backoff", \.retry.orEmpty.backoff, "backoff", "Waits between attempts",
+      [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
+    span("retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
+    span(
+      "retry.max_delay", \.retry.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
+      hint: "Empty is 5m."),
+    number(
+      "retry.jitter_percent", \.retry.orEmpty.jitterPercent, "retry-jitter", "Jitter in percent",
+      zero: "0"),
+    choice(
+      "retry.on_lost", \.retry.orEmpty.onLost, "on-lost", "If an attempt is cut off",
+      [.repeat: "Start another", .fail: "Fail the execution"], usual: .repeat),
+    span(
+      "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, "without-contact",
+      "Go on without contact for", hint: "While its worker cannot reach the cluster, as in 6h."),
+  ]
+
+  private static let limits: [JobRow] = [
+    number("resources.memory_bytes", \.resources.orEmpty.memoryBytes, "memory", "Memory in bytes"),
+    span("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
+    number(
+      "resources.cpu_permille", \.resources.orEmpty.cpuPermille, "cpu-permille",
+      "Thousandths of a core", hint: "No worker enforces it."),
+    number("resources.processes", \.resources.orEmpty.processes, "processes", "Processes"),
+    number("resources.open_files", \.resources.orEmpty.openFiles, "open-files", "Open files"),
+    number("resources.file_bytes", \.resources.orEmpty.fileBytes, "file-size", "Bytes of a file"),
+    number(
+      "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, "scratch-size",
+      "Bytes of its directory", hint: "No worker enforces it."),
+    flag(
+      "resources.network", \.resources.orEmpty.network, "network", "It needs the network",
+      hint: "No worker takes the network away."),
+    flag(
+      "resources.strict", \.resources.orEmpty.strict, "strict-limits",
+      "Fail where a limit cannot be enforced"),
+  ]
+
+  private static let retention: [JobRow] =
+    rule("completed", \.completed) + rule("failed", \.failed) + rule("cancelled", \.cancelled) + [
+      count(
+        "retention.keep_last", \.retention.orEmpty.keepLast, "keep-last", "Always keep the newest",
+        hint: "What is empty here comes from the cluster's settings.")
+    ]
+
+  private static let data: [JobRow] = [
+    labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+    json("config", \.config, "config", "Configuration", 4, hint: "JSON that every execution gets."),
+    json(
+      "payload_schema", \.payloadSchema, "payload-schema", "Schema of the payload", 6,
+      hint: "JSON Schema. The Run form is made from it."),
+    labels(
+      "indexed_labels", \.indexedPointers, "index-label", "Indexed labels",
+      hint: "KEY=/place/in/the/payload, one a line. Lists find executions by them."),
+  ]
+
+  private static func rule(
+    _ outcome: String, _ rule: any WritableKeyPath<Retention, Retention.Rule?> & Sendable
+  ) -> [JobRow] {
+    let (path, flag) = ("retention.\(outcome)", "keep-\(outcome)")
+    return [
+      span("\(path).age", \.[rule: rule].age, flag, "Keep \(outcome) executions for"),
+      number("\(path).count", \.[rule: rule].count, "\(flag)-count", "Most \(outcome) executions"),
+      number(
+        "\(path).bytes", \.[rule: rule].bytes, "\(flag)-size", "Most bytes of \(outcome) ones"),
+    ]
+  }
+
+  /// As in an update mask.
+  let path: String
+  private let flag: String
+  private(set) var field: @Sendable (Job) -> Field
+  let read: @Sendable (FormValues, inout Job) throws(Failure) -> Void
+
+  init(
+    _ path: String, _ flag: String, _ field: @escaping @Sendable (Job) -> Field,
+    read: @escaping @Sendable (FormValues, inout Job) throws(Failure) -> Void
+  ) {
+    (self.path, self.flag, self.field, self.read) = (path, flag, field, read)
+  }
+
+  func with(_ change: @escaping @Sendable (Field) -> Field) -> JobRow {
+    var row = self
+    row.field = { [field] in change(field($0)) }
+    return row
+  }
+
+  /// The command with the option that sets what the form holds.
+  func adding(to command: Command, _ values: FormValues) -> Command {
+    let text = values.text(path)
+    switch (path, field(Job()).kind) {
+    case (_, .checkbox): return command.flag(named: values.flag(path) ? flag : "no-\(flag)")
+    case (_, .choice): return command.option(named: flag, text.lowercased())
+    case ("labels", _), ("indexed_labels", _):
+      guard !text.isEmpty else { return command.flag(named: "no-\(flag)s") }
+      return ((try? values.labels(path)) ?? []).reduce(command) {
+        $0.option(
+          named: flag, $1.value.isEmpty && path != "labels" ? $1.key : "\($1.key)=\($1.value)")
+      }
+    case ("payload_schema", _):
+      return text.isEmpty
+        ? command.flag(named: "no-\(flag)") : command.option(named: flag, "SCHEMA.json")
+    default: return command.option(named: flag, text)
+    }
+  }
+}
+
+extension [JobRow] {
+  fileprivate func under(_ group: String) -> [JobRow] { map { $0.with { $0.under(group) } } }
+}
+
+extension Optional where Wrapped: WireMessage {
+  /// Lets a key path lead through a message that may be absent.
+  var orEmpty: Wrapped {
+    get { self ?? Wrapped() }
+    set { self = newValue == Wrapped() ? nil : newValue }
+  }
+}
+
+extension Job {
+  fileprivate var enabledOrDefault: Bool {
+    get { enabled ?? true }
+    set { enabled = newValue }
+  }
+
+  fileprivate var indexedPointers: [Label] {
+    get { indexedLabels.map { Label($0.key, $0.pointer) } }
+    set { indexedLabels = newValue.map { IndexedLabel(key: $0.key, pointer: $0.value) } }
+  }
+
+  /// A key path that is appended to another is not `Sendable`; one through a subscript is.
+  fileprivate subscript(
+    rule path: any WritableKeyPath<Retention, Retention.Rule?> & Sendable
+  ) -> Retention.Rule {
+    get { retention.orEmpty[keyPath: path].orEmpty }
+    set { retention.orEmpty[keyPath: path].orEmpty = newValue }
+  }
+}
