@@ -336,7 +336,10 @@ let package = Package(
       ] + nio),
     tests(
       "ControlTests",
-      ["TestKit", "Control", "Client", "GRPC", "Certificates", "Messages", "Units", arguments]),
+      [
+        "TestKit", "Control", "Console", "Client", "GRPC", "Certificates", "Messages", "Units",
+        arguments,
+      ]),
     tests("WorkloadTests", ["Workload", "Checkers", "Messages", "Units"]),
     tests(
       "CheckersTests", ["TestKit", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),

@@ -18,12 +18,12 @@ struct Clusterctl: AsyncParsableCommand {
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
       QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ModuleCommand.self,
-      WorkerCommand.self, ConsoleCommand.self,
+      WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
       DoctorCommand.self, LogLevelCommand.self, ZonesCommand.self,
-      VersionCommand.self, CompletionCommand.self,
+      VersionCommand.self, CompletionCommand.self, ReferenceCommand.self,
     ])
 
 }

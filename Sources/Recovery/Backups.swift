@@ -85,6 +85,16 @@ public struct BackupReport: Hashable, Sendable {
     totalList = header.totals
   }
 
+  init(_ path: String, _ checker: BackupChecker, _ damages: [BackupDamage]) throws(RecoveryFailure)
+  {
+    guard let header = checker.header else {
+      throw RecoveryFailure(
+        .data, "\(path) is not to be read", details: damages.map(\.description),
+        advice: "it is no backup, or its beginning is damaged: take another one")
+    }
+    self.init(path, checker.count, header, damages)
+  }
+
   private static func files(_ header: BackupHeader, _ damages: [BackupDamage]) -> [File] {
     var hasEnded = false
     return header.manifest.files.map { file in
@@ -113,12 +123,7 @@ public enum Backups {
     let (checker, damages) = try onDisk { () throws(StorageError) in
       try BackupFile.check(path: path, progress: progress)
     }
-    guard let header = checker.header else {
-      throw RecoveryFailure(
-        .data, "\(path) is not to be read", details: damages.map(\.description),
-        advice: "it is no backup, or its beginning is damaged: take another one")
-    }
-    return BackupReport(path, checker.count, header, damages)
+    return try BackupReport(path, checker, damages)
   }
 }
 

@@ -60,6 +60,11 @@ import Testing
       (["status", "--endpoint", "127.0.0.1:1", "--timeout", "60s"], 2),
       (["--endpoint", "127.0.0.1:1", "--timeout", "60s", "job", "list"], 2),
       (["module", "apply", "/no/such/directory", "--endpoint", "127.0.0.1:1"], 66),
+      (["job", "apply", "-f", "x", "--prune"], 64),
+      (["worker", "drain", "w", "--wait", "--undo"], 64),
+      (["snapshot", "restore", "-", "--data", "d", "--name", "n", "--address", "h:1"], 64),
+      (["module", "init", "-", "--language", "python"], 64),
+      (["cert", "init", "-", "--client", "a"], 64),
       (["version"], 0), (["job", "create", "--help"], 0),
     ] as [([String], Int32)])
   func exitStatusMatchesTheFailure(_ arguments: [String], _ status: Int32) async {

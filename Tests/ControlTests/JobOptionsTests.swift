@@ -24,7 +24,7 @@ import Units
     ])
     #expect(
       Set(request.updateMask) == [
-        "retry", "resources", "schedule", "payload_schema", "indexed_labels",
+        "retry.retries", "resources.processes", "schedule", "payload_schema", "indexed_labels",
       ])
     let job = try #require(request.job)
     #expect(job.retry?.retries == 0 && job.retry?.backoff == .fixed)
@@ -34,10 +34,46 @@ import Units
     #expect(request.expectedVersion == 7)
   }
 
+  @Test func emptyValueRemovesOnlyItsField() async throws {
+    let request = try await request(["--memory", "", "--retries", "", "--keep-last", "0"])
+    #expect(
+      request.updateMask == ["retry.retries", "resources.memory_bytes", "retention.keep_last"])
+    #expect(request.job?.resources == nil && request.job?.retention == Retention(keepLast: 0))
+    #expect(request.job?.retry == RetryPolicy(backoff: .fixed))
+  }
+
+  @Test(arguments: [
+    (["--retries", "2", "--on-lost", "fail"], RetryPolicy(retries: 2, onLost: .fail)),
+    (["--retry-delay", "2s"], RetryPolicy(delay: .seconds(2), jitterPercent: 20)),
+    (["--backoff", "fixed"], RetryPolicy(backoff: .fixed, jitterPercent: 20)),
+    (["--retry-jitter", "0"], RetryPolicy(backoff: .exponential)),
+  ])
+  func jitterStaysUnlessItIsNamed(_ flags: [String], _ policy: RetryPolicy) async throws {
+    let created = try await JobCreate.asyncParse(["j", "--handler", "h"] + flags).definition()
+    #expect(created.retry == policy)
+    let stored = Job(name: "j", retry: RetryPolicy(retries: 3))
+    let updated = try await JobUpdate.asyncParse(["j"] + flags).request(for: stored)
+    #expect(updated.job?.retry == policy)
+  }
+
+  @Test func jitterThatWasSwitchedOffStaysOff() async throws {
+    let request = try await request(["--retry-delay", "2s"])
+    #expect(request.job?.retry == RetryPolicy(retries: 1, backoff: .fixed, delay: .seconds(2)))
+    #expect(Set(request.updateMask) == Set(StatedJob.waits))
+  }
+
+  @Test func listSaysWhyAJobOfADisabledModuleIsOff() {
+    var job = Job(name: "j", module: "m", enabled: true)
+    job.warnings = ["its module is disabled: it runs again when that is enabled"]
+    let table = JobText.table([job], wide: false, now: .epoch)
+    #expect(table.columns.last?.title == "DISABLED" && table.rows[0].last == "with module m")
+    #expect(table.rows[0].contains("disabled"))
+  }
+
   @Test func labelsAreReplacedOrRemoved() async throws {
     let replaced = try await request(["--label", "team=a=b", "--label", "rack="])
     #expect(replaced.updateMask == ["labels"])
-    #expect(replaced.job?.labels == [Label("team", "a=b"), Label("rack", "")])
+    #expect(replaced.job?.labels == [Label("rack", ""), Label("team", "a=b")])
     let removed = try await request(["--no-labels"])
     #expect(removed.updateMask == ["labels"] && removed.job?.labels == [])
   }
@@ -46,6 +82,8 @@ import Units
     [], ["--dry-run"], ["--index-label", "a", "--no-index-labels"], ["--index-label", ""],
     ["--index-label", "a=b"], ["--index-label", "=/b"], ["--payload-schema", "{}"],
     ["--label", "a"], ["--label", "=b"], ["--label", "a=b", "--no-labels"],
+    ["--retries", "x"], ["--retries", "4294967296"], ["--memory", "1GB"], ["--retry-delay", "5"],
+    ["--on-lost", "never"],
   ])
   func updateRefuses(_ flags: [String]) async {
     let problem = await #expect(throws: Problem.self) { try await request(flags) }

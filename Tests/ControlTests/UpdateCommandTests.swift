@@ -7,20 +7,19 @@ import Units
 
 /// The requests that change a schedule or a queue, or run something with another payload.
 @Suite struct UpdateCommandTests {
-  private func schedule(
-    _ flags: [String], timing: Schedule.Timing? = nil
-  ) async throws -> UpdateScheduleRequest {
+  private func schedule(_ flags: [String]) async throws -> UpdateScheduleRequest {
     var stored = Schedule(name: "nightly", job: "report")
     (stored.id, stored.version, stored.contentType) = ("0000000D80001", 7, "text/plain")
+    stored.timing = .interval(Interval(every: 2, unit: .hour, anchorTime: Instant(seconds: 60)))
     return try await ScheduleUpdate.asyncParse(["nightly"] + flags)
-      .request(for: stored, timing: timing)
+      .request(for: stored) { _, _ in Instant(seconds: 5) }
   }
 
   /// Zero and the empty text are values too: they take a setting away.
   @Test(arguments: [
     ("--zone", "", "zone"), ("--overlap", "skip", "overlap"), ("--catch-up", "each", "catch_up"),
     ("--max-runs", "0", "max_runs"), ("--payload", "", "payload"),
-    ("--description", "", "description"),
+    ("--description", "", "description"), ("--catch-up", "", "catch_up"), ("--end", "", "end_time"),
   ])
   func scheduleMaskHasOnlyWhatIsGiven(_ flag: String, _ value: String, _ path: String) async throws
   {
@@ -29,12 +28,18 @@ import Units
   }
 
   @Test func timingIsMaskedByItsKind() async throws {
-    let timings: [(Schedule.Timing, String)] = [
-      (.cron("@daily"), "cron"), (.interval(Interval(every: 1, unit: .day)), "interval"),
-      (.atTime(.epoch), "at_time"),
+    let (anchor, typed) = (Instant(seconds: 60), Instant(seconds: 5))
+    let timings: [([String], Schedule.Timing, String)] = [
+      (["--cron", "@daily"], .cron("@daily"), "cron"), (["--at", "t"], .atTime(typed), "at_time"),
+      (
+        ["--every", "1d"], .interval(Interval(every: 1, unit: .day, anchorTime: anchor)), "interval"
+      ),
+      (
+        ["--anchor", "t"], .interval(Interval(every: 2, unit: .hour, anchorTime: typed)), "interval"
+      ),
     ]
-    for (timing, path) in timings {
-      let request = try await schedule([], timing: timing)
+    for (flags, timing, path) in timings {
+      let request = try await schedule(flags)
       #expect(request.updateMask == [path] && request.schedule?.timing == timing)
     }
   }
@@ -51,7 +56,10 @@ import Units
     #expect(sent.id == "0000000D80001" && request.expectedVersion == 7 && request.validateOnly)
   }
 
-  @Test(arguments: [[], ["--dry-run"], ["--overlap", "never"], ["--catch-up", ""]])
+  @Test(arguments: [
+    [], ["--dry-run"], ["--overlap", "never"], ["--cron", "@daily", "--every", "1h"],
+    ["--cron", "@daily", "--anchor", "t"],
+  ])
   func scheduleUpdateRefuses(_ flags: [String]) async {
     let problem = await #expect(throws: Problem.self) { try await schedule(flags) }
     #expect(problem?.status == .usage)

@@ -78,6 +78,7 @@ extension String {
         "the directory's name is empty", hint: "is a variable unset? '.' is the working directory",
         status: .usage)
     }
+    try checkNamesDirectory()
     var path = self
     while path.count > 1 && path.hasSuffix("/") { path.removeLast() }
     return path

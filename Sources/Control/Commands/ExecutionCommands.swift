@@ -45,6 +45,19 @@ enum ExecutionText {
     }
   }
 
+  /// What its request has set, beside queue, labels and payload.
+  static func settings(_ execution: Execution) -> [String] {
+    let isJSON = execution.contentType == "application/json"
+    let all = [
+      ("priority", "\(execution.priority)"),
+      ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
+      ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
+      ("dedup key", execution.dedupKey), ("causation", execution.causation),
+      ("correlation", execution.correlation), ("content type", isJSON ? "" : execution.contentType),
+    ]
+    return all.filter { !$1.isEmpty }.map { "\($0) \($1)" }
+  }
+
   static func table(_ executions: [Execution], wide: Bool) -> Table {
     let now = TimeText.now()
     var table = Table(
@@ -95,6 +108,7 @@ struct ExecutionGet: ClusterCommand {
       if let due = found.due, let time = due.dueTime, !due.backfill.isEmpty {
         lines.append("backfill of \(TimeText.utc(time)) by operation \(due.backfill)")
       }
+      lines += ExecutionText.settings(found)
       if !found.payload.isEmpty {
         lines.append("payload  \(JSONLine.payload(found.payload))")
       }
@@ -115,47 +129,6 @@ struct ExecutionGet: ClusterCommand {
         lines += AttemptText.details(attempt).map { "  \($0)" }
       }
       return lines
-    }
-  }
-}
-
-struct ExecutionRun: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "run", abstract: "Run a job now; with --wait, print its log until it ends.",
-    discussion: """
-      Examples:
-        clusterctl execution run sync-inventory --wait
-        clusterctl execution run report --payload '{"month":"2027-03"}' -o name
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
-  @Option(help: "JSON, or @file.") var payload = ""
-  @Option(help: "1 (highest) to 9.") var priority: UInt32 = 0
-  @Option(help: ArgumentHelp("A label to find it by; may be repeated.", valueName: "key=value"))
-  var label: [String] = []
-  @Flag(help: "Print its log until it ends, and exit with 1 unless it completes.") var wait = false
-  @Flag(help: "With --wait: also print the events and executions that it led to.")
-  var events = false
-
-  func run(on cluster: Cluster) async throws {
-    let request = ExecuteJobRequest(
-      job: job, payload: try Payload.read(payload), priority: priority,
-      labels: try label.map { try Label(flag: $0) })
-    let made: Execution = try await cluster.write(Methods.JobService.executeJob, request)
-    guard wait else {
-      Printer(format: cluster.output).object(made, name: made.id) { ["execution \(made.id)"] }
-      return
-    }
-    let isText = cluster.output == .table || cluster.output == .wide
-    let ended = try await ExecutionWaiter.wait(for: made.id, on: cluster) {
-      try await LogFollower(cluster, made.id, showsLog: isText).run()
-    }
-    Printer(format: cluster.output).object(ended, name: ended.id) { ExecutionEnd.lines(ended) }
-    if events && isText { try await ExecutionEnd.showConsequences(of: ended, on: cluster) }
-    if ended.state != .completed {
-      throw Problem(
-        "execution \(ended.id) ended \(ended.state.protoName ?? "")", hint: nil, status: .failed)
     }
   }
 }

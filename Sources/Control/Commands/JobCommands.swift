@@ -7,7 +7,7 @@ struct JobCommand: AsyncParsableCommand {
     commandName: "job", abstract: "Manage jobs: the definitions of what can be run.",
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobEnable.self, JobDisable.self,
-      JobOutcomes.self, JobDelete.self,
+      JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
@@ -59,7 +59,7 @@ struct JobGet: ClusterCommand {
 enum JobText {
   static func table(_ jobs: [Job], wide: Bool, now: Instant) -> Table {
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
-    let hasNotes = jobs.contains { $0.disabled != nil }
+    let hasNotes = jobs.contains { !whyDisabled($0).isEmpty }
     var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE", "NEXT", "LAST", "STATE"]
     titles += (wide ? ["QUEUE", "ID"] : []) + ["SUCCESS", "FAILURE", "USUALLY"]
     titles += hasNotes ? ["DISABLED"] : []
@@ -69,21 +69,44 @@ enum JobText {
         job.name, job.module, job.handler, job.schedule,
         ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
-        job.enabled ?? true ? ExecutionText.state(job.lastState) : "disabled",
+        job.enabled ?? true && !isModuleDisabled(job)
+          ? ExecutionText.state(job.lastState) : "disabled",
       ]
       if wide { cells += [job.queue, job.id] }
       cells += [moment(job.lastSuccess?.endTime), moment(job.lastFailure?.endTime)]
       cells.append(job.usualDuration.map(TimeText.span) ?? "–")
-      if hasNotes { cells.append(job.disabled.map(who) ?? "") }
+      if hasNotes { cells.append(whyDisabled(job)) }
       table.add(cells)
     }
     return table
+  }
+
+  /// The cluster says it only in a warning.
+  static func isModuleDisabled(_ job: Job) -> Bool {
+    job.warnings.contains { $0.hasPrefix("its module is disabled") }
+  }
+
+  /// Whether it is neither deleted nor disabled with its module. Otherwise it shows no schedules.
+  static func isInService(_ job: Job) -> Bool {
+    !isModuleDisabled(job) && !job.warnings.contains { $0.hasPrefix("deleted;") }
+  }
+
+  private static func whyDisabled(_ job: Job) -> String {
+    [job.disabled.map(who) ?? "", isModuleDisabled(job) ? "with module \(job.module)" : ""]
+      .filter { !$0.isEmpty }.joined(separator: "; ")
   }
 
   private static func who(_ off: Pause) -> String {
     [off.author.isEmpty ? "" : "by \(off.author)", off.note].filter { !$0.isEmpty }
       .joined(separator: ": ")
   }
+
+  /// The fields that `lines` words by itself. It shows all others by their names.
+  private static let ownLines: Set = [
+    "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
+    "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
+    "indexed_labels",
+  ]
 
   static func lines(_ job: Job) -> [String] {
     var lines = ["\(job.name)   version \(job.version)   id \(job.id)"]
@@ -97,9 +120,11 @@ enum JobText {
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
     add("queue", "\(job.queue), priority \(job.priority)")
-    if let timeout = job.timeouts?.attempt { add("timeout", TimeText.span(timeout)) }
+    if let timeout = job.timeouts?.attempt { add("timeout", SpanText.exact(timeout)) }
     if let retries = job.retry?.retries { add("retries", "\(retries)") }
+    lines += StatedJob.values(of: job).lines(of: StatedJob.type, except: ownLines)
     add("schedule", job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone)")
+    if job.schedule.isEmpty { add("zone", job.zone) }
     let now = TimeText.now()
     add("next", ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "")
     add("last", job.lastRunTime.map { TimeText.moment($0, now: now) } ?? "")
@@ -133,14 +158,14 @@ struct JobCreate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument var name: String
-  @Option(help: "The handler that runs it.") var handler: String
-  @OptionGroup var settings: JobOptions
+  @Argument(help: "Lower-case letters, digits, dots, dashes and underscores.") var name: String
+  @OptionGroup var settings: FieldFlags<JobOptions>
   @Flag(help: "Check the definition, and create nothing.") var dryRun = false
 
+  func definition() async throws -> Job { try await settings.given.job(["name": .text(name)]) }
+
   func run(on cluster: Cluster) async throws {
-    var job = Job(name: name, handler: handler)
-    try settings.apply(to: &job)
+    let job = try await definition()
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))
     var meaning: [String] = []
@@ -224,35 +249,5 @@ struct JobDelete: ClusterCommand {
     let _: Empty = try await cluster.write(
       Methods.JobService.deleteJob, DeleteJobRequest(job: job, liveExecutions: policy))
     Terminal.print("job \(job) deleted")
-  }
-}
-
-/// Payloads as people give them: JSON on the command line, `@file`, or `@-` for standard input.
-enum Payload {
-  static func read(_ text: String) throws -> Bytes {
-    guard text.hasPrefix("@") else { return Bytes(text.utf8) }
-    let path = String(text.dropFirst())
-    guard let bytes = try JSONFile.text(path, limit: 4 << 20) else {
-      throw Problem("there is no file \(path)", status: .missing)
-    }
-    let name = path == "-" ? "standard input" : path
-    if bytes.isEmpty {
-      Terminal.printError("warning: \(name) is empty: there is no payload")
-    } else {
-      try JSONFile.check(bytes, of: name)
-    }
-    return bytes
-  }
-
-  /// A payload in place of a stored one. The cluster takes an empty one as not given, and would run
-  /// with the stored one.
-  static func replacement(_ text: String) throws -> Bytes {
-    let bytes = try read(text)
-    guard !bytes.isEmpty else {
-      throw Problem(
-        "--payload is empty", hint: "write {} or null, or leave it out to keep the payload",
-        status: .usage)
-    }
-    return bytes
   }
 }

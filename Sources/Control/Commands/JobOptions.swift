@@ -2,91 +2,99 @@ internal import ArgumentParser
 internal import Messages
 internal import Units
 
-/// The settings of a job that `job create` and `job update` share.
-struct JobOptions: ParsableArguments {
-  @Option var module: String?
-  @Option var description: String?
-  @Option(completion: Completion.queues) var queue: String?
-  @Option(help: "1 (highest) to 9.") var priority: UInt32?
-  @Option(help: "The longest time for one attempt, as in 5m.") var attemptTimeout: String?
-  @Option(help: "The most attempts after the first one.") var retries: UInt32?
-  @Option(help: "The most executions at a time; 0 is no limit.") var concurrency: UInt32?
-  @Option(help: "A cron expression, for a schedule named 'default'.") var schedule: String?
-  @Option(help: "The IANA zone of that schedule (default UTC).") var zone: String?
-  @Option(help: "JSON, or @file.") var config: String?
-  @Option(help: "The most memory of an attempt, in bytes; above it the attempt is killed.")
-  var memory: UInt64?
-  @Option(help: "The most CPU time of an attempt, as in 90s.") var cpuTime: String?
-  @Option(help: "The most processes of an attempt.") var processes: UInt32?
-  @Option(help: "The most open files of each of its processes.") var openFiles: UInt32?
-  @Option(help: "The largest file that it may write, in bytes (default 1 GiB).")
-  var fileSize: UInt64?
-  @Option(
-    help: ArgumentHelp(
-      "A JSON Schema that each payload has to satisfy; - is standard input.", valueName: "file"),
-    completion: .file())
-  var payloadSchema: String?
-  @Option(
-    help: ArgumentHelp(
+/// The flags of `job create` and `job update`: one row for each field.
+enum JobOptions: FlagTable {
+  static let type = StatedJob.type
+
+  static let rows = general + attempts + limits + retention
+
+  private static let general: [FlagRow] = [
+    FlagRow(
+      "handler", "handler",
+      "A file of the module, a function in one, or a name that workers offer.",
+      valueName: "name", isRequired: true),
+    FlagRow(
+      "module", "module", "The module whose files it runs.", valueName: "name",
+      completion: Completion.modules),
+    FlagRow("description", "description", "What it is for."),
+    FlagRow("enabled", "enable", "Whether its executions start; a new job is enabled."),
+    FlagRow(
+      "queue", "queue", "The queue of its executions.", valueName: "name",
+      completion: Completion.queues),
+    FlagRow("priority", "priority", "1 (highest) to 9 (default: 5)."),
+    FlagRow("concurrency.limit", "concurrency", "The most executions at a time; 0 is no limit."),
+    FlagRow(
+      "schedule", "schedule", "A cron expression, for a schedule named 'default'.",
+      valueName: "cron"),
+    FlagRow("zone", "zone", "The IANA zone of that schedule (default: UTC).", valueName: "zone"),
+    FlagRow("config", "config", "JSON, or @file, that every execution gets."),
+    FlagRow(
+      "payload_schema", "payload-schema",
+      "A JSON Schema that each payload has to satisfy; - is standard input.", valueName: "file",
+      completion: .file(), clearFlag: "no-payload-schema"
+    ) { ["payload_schema": .bytes(try schema($0[0]))] },
+    FlagRow("labels", "label", "A label of the job; may be repeated.", clearFlag: "no-labels"),
+    FlagRow(
+      "indexed_labels", "index-label",
       "A label that lists find by an index, also taken from the payload; up to four times.",
-      valueName: "key[=/pointer]"))
-  var indexLabel: [String] = []
-  @Option(help: ArgumentHelp("A label of the job; may be repeated.", valueName: "key=value"))
-  var label: [String] = []
+      valueName: "key[=/pointer]", clearFlag: "no-index-labels"
+    ) { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] },
+  ]
 
-  /// Sets what was given, and returns those fields by their names in an update's mask.
-  @discardableResult
-  func apply(to job: inout Job) throws -> [String] {
-    var mask: [String] = []
-    func set<Value>(_ name: String, _ value: Value?, _ change: (inout Job, Value) -> Void) {
-      guard let value else { return }
-      change(&job, value)
-      if !mask.contains(name) { mask.append(name) }
-    }
-    func limit<Value>(_ value: Value?, _ field: WritableKeyPath<ResourceLimits, Value>) {
-      set("resources", value) { job, value in
-        var limits = job.resources ?? ResourceLimits()
-        limits[keyPath: field] = value
-        job.resources = limits == ResourceLimits() ? nil : limits
-      }
-    }
-    set("module", module) { $0.module = $1 }
-    set("description", description) { $0.description = $1 }
-    set("queue", queue) { $0.queue = $1 }
-    set("priority", priority) { $0.priority = $1 }
-    set("schedule", schedule) { $0.schedule = $1 }
-    set("zone", zone) { $0.zone = $1 }
-    set("concurrency", concurrency) { $0.concurrency = $1 == 0 ? nil : Concurrency(limit: $1) }
-    set("retry", retries) { job, retries in
-      job.retry = job.retry ?? RetryPolicy()
-      job.retry?.retries = retries
-    }
-    set("timeouts", try attemptTimeout.map { try JobOptions.span($0, least: .zero) }) { job, span in
-      job.timeouts = job.timeouts ?? Timeouts()
-      job.timeouts?.attempt = span
-    }
-    set("config", try config.map(Payload.read)) { $0.config = $1 }
-    limit(memory, \.memoryBytes)
-    limit(processes, \.processes)
-    limit(openFiles, \.openFiles)
-    limit(fileSize, \.fileBytes)
-    if let cpuTime {
-      limit(.some(try JobOptions.span(cpuTime, least: .microseconds(1))), \.cpuTime)
-    }
-    set("payload_schema", try payloadSchema.map(JobOptions.schema)) { $0.payloadSchema = $1 }
-    if !indexLabel.isEmpty {
-      set("indexed_labels", try indexLabel.map(JobOptions.indexedLabel)) { $0.indexedLabels = $1 }
-    }
-    if !label.isEmpty { set("labels", try label.map { try Label(flag: $0) }) { $0.labels = $1 } }
-    return mask
-  }
+  private static let attempts: [FlagRow] = [
+    FlagRow(
+      "timeouts.attempt", "attempt-timeout", "The longest time for one attempt (default: 5m)."),
+    FlagRow(
+      "timeouts.start_within", "start-within",
+      "An execution expires if it has not started this long after it was due."),
+    FlagRow(
+      "timeouts.without_contact", "without-contact",
+      "How long an attempt goes on while its worker has no contact with the cluster."),
+    FlagRow("retry.retries", "retries", "The most attempts after the first one (default: 3)."),
+    FlagRow("retry.backoff", "backoff", "Whether the wait doubles (the default) or stays."),
+    FlagRow("retry.delay", "retry-delay", "The wait before the first retry (default: 1s)."),
+    FlagRow("retry.max_delay", "retry-max-delay", "The longest wait (default: 5m)."),
+    FlagRow(
+      "retry.jitter_percent", "retry-jitter", "By how much a wait varies, 0 to 100 (default: 20).",
+      valueName: "percent"),
+    FlagRow(
+      "retry.on_lost", "on-lost", "What follows an attempt that was cut off (default: repeat)."),
+  ]
 
-  private static func span(_ text: String, least: Timeout) throws -> Timeout {
-    guard let span = SpanText.parse(text), span >= least else {
-      throw Problem("'\(text)' is no time span", hint: "as in 90s or 5m", status: .usage)
-    }
-    return span
-  }
+  private static let limits: [FlagRow] = [
+    FlagRow(
+      "resources.memory_bytes", "memory",
+      "The most memory of an attempt, as in 512MiB; above it the attempt is killed."),
+    FlagRow("resources.cpu_time", "cpu-time", "The most CPU time of an attempt, as in 90s."),
+    FlagRow(
+      "resources.cpu_permille", "cpu-permille",
+      "Its share of CPU, where 1000 is one core; no worker enforces it."),
+    FlagRow("resources.processes", "processes", "The most processes of an attempt."),
+    FlagRow("resources.open_files", "open-files", "The most open files of each of its processes."),
+    FlagRow(
+      "resources.file_bytes", "file-size", "The largest file that it may write (default: 1GiB)."),
+    FlagRow(
+      "resources.scratch_bytes", "scratch-size",
+      "The most data in its directory; no worker enforces it."),
+    FlagRow(
+      "resources.network", "network",
+      "Whether it states that it needs the network; no worker takes the network away."),
+    FlagRow(
+      "resources.strict", "strict-limits", "Whether it fails on a worker that lacks a limit."),
+  ]
+
+  private static let retention: [FlagRow] =
+    ["completed", "failed", "cancelled"].flatMap { outcome -> [FlagRow] in
+      let (path, flag) = ("retention.\(outcome)", "keep-\(outcome)")
+      return [
+        FlagRow("\(path).age", flag, "How long its \(outcome) executions are kept, as in 7d."),
+        FlagRow("\(path).count", "\(flag)-count", "The most of them that are kept."),
+        FlagRow("\(path).bytes", "\(flag)-size", "The most space that they take."),
+      ]
+    } + [
+      FlagRow(
+        "retention.keep_last", "keep-last", "So many of its newest executions stay in any case.")
+    ]
 
   /// Also takes `@file`, as `--config` does.
   static func schema(_ file: String) throws -> Bytes {
@@ -120,32 +128,37 @@ struct JobOptions: ParsableArguments {
   }
 }
 
+extension GivenFields {
+  /// The job that has `values` and what was typed.
+  func job(_ values: FieldValues) async throws -> Job {
+    let stated = try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }
+    Terminal.warn(StatedJob.warnings(stated))
+    return try StatedJob.job(stated)
+  }
+}
+
 struct JobUpdate: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "update",
     abstract: "Change the settings of a job that are given; the others stay.",
     discussion: """
-      --label replaces all labels of the job, and --index-label all indexed labels.
+      An empty value, as in --retry-delay '', puts a setting back to its default. --label replaces all
+      labels of the job, and --index-label all indexed labels.
 
       Examples:
         clusterctl job update invoice --payload-schema invoice.json --index-label customer=/customer
-        clusterctl job update invoice --no-payload-schema --retries 5 --label team=billing
+        clusterctl job update invoice --retries 5 --retry-delay 30s --keep-failed 90d --memory ''
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
-  @Option(help: "The handler that runs it.") var handler: String?
-  @OptionGroup var settings: JobOptions
-  @Flag(help: "Remove the payload schema.") var noPayloadSchema = false
-  @Flag(help: "Remove all labels.") var noLabels = false
-  @Flag(help: "Remove all indexed labels.") var noIndexLabels = false
+  @OptionGroup var settings: FieldFlags<Updating<JobOptions>>
   @Flag(help: "Check the definition, and change nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let stored: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: job))
-    let request = try request(for: stored)
-    let changed: Job = try await cluster.write(Methods.JobService.updateJob, request)
-    let fields = request.updateMask.joined(separator: ", ")
+    let changed = try await cluster.update(request(for: stored))
+    let fields = settings.given.paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       if dryRun { return ["job \(changed.name) would be updated: \(fields)"] }
       return changed.version == stored.version && changed.schedule == stored.schedule
@@ -155,25 +168,16 @@ struct JobUpdate: ClusterCommand {
     }
   }
 
-  func request(for stored: Job) throws -> UpdateJobRequest {
-    // A mask replaces these as a whole, so what no flag names is sent back as it was read.
-    var job = Job(name: stored.name, handler: handler ?? "")
-    (job.retry, job.timeouts, job.resources) = (stored.retry, stored.timeouts, stored.resources)
-    var mask = try (handler == nil ? [] : ["handler"]) + settings.apply(to: &job)
-    let removals = [
-      (noPayloadSchema, "payload_schema", "--payload-schema and --no-payload-schema"),
-      (noLabels, "labels", "--label and --no-labels"),
-      (noIndexLabels, "indexed_labels", "--index-label and --no-index-labels"),
-    ]
-    for (isGiven, field, flags) in removals where isGiven {
-      if mask.contains(field) { throw Problem("give one of \(flags), not both", status: .usage) }
-      mask.append(field)
-    }
+  func request(for stored: Job) async throws -> UpdateJobRequest {
+    let mask = StatedJob.mask(for: settings.given.paths)
     // An empty mask would replace the whole definition.
     guard !mask.isEmpty else {
       throw Problem("no setting is given", hint: "see clusterctl job update --help", status: .usage)
     }
+    let touched = Set(mask.map(\.topLevelField) + ["name"])
+    let kept = StatedJob.values(of: stored).filter { touched.contains($0.key.topLevelField) }
     return UpdateJobRequest(
-      job: job, updateMask: mask, expectedVersion: stored.version, validateOnly: dryRun)
+      job: try await settings.given.job(kept), updateMask: mask, expectedVersion: stored.version,
+      validateOnly: dryRun)
   }
 }

@@ -215,27 +215,3 @@ struct WorkerList: ClusterCommand {
     return shown.joined(separator: ", ") + (builds.count > 3 ? ", …" : "")
   }
 }
-
-struct WorkerDrain: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "drain", abstract: "Let a worker finish its executions, and give it no new ones.",
-    discussion: """
-      Examples:
-        clusterctl worker drain n2
-        clusterctl worker drain n2 --undo
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: "Name or session.") var worker: String
-  @Option var note = ""
-  @Flag(help: "End the drain: give it new work again.") var undo = false
-
-  func run(on cluster: Cluster) async throws {
-    let drained: Worker = try await cluster.write(
-      Methods.WorkerService.drainWorker,
-      DrainWorkerRequest(worker: worker, note: note, undo: undo))
-    Printer(format: cluster.output).object(drained, name: drained.name) {
-      ["worker \(drained.name) \(undo ? "takes work again" : "drains")"]
-    }
-  }
-}

@@ -40,6 +40,21 @@ enum ScheduleText {
     time.map { TimeText.moment($0, now: now) + (isSkipped ? " (skipped)" : "") }
   }
 
+  /// The fields that `lines` words by itself. It shows all others by their names.
+  private static let ownLines: Set = [
+    "name", "job", "cron", "interval.every", "interval.unit", "at_time", "zone", "enabled",
+    "description",
+  ]
+
+  static func lines(_ schedule: Schedule) -> [String] {
+    var lines = table([schedule], wide: true).lines
+    if !schedule.description.isEmpty { lines.append(schedule.description) }
+    if !schedule.words.isEmpty { lines.append("\"\(schedule.words)\"") }
+    lines += FieldValues(of: schedule).lines(of: ScheduleOptions.type, except: ownLines)
+    if let text = ScheduleSkip.text(schedule, now: TimeText.now()) { lines.append("skips \(text)") }
+    return lines + schedule.warnings.map { "warning: \($0)" }
+  }
+
   static func table(_ schedules: [Schedule], wide: Bool) -> Table {
     let now = TimeText.now()
     var table = Table(
@@ -106,13 +121,7 @@ struct ScheduleGet: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let found: Schedule = try await cluster.read(
       Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: schedule))
-    Printer(format: cluster.output).object(found, name: found.id) {
-      var lines = ScheduleText.table([found], wide: true).lines
-      if !found.description.isEmpty { lines.append(found.description) }
-      if !found.words.isEmpty { lines.append("\"\(found.words)\"") }
-      if let text = ScheduleSkip.text(found, now: TimeText.now()) { lines.append("skips \(text)") }
-      return lines + found.warnings.map { "warning: \($0)" }
-    }
+    Printer(format: cluster.output).object(found, name: found.id) { ScheduleText.lines(found) }
   }
 }
 
@@ -126,15 +135,18 @@ struct ScheduleCreate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument var name: String
-  @Option(completion: Completion.jobs) var job: String
-  @OptionGroup var settings: ScheduleOptions
+  @Argument(help: "Its name among the schedules of the job.") var name: String
+  @Option(help: "The job that it runs.", completion: Completion.jobs) var job: String
+  @OptionGroup var settings: FieldFlags<ScheduleOptions>
   @Flag(help: "Check the schedule, and create nothing.") var dryRun = false
 
+  func definition(time: GivenFields.ReadTime) async throws -> Schedule {
+    try await settings.given.schedule(["name": .text(name), "job": .text(job)], time: time)
+  }
+
   func run(on cluster: Cluster) async throws {
-    var schedule = Schedule(name: name, job: job)
-    let timing = try await settings.timing(on: cluster)
-    try settings.apply(to: &schedule, timing: timing)
+    let schedule = try await definition(
+      time: ScheduleOptions.time(in: settings.given["zone"] ?? "", on: cluster))
     let made: Schedule = try await cluster.write(
       Methods.ScheduleService.createSchedule,
       CreateScheduleRequest(schedule: schedule, validateOnly: dryRun))
@@ -150,33 +162,16 @@ struct ScheduleCreate: ClusterCommand {
 }
 
 enum Timing {
-  static func parse(
-    cron: String?, every: String?, at: String?, zone: String, on cluster: Cluster
-  ) async throws -> Schedule.Timing {
-    let given = [cron, every, at].compactMap { $0 }
-    guard given.count == 1 else {
+  static func interval(every text: String) throws -> Interval {
+    guard let interval = interval(text) else {
       throw Problem(
-        "give exactly one of --cron, --every and --at, not \(given.count)", status: .usage)
+        "'\(text)' is no interval", hint: "as in 90s, 1h30m, 6h, 1d, 2w, 1mo or 1y", status: .usage)
     }
-    if let cron { return .cron(trimmed(cron)) }
-    if let every {
-      guard let interval = interval(every) else {
-        throw Problem(
-          "'\(every)' is no interval", hint: "as in 90s, 1h30m, 6h, 1d, 2w, 1mo or 1y",
-          status: .usage)
-      }
-      return .interval(interval)
-    }
-    guard let at, SpanText.parse(at) == nil, let time = SpanText.moment(at, now: TimeText.now())
-    else {
-      throw Problem(
-        "'\(at ?? "")' is no moment", hint: "as in 2027-03-28T02:30:00Z", status: .usage)
-    }
-    return .atTime(try await time.resolved(in: zone, on: cluster))
+    return interval
   }
 
   /// Removes the line end and the special spaces that come along when an expression is copied.
-  private static func trimmed(_ cron: String) -> String {
+  static func trimmed(_ cron: String) -> String {
     guard cron.contains(where: { $0.isWhitespace && $0 != " " && $0 != "\t" }) else { return cron }
     return cron.split(whereSeparator: \.isWhitespace).joined(separator: " ")
   }
@@ -233,8 +228,9 @@ struct SchedulePreview: ClusterCommand {
       }
     } else {
       var definition = Schedule(zone: zone)
-      definition.timing = try await Timing.parse(
-        cron: cron, every: every, at: nil, zone: zone, on: cluster)
+      definition.timing =
+        try every.map { .interval(try Timing.interval(every: $0)) }
+        ?? .cron(Timing.trimmed(cron ?? ""))
       request.definition = definition
     }
     if let after {

@@ -16,15 +16,16 @@ struct SnapshotSave: ClusterCommand {
     discussion: """
       The backup has everything that was acknowledged before. Any node can send it, and writes
       continue. Checksums are verified on arrival and again in the file, which gets its name when it
-      is complete.
+      is complete. With - it goes to standard output, and is whole only if the exit status is 0.
 
       Examples:
         clusterctl snapshot save monday.carillon
+        clusterctl snapshot save - | ssh vault 'cat > monday.carillon'
         clusterctl snapshot save monday.carillon --endpoint 10.0.0.3:7600 --rate 20MiB
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(help: "The file to create.", completion: .file()) var file: String
+  @Argument(help: "The file to create; - is standard output.", completion: .file()) var file: String
   @Option(help: ArgumentHelp("The most per second, as in 500KiB or 20MiB.", valueName: "size"))
   var rate: String?
   @Flag(help: "Replace an existing file.") var force = false
@@ -40,9 +41,7 @@ struct SnapshotSave: ClusterCommand {
       request.rate = bytes
     }
     let start = TimeText.now()
-    let saving = try offline { () throws(RecoveryFailure) in
-      try BackupDownload(path: file, replaces: force)
-    }
+    var saving = try BackupTarget(path: file, replaces: force)
     var size: UInt64 = 0
     var line = ProgressLine("saving")
     try await cluster.follow(
@@ -55,10 +54,8 @@ struct SnapshotSave: ClusterCommand {
       switch response.item {
       case .header(let header)?:
         // A header comes first, and again if the stream resumes with another backup.
-        try offline { () throws(RecoveryFailure) in
-          if saving.count > 0 { try saving.restart() }
-          try saving.append(header.archive)
-        }
+        if saving.count > 0 { try saving.restart() }
+        try saving.append(header.archive)
         request.token = header.token
         size = header.size
       case .chunk(let chunk)?:
@@ -67,18 +64,22 @@ struct SnapshotSave: ClusterCommand {
             "the data received for byte \(saving.count) is damaged, or belongs elsewhere",
             hint: "take the backup again", status: .data)
         }
-        try offline { () throws(RecoveryFailure) in try saving.append(chunk.data) }
+        try saving.append(chunk.data)
         line.show(saving.count, of: size)
       case nil: break
       }
       return true
     }
     var check = ProgressLine("reading back")
-    let report = try offline { () throws(RecoveryFailure) in
-      try saving.finish { done, all in check.show(done, of: all) }
-    }
+    let report = try saving.finish { done, all in check.show(done, of: all) }
+    line.clear()
     check.clear()
     let elapsed = TimeText.now() - start
+    guard file != "-" else {
+      return Terminal.printError(
+        "wrote \(ByteCount(report.size)) to standard output in \(TimeText.span(elapsed)), every "
+          + "checksum right; \(BackupText.position(report)), cluster \(report.cluster)")
+    }
     Printer(format: cluster.output).tree(BackupText.json(report), name: file) {
       [
         "saved \(file): \(ByteCount(report.size)) in \(TimeText.span(elapsed)) "
@@ -103,20 +104,23 @@ struct SnapshotInspect: AsyncParsableCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: .file()) var file: String
+  @Argument(help: "The backup; - is standard input.", completion: .file()) var file: String
 
   func run() async throws {
     var line = ProgressLine("reading")
-    let report = try offline { () throws(RecoveryFailure) in
-      try Backups.inspect(file) { done, all in line.show(done, of: all) }
-    }
+    let report =
+      file == "-"
+      ? try Backups.inspectInput()
+      : try offline { () throws(RecoveryFailure) in
+        try Backups.inspect(file) { done, all in line.show(done, of: all) }
+      }
     line.clear()
     Printer(format: global.outputFormat).tree(
       BackupText.json(report), name: report.damages.isEmpty ? "whole" : "damaged"
     ) { BackupText.lines(report, wide: global.outputFormat == .wide) }
     guard report.damages.isEmpty else {
       throw Problem(
-        "\(file) is damaged", excerpt: report.damages.map(\.text),
+        "\(report.path) is damaged", excerpt: report.damages.map(\.text),
         hint: "take another backup; a damaged one is never restored", status: .data)
     }
   }
@@ -153,6 +157,12 @@ struct SnapshotRestore: AsyncParsableCommand {
 
   func run() async throws {
     try position.check(address)
+    try data.checkNamesDirectory()
+    guard file != "-" else {
+      throw Problem(
+        "a restore reads the backup twice, and cannot take it from standard input",
+        hint: "save it to a file first; ./- is a file of that name", status: .usage)
+    }
     var line = ProgressLine("restoring")
     let restoration = BackupRestore(
       backup: file, directory: data, name: name, address: address, index: position.logIndex,

@@ -186,6 +186,7 @@ extension Problem {
           ? error.status.code.name : "\(error.status.code.name), \(failure.reason.rawValue)"
         : "",
       status: status)
+    field = failure.violations.first?.field ?? ""
     isTransient =
       refusal?.isLasting != true && (error.status.code == .unavailable || !error.isFromServer)
   }

@@ -104,7 +104,8 @@ struct Context {
     let remembered = options.certificates?.own == nil ? login?.token : nil
     do throws(CertificateProblem) {
       try options.setToken(
-        try AccessToken.reading(file: flags.tokenFile) ?? remembered, for: addresses)
+        try AccessToken.reading(file: flags.tokenFile == "-" ? "/dev/stdin" : flags.tokenFile)
+          ?? remembered, for: addresses)
     } catch {
       throw Problem(error, status: .usage)
     }

@@ -27,6 +27,7 @@ struct FoundCertificate {
   static func read(
     _ path: String, _ problems: inout [Problem]
   ) throws(Problem) -> [FoundCertificate] {
+    if path == "-" { return try read(file: path) }
     var info = carillon_file_t()
     guard unsafe carillon_file(path, true, &info) == 0 else {
       let why = unsafe String(cString: strerror(errno))

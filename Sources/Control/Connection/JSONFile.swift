@@ -5,17 +5,23 @@ internal import Units
 /// Reads all JSON that people write: manifests, payloads, contexts. An error shows the line with
 /// the mistake.
 enum JSONFile {
-  /// The file's text as UTF-8; nil where there is no such file.
-  static func text(
+  /// Nil where there is no such file.
+  static func bytes(
     _ path: String, limit: Int, status: ExitStatus = .data
   ) throws(Problem) -> Bytes? {
-    let bytes: Bytes
     do throws(SmallFile.Failure) {
-      bytes = try SmallFile.read(path, limit: limit)
+      return try SmallFile.read(path, limit: limit)
     } catch {
       if case .missing = error { return nil }
       throw Problem("\(path) cannot be read: \(error)", status: status)
     }
+  }
+
+  /// The file's text as UTF-8; nil where there is no such file.
+  static func text(
+    _ path: String, limit: Int, status: ExitStatus = .data
+  ) throws(Problem) -> Bytes? {
+    guard let bytes = try bytes(path, limit: limit, status: status) else { return nil }
     do throws(TextFileDecoder.Unreadable) {
       return try TextFileDecoder.utf8(bytes)
     } catch {

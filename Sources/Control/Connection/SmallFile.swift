@@ -32,18 +32,22 @@ enum SmallFile {
     }
     defer { if descriptor > 0 { close(descriptor) } }
     var bytes: [UInt8] = []
+    while let chunk = try chunk(from: descriptor) {
+      bytes += chunk
+      if bytes.count > limit { throw .tooLarge(limit: limit) }
+    }
+    return bytes
+  }
+
+  /// The next bytes of an open file; nil at its end.
+  static func chunk(from descriptor: Int32) throws(Failure) -> [UInt8]? {
     var chunk = [UInt8](repeating: 0, count: 65_536)
     while true {
       let count = unsafe chunk.withUnsafeMutableBytes { buffer in
         unsafe Glibc.read(descriptor, buffer.baseAddress, buffer.count)
       }
-      if count == 0 { return bytes }
-      if count < 0 {
-        if errno == EINTR { continue }
-        throw .failed(unsafe String(cString: strerror(errno)))
-      }
-      bytes += chunk[..<count]
-      if bytes.count > limit { throw .tooLarge(limit: limit) }
+      if count >= 0 { return count == 0 ? nil : Array(chunk[..<count]) }
+      guard errno == EINTR else { throw .failed(unsafe String(cString: strerror(errno))) }
     }
   }
 

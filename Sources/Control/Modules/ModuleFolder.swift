@@ -1,5 +1,3 @@
-internal import CLinux
-internal import Glibc
 internal import Messages
 internal import Units
 
@@ -11,18 +9,20 @@ struct ModuleFolder {
   var hash: String
   /// What looks like a mistake in the files but may be intended.
   var warnings: [String] = []
+  /// Names what the archive lacks; nil if it has every file.
+  var omissionNotice: String?
   /// Set if a handler is a function, so that a cluster without functions refuses the module.
   var functions: BundleFunctions?
 
   static let mostBytes = 64 << 20
-  static let mostFiles = 10_000
 
-  static func read(_ directory: String, checksFunctions: Bool = false) throws -> ModuleFolder {
+  /// - Parameter included: paths in the folder that are packed although their names begin with a dot.
+  static func read(
+    _ directory: String, including included: [String] = [], checksFunctions: Bool = false
+  ) throws -> ModuleFolder {
     let root =
       directory.count > 1 && directory.hasSuffix("/") ? String(directory.dropLast()) : directory
-    var paths: [(path: String, isExecutable: Bool)] = []
-    try walk(root, "", &paths)
-    paths.sort { $0.path < $1.path }
+    let files = try ModuleFiles(in: root, including: included)
     var manifest = try ModuleManifest(in: root)
     if let mistake = manifest.mistakes.first { throw mistake.problem }
     if checksFunctions { manifest.checkFunctions() }
@@ -32,7 +32,7 @@ struct ModuleFolder {
       throw problem
     }
     var tar = TarWriter()
-    for file in paths {
+    for file in files.packed {
       let data = try read(file: "\(root)/\(file.path)")
       guard TarWriter.split(file.path) != nil else {
         throw Problem(
@@ -48,7 +48,7 @@ struct ModuleFolder {
     let archive = tar.finish()
     return ModuleFolder(
       manifest: manifest.text, archive: archive, hash: ContentHash(of: archive).description,
-      warnings: manifest.warnings,
+      warnings: manifest.warnings, omissionNotice: files.omissionNotice,
       functions: manifest.functions.isEmpty ? nil : BundleFunctions(scripts: manifest.scripts))
   }
 
@@ -57,49 +57,6 @@ struct ModuleFolder {
       return try SmallFile.read(path, limit: mostBytes)
     } catch {
       throw Problem("\(path) cannot be read: \(error)", status: .data)
-    }
-  }
-
-  /// Plain files below `folder`, hidden ones left out; anything else is refused.
-  private static func walk(
-    _ root: String, _ folder: String, _ paths: inout [(path: String, isExecutable: Bool)]
-  ) throws {
-    let place = folder.isEmpty ? root : "\(root)/\(folder)"
-    guard let stream = unsafe opendir(place) else {
-      let why = unsafe String(cString: strerror(errno))
-      throw Problem(
-        "the folder \(place) cannot be read: \(why)",
-        hint: "give the folder that holds module.json",
-        status: .missing)
-    }
-    defer { unsafe closedir(stream) }
-    while let entry = unsafe readdir(stream) {
-      let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { pointer in
-        unsafe pointer.withMemoryRebound(to: CChar.self, capacity: 256) {
-          unsafe String(cString: $0)
-        }
-      }
-      if name.hasPrefix(".") || name == "__pycache__" { continue }
-      let path = folder.isEmpty ? name : "\(folder)/\(name)"
-      var info = carillon_file_t()
-      guard unsafe carillon_file("\(root)/\(path)", false, &info) == 0 else {
-        // A name that is not UTF-8 changes when it is decoded, and no file has the changed name.
-        throw Problem(
-          "\(place)/\(name) cannot be looked at: \(unsafe String(cString: strerror(errno)))",
-          hint: "names in a module are UTF-8: rename it", status: .data)
-      }
-      switch info.mode & S_IFMT {
-      case S_IFDIR: try walk(root, path, &paths)
-      case S_IFREG:
-        paths.append((path, info.mode & S_IXUSR != 0))
-        guard paths.count <= mostFiles else {
-          throw Problem("\(root) holds more than \(mostFiles) files", status: .data)
-        }
-      default:
-        throw Problem(
-          "\(place)/\(name) is neither a plain file nor a folder",
-          hint: "links are not followed: copy the file", status: .data)
-      }
     }
   }
 }

@@ -7,6 +7,8 @@ struct Problem: Error, Hashable {
   /// `INVALID_ARGUMENT, CRON_OUT_OF_RANGE`; empty if the error is not the server's.
   var code = ""
   var status = ExitStatus.software
+  /// The path of the request's field that was refused; empty if the error names none.
+  var field = ""
   /// Whether a retry may succeed, at another node or a moment later.
   var isTransient = false
 

@@ -13,10 +13,17 @@ enum SizeText {
     case "k", "kib": shift = 10
     case "m", "mib": shift = 20
     case "g", "gib": shift = 30
+    case "t", "tib": shift = 40
     default: return nil
     }
     let (bytes, overflow) = number.multipliedReportingOverflow(by: 1 << shift)
     return overflow ? nil : bytes
+  }
+
+  /// In the largest unit that divides it: `1536KiB`.
+  static func exact(_ bytes: UInt64) -> String {
+    let power = bytes == 0 ? 0 : min(4, bytes.trailingZeroBitCount / 10)
+    return "\(bytes >> (10 * power))\(["B", "KiB", "MiB", "GiB", "TiB"][power])"
   }
 }
 

@@ -39,6 +39,14 @@ enum Terminal {
     }
   }
 
+  /// Writes data to standard output as it is, and fails if not all of it is taken.
+  static func printData(_ bytes: [UInt8]) throws(Problem) {
+    guard let error = write(bytes, to: 1) else { return }
+    throw Problem(
+      "standard output cannot be written: \(unsafe String(cString: strerror(error)))",
+      status: .disk)
+  }
+
   static var isInputTerminal: Bool { isatty(0) == 1 }
 
   /// Reads a line from the terminal.
@@ -50,7 +58,12 @@ enum Terminal {
   }
 
   private static func write(_ text: String, to descriptor: Int32) {
-    var rest = Array(text.utf8)[...]
+    _ = write(Array(text.utf8), to: descriptor)
+  }
+
+  /// Returns the number of the error, if there is one.
+  private static func write(_ data: [UInt8], to descriptor: Int32) -> Int32? {
+    var rest = data[...]
     while !rest.isEmpty {
       let count = unsafe rest.withUnsafeBytes { bytes in
         unsafe Glibc.write(descriptor, bytes.baseAddress, bytes.count)
@@ -62,9 +75,10 @@ enum Terminal {
         // may not be complete.
         exit(128 + SIGPIPE)
       } else if errno != EINTR && errno != EAGAIN {
-        return
+        return errno
       }
     }
+    return nil
   }
 
   /// Makes writing to a closed pipe an error instead of a signal.

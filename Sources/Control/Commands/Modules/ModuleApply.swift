@@ -25,10 +25,16 @@ struct ModuleApply: ClusterCommand {
   var enable: Bool?
   @Flag(help: "Do not check functions with this machine's node, esbuild and python3.")
   var noCheck = false
+  @Option(
+    help: ArgumentHelp(
+      "Upload this file or folder although its name begins with a dot; may be repeated.",
+      valueName: "path"))
+  var include: [String] = []
 
   func run(on cluster: Cluster) async throws {
-    let folder = try ModuleFolder.read(directory, checksFunctions: !noCheck)
+    let folder = try ModuleFolder.read(directory, including: include, checksFunctions: !noCheck)
     Terminal.warn(folder.warnings)
+    if let notice = folder.omissionNotice { Terminal.printError(notice) }
     do {
       try await apply(folder, on: cluster)
     } catch let problem as Problem

@@ -238,7 +238,9 @@ struct ModuleValidate: ClusterCommand {
       answer.module = nil
     } else {
       // The files are not uploaded, but it must be possible to pack them.
-      _ = try ModuleFolder.read(directory)
+      if let notice = try ModuleFolder.read(directory).omissionNotice {
+        Terminal.printError(notice)
+      }
     }
     Printer(format: cluster.output).object(answer, name: answer.module?.name ?? "") {
       answer.problems.map { ModuleText.line($0, in: path) }

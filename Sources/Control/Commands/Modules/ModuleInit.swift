@@ -19,6 +19,7 @@ struct ModuleInit: AsyncParsableCommand {
   @Option(help: "The language of its handlers.") var language: ModuleTemplate.Language
 
   func run() async throws {
+    try directory.checkNamesDirectory()
     let given =
       directory.hasPrefix("/") ? directory : "\(HostFiles.resolved(".") ?? "")/\(directory)"
     let root = HostFiles.resolved(given) ?? given

@@ -57,7 +57,7 @@ struct ModuleRun: AsyncParsableCommand {
   }
 
   private static func json(_ text: String, _ flag: String) throws -> Bytes {
-    let bytes = try Payload.read(text)
+    let bytes = try Payload.read(text, as: String(flag.dropFirst(2)))
     if !bytes.isEmpty { try JSONFile.check(bytes, of: flag) }
     return bytes
   }

@@ -1,0 +1,106 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+/// The flags of `execution run`: one row for each field.
+enum ExecutionOptions: FlagTable {
+  static let type = MessageType(EnqueueRequest.self)
+
+  static let rows: [FlagRow] = [
+    FlagRow(
+      "content_type", "content-type", "Of the payload (default: application/json).",
+      valueName: "type"),
+    FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
+    FlagRow(
+      "queue", "queue", "Instead of the job's queue.", valueName: "name",
+      completion: Completion.queues),
+    FlagRow("priority", "priority", "1 (highest) to 9."),
+    FlagRow("labels", "label", "A label to find it by; may be repeated."),
+    FlagRow("delay", "delay", "Start no sooner than after this span."),
+    FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
+    FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
+    FlagRow(
+      "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
+      valueName: "key"),
+    FlagRow(
+      "deduplication.conflict", "on-duplicate", "If one is live with that key (default: keep it)."),
+    FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
+    FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
+  ]
+}
+
+struct ExecutionRun: ClusterCommand {
+  /// A manual trigger where that has all the fields that are given, and else an enqueue.
+  enum Request: Hashable {
+    case execute(ExecuteJobRequest)
+    case enqueue(EnqueueRequest)
+  }
+
+  static let configuration = CommandConfiguration(
+    commandName: "run",
+    abstract: "Run a job, now or later; with --wait, print its log until it ends.",
+    discussion: """
+      Examples:
+        clusterctl execution run sync-inventory --wait
+        clusterctl execution run report --payload '{"month":"2027-03"}' -o name
+        clusterctl execution run report --delay 2h --dedup-key 2027-03
+      """, aliases: ["enqueue"])
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
+  @OptionGroup var settings: FieldFlags<ExecutionOptions>
+  @Flag(help: "Print its log until it ends, and exit with 1 unless it completes.") var wait = false
+  @Flag(help: "With --wait: also print the events and executions that it led to.")
+  var events = false
+  @Flag(help: "Check the request, and run nothing.") var dryRun = false
+
+  func request() async throws -> Request {
+    let values = try await settings.given.applied(
+      to: ["job": .text(job), "validate_only": .number(dryRun ? 1 : 0)]
+    ) { try MomentText.local(.future).read($0, $1).local }
+    let manual = MessageType(ExecuteJobRequest.self)
+    return try values.keys.allSatisfy { manual[$0] != nil }
+      ? .execute(values.message()) : .enqueue(values.message())
+  }
+
+  func run(on cluster: Cluster) async throws {
+    let (made, isDuplicate) = try await submit(on: cluster)
+    guard wait, !dryRun else {
+      return Printer(format: cluster.output).object(made, name: made.id) {
+        isDuplicate
+          ? ["execution \(made.id) is live with this key; no other is created"]
+          : [dryRun ? "an execution of \(job) would be created" : "execution \(made.id)"]
+      }
+    }
+    if isDuplicate { Terminal.printError("execution \(made.id) is live with this key") }
+    let isText = cluster.output == .table || cluster.output == .wide
+    let ended = try await ExecutionWaiter.wait(for: made.id, on: cluster) {
+      try await LogFollower(cluster, made.id, showsLog: isText).run()
+    }
+    Printer(format: cluster.output).object(ended, name: ended.id) { ExecutionEnd.lines(ended) }
+    if events && isText { try await ExecutionEnd.showConsequences(of: ended, on: cluster) }
+    if ended.state != .completed {
+      throw Problem(
+        "execution \(ended.id) ended \(ended.state.protoName ?? "")", hint: nil, status: .failed)
+    }
+  }
+
+  private func submit(on cluster: Cluster) async throws -> (Execution, isDuplicate: Bool) {
+    switch try await request() {
+    case .execute(let request):
+      let made: Execution = try await cluster.write(Methods.JobService.executeJob, request)
+      return (made, false)
+    case .enqueue(let request):
+      let answer: EnqueueResponse = try await cluster.write(
+        Methods.ExecutionService.enqueue, request)
+      var made = Execution(id: answer.execution, state: answer.state)
+      if !wait, !made.id.isEmpty, [.json, .yaml].contains(cluster.output) {
+        // It exists whether or not it can be read, so a failed read must not fail the command.
+        let read: Execution? = try? await cluster.read(
+          Methods.ExecutionService.getExecution, GetExecutionRequest(execution: made.id))
+        made = read ?? made
+      }
+      return (made, answer.disposition == .kept)
+    }
+  }
+}

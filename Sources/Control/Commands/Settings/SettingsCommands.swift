@@ -1,0 +1,156 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct SettingsCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "settings", abstract: "Show and change the cluster's limits and retention.",
+    subcommands: [SettingsList.self, SettingsGet.self, SettingsSet.self, SettingsReset.self],
+    defaultSubcommand: SettingsList.self, aliases: ["setting"])
+
+  static var completion: CompletionKind { .list(Setting.all.map(\.name)) }
+}
+
+struct SettingsList: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "list", abstract: "List all settings with their values, defaults and meanings.",
+    discussion: """
+      Examples:
+        clusterctl settings
+        clusterctl settings -o json
+      """, aliases: ["ls", "show"])
+
+  @OptionGroup var global: GlobalOptions
+
+  func run(on cluster: Cluster) async throws {
+    let stored = try await cluster.settings()
+    Printer(format: cluster.output).object(stored, name: SettingsText.names(Setting.all)) {
+      SettingsText.table(Setting.all, FieldValues(of: stored))
+    }
+  }
+}
+
+struct SettingsGet: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "get", abstract: "Print the value of a setting, or list a group of settings.",
+    discussion: """
+      Examples:
+        clusterctl settings get session_ttl
+        clusterctl settings get retention
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "A setting or a group.", completion: SettingsCommand.completion) var name: String
+
+  func run(on cluster: Cluster) async throws {
+    let chosen = try Setting.named(name)
+    let values = FieldValues(of: try await cluster.settings())
+    let part: Settings = try values.filter { chosen.map(\.name).contains($0.key) }.message()
+    Printer(format: cluster.output).object(part, name: SettingsText.names(chosen)) {
+      chosen.count == 1 && cluster.output == .table
+        ? [chosen[0].text(in: values)] : SettingsText.table(chosen, values)
+    }
+  }
+}
+
+struct SettingsSet: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "set", abstract: "Change settings, all in one step; the others stay.",
+    discussion: """
+      Spans are written as 90s or 7d, sizes as 512KiB or 10GiB.
+
+      Examples:
+        clusterctl settings set retention.completed.age 2d
+        clusterctl settings set retention.failed.age=7d retention.failed.bytes=10GiB --dry-run
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(
+    help: ArgumentHelp("NAME=VALUE, or one NAME and its VALUE.", valueName: "name=value"),
+    completion: SettingsCommand.completion)
+  var assignments: [String]
+  @Flag(help: "Check the values, and change nothing.") var dryRun = false
+
+  func run(on cluster: Cluster) async throws {
+    let values = try Setting.assignments(assignments)
+    try await cluster.change(Setting.all.filter { values[$0.name] != nil }, to: values, dryRun)
+  }
+}
+
+struct SettingsReset: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "reset", abstract: "Put settings back to their defaults.",
+    discussion: """
+      Examples:
+        clusterctl settings reset session_ttl kill_grace
+        clusterctl settings reset retention --dry-run
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Settings or groups.", completion: SettingsCommand.completion) var names: [String]
+  @Flag(help: "Print what would change, and change nothing.") var dryRun = false
+
+  func run(on cluster: Cluster) async throws {
+    let named = Set(try names.flatMap(Setting.named).map(\.name))
+    // A cluster that is being upgraded refuses the names of newer settings, which it has not set.
+    let stored = FieldValues(of: try await cluster.settings())
+    let chosen = Setting.all.filter { named.contains($0.name) }
+    try await cluster.change(
+      chosen, masking: chosen.filter { stored[$0.name] != nil }, to: [:], dryRun)
+  }
+}
+
+enum SettingsText {
+  static func names(_ settings: [Setting]) -> String {
+    settings.map(\.name).joined(separator: "\n")
+  }
+
+  static func table(_ settings: [Setting], _ values: FieldValues) -> [String] {
+    var table = Table([.init("SETTING"), .init("VALUE"), .init("DEFAULT"), .init("MEANING")])
+    for setting in settings {
+      table.add([setting.name, setting.text(in: values), setting.defaultText, setting.meaning])
+    }
+    return table.lines
+  }
+
+  static func change(
+    of setting: Setting, from old: FieldValues, to new: FieldValues, isDryRun: Bool
+  ) -> String {
+    let (before, after) = (setting.text(in: old), setting.text(in: new))
+    if before == after { return "\(setting.name) unchanged: \(after)" }
+    return "\(setting.name) \(isDryRun ? "would change" : "changed") from \(before) to \(after)"
+  }
+}
+
+extension Cluster {
+  func settings() async throws -> Settings {
+    try await read(Methods.SettingsService.getSettings, GetSettingsRequest())
+  }
+
+  /// Changes settings, and prints their values before and after.
+  fileprivate func change(
+    _ chosen: [Setting], masking masked: [Setting]? = nil, to values: FieldValues, _ isDryRun: Bool
+  ) async throws {
+    let before = try await settings()
+    let request = UpdateSettingsRequest(
+      settings: try values.message(Settings.self), updateMask: (masked ?? chosen).map(\.name),
+      validateOnly: isDryRun)
+    var after = before
+    do {
+      // An empty mask would reset every setting.
+      if !request.updateMask.isEmpty {
+        after = try await write(Methods.SettingsService.updateSettings, request)
+      }
+    } catch var problem as Problem {
+      let refused = chosen.first { "settings.\($0.name)" == problem.field }
+      if refused?.field.kind == .span, problem.status == .data, problem.hint == nil {
+        problem.hint = "these numbers are milliseconds"
+      }
+      throw problem
+    }
+    let (old, new) = (FieldValues(of: before), FieldValues(of: after))
+    Printer(format: output).object(after, name: SettingsText.names(chosen)) {
+      chosen.map { SettingsText.change(of: $0, from: old, to: new, isDryRun: isDryRun) }
+    }
+  }
+}

@@ -1,0 +1,164 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct WorkerDrain: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "drain", abstract: "Let a worker finish its executions, and give it no new ones.",
+    discussion: """
+      With --wait the exit status is 0 once the worker runs nothing, 75 if it still runs something
+      after --timeout, and 1 if it takes work again, after --undo or a restart.
+
+      Examples:
+        clusterctl worker drain n2 --wait --timeout 2h --note 'kernel update'
+        clusterctl worker drain n2 --undo
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Name or session.") var worker: String
+  @Option(help: "Why it is drained.") var note = ""
+  @Option(
+    help: ArgumentHelp(
+      "Interrupt what still runs after this span; another worker starts it again.",
+      valueName: "span"
+    ))
+  var deadline: String?
+  @Flag(help: "Return only when it runs nothing.") var wait = false
+  @Flag(help: "End the drain: give it new work again.") var undo = false
+
+  func validate() throws {
+    if undo, wait || deadline != nil {
+      throw ValidationError("--undo goes with neither --wait nor --deadline")
+    }
+  }
+
+  func run(on cluster: Cluster) async throws {
+    var request = DrainWorkerRequest(worker: worker, note: note, undo: undo)
+    if let deadline, case .span(let span) = try FieldValue(deadline, as: .span, for: "--deadline") {
+      request.deadline = span
+    }
+    let start = TimeText.now()
+    let drained: Worker = try await cluster.write(Methods.WorkerService.drainWorker, request)
+    guard wait else {
+      return Printer(format: cluster.output).object(drained, name: drained.name) {
+        ["worker \(drained.name) \(undo ? "takes work again" : "drains")"]
+      }
+    }
+    let end = try await follow(drained, since: start, on: cluster)
+    Printer(format: cluster.output).object(end.worker, name: drained.name) { [end.summary] }
+  }
+
+  private func follow(_ drained: Worker, since start: Instant, on cluster: Cluster) async throws
+    -> DrainWatch
+  {
+    var watch = DrainWatch(drained, limit: cluster.limit, at: start)
+    var line = ProgressLine("draining \(drained.name)")
+    defer { line.clear() }
+    Interruption.explain("worker \(drained.name) goes on draining; --undo ends that")
+    var (pause, shown) = (Timeout.milliseconds(50), "")
+    while try !watch.isDone(at: TimeText.now()) {
+      line.show("\(TimeText.span(TimeText.now() - start))  \(watch.progress)")
+      if !Terminal.isErrorTerminal, watch.progress != shown {
+        shown = watch.progress
+        Terminal.printError("worker \(drained.name): \(shown)")
+      }
+      try await Task.sleep(for: .microseconds(pause.microseconds))
+      pause = min(.milliseconds(500), pause * 2)
+      do {
+        watch.observe(try await observation(of: watch.worker, on: cluster), at: TimeText.now())
+      } catch let problem as Problem where problem.isUnanswered {
+        watch.observe(.unanswered(problem), at: TimeText.now())
+      }
+    }
+    return watch
+  }
+
+  private func observation(of worker: Worker, on cluster: Cluster) async throws
+    -> DrainWatch.Observation
+  {
+    // A node that has stopped answering must not use up the whole of --timeout.
+    let timeout = min(cluster.timeout, .seconds(3))
+    do {
+      return .worker(
+        try await cluster.read(
+          Methods.WorkerService.getWorker, GetWorkerRequest(worker: worker.id), timeout: timeout))
+    } catch let problem as Problem where problem.status == .missing {
+      let filter = "name = \(JSON.string(worker.name).encoded)"
+      let page: ListWorkersResponse = try await cluster.read(
+        Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 1_000, filter: filter),
+        timeout: timeout)
+      return .gone(namesakes: page.workers)
+    }
+  }
+}
+
+/// Decides from what the cluster says about a draining worker whether the wait is over.
+struct DrainWatch {
+  enum Observation {
+    case worker(Worker)
+    /// Its session has ended; these sessions have its name.
+    case gone(namesakes: [Worker])
+    case unanswered(Problem)
+  }
+
+  /// How long the cluster may be without an answer if there is no --timeout.
+  static let patience = Timeout.seconds(30)
+
+  /// As it was last seen.
+  private(set) var worker: Worker
+  private let limit: Timeout?
+  private let start: Instant
+  private var answered: Instant
+  private var latest: Observation
+
+  init(_ worker: Worker, limit: Timeout?, at now: Instant) {
+    (self.worker, self.limit, start, answered, latest) = (worker, limit, now, now, .worker(worker))
+  }
+
+  mutating func observe(_ observation: Observation, at now: Instant) {
+    latest = observation
+    if case .unanswered = observation { return }
+    answered = now
+    if case .worker(let seen) = observation { worker = seen }
+  }
+
+  func isDone(at now: Instant) throws(Problem) -> Bool {
+    let isLate = limit.map { now - start >= $0 }
+    switch latest {
+    case .worker where worker.state == .active:
+      throw Problem("worker \(worker.name) takes work again: its drain was undone", status: .failed)
+    case .worker:
+      guard worker.busy > 0, isLate == true else { return worker.busy == 0 }
+      throw Problem(
+        "worker \(worker.name) is not drained after \(TimeText.span(now - start)): \(progress)",
+        hint: "it goes on draining; run this again to wait longer, or cancel the executions",
+        status: .tryAgain)
+    case .gone(let namesakes):
+      guard namesakes.contains(where: isSuccessor) else { return true }
+      throw Problem(
+        "worker \(worker.name) has started again, and takes work",
+        hint: "a drain ends with the worker's session: drain it again", status: .failed)
+    case .unanswered(var problem):
+      guard isLate ?? (now - answered >= DrainWatch.patience) else { return false }
+      problem.hint = "worker \(worker.name) may still run executions: run this again"
+      throw problem
+    }
+  }
+
+  private func isSuccessor(_ other: Worker) -> Bool {
+    other.state == .active && other.host == worker.host
+      && other.createTime ?? .epoch > worker.createTime ?? .epoch
+  }
+
+  var progress: String {
+    if case .unanswered = latest { return "the cluster does not answer" }
+    let ids = worker.leases.prefix(5).map(\.execution) + (worker.leases.count > 5 ? ["…"] : [])
+    let count = NumberText.count(UInt64(worker.busy), "execution")
+    return "\(count) running" + (ids.isEmpty ? "" : " (\(ids.joined(separator: " ")))")
+  }
+
+  var summary: String {
+    guard case .gone = latest else { return "worker \(worker.name) is drained: it runs nothing" }
+    return "worker \(worker.name) has gone; last seen with \(progress)"
+  }
+}

@@ -1,0 +1,201 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+/// The flag that sets a field. The field's type decides how its value is read.
+struct FlagRow: Sendable {
+  var path: String
+  var flag: String
+  var help: String
+  var valueName: String?
+  var completion: CompletionKind?
+  /// Whether a command that creates needs it.
+  var isRequired = false
+  /// The flag with which an update removes the value.
+  var clearFlag: String?
+  /// Reads the values of a flag whose type does not say how.
+  var read: (@Sendable ([String]) throws -> FieldValues)?
+
+  init(
+    _ path: String, _ flag: String, _ help: String, valueName: String? = nil,
+    completion: CompletionKind? = nil, isRequired: Bool = false, clearFlag: String? = nil,
+    read: (@Sendable ([String]) throws -> FieldValues)? = nil
+  ) {
+    (self.path, self.flag, self.help, self.valueName) = (path, flag, help, valueName)
+    (self.completion, self.isRequired) = (completion, isRequired)
+    (self.clearFlag, self.read) = (clearFlag, read)
+  }
+}
+
+/// The flags for the fields of one message.
+protocol FlagTable: SendableMetatype {
+  static var type: MessageType { get }
+  static var rows: [FlagRow] { get }
+  static var isUpdate: Bool { get }
+}
+
+extension FlagTable {
+  static var isUpdate: Bool { false }
+}
+
+/// The same flags, for a command that changes a record.
+enum Updating<Table: FlagTable>: FlagTable {
+  static var type: MessageType { Table.type }
+  static var rows: [FlagRow] { Table.rows }
+  static var isUpdate: Bool { true }
+}
+
+/// The options of a table. ArgumentParser finds a type's options through its mirror, so this one
+/// shows a property for each row.
+struct FieldFlags<Table: FlagTable>: ParsableArguments, CustomReflectable {
+  private(set) var given = GivenFields(type: Table.type)
+
+  init() {}
+
+  init(from decoder: any Decoder) throws {
+    try given.decode(Table.rows, isUpdate: Table.isUpdate, from: decoder)
+  }
+
+  var customMirror: Mirror {
+    Mirror(self, children: Table.rows.flatMap { $0.arguments(Table.type, Table.isUpdate) })
+  }
+}
+
+/// The flags of a table that were typed.
+struct GivenFields: Sendable {
+  /// Turns the value of a flag into a moment; the second argument is the flag.
+  typealias ReadTime = (String, String) async throws -> Instant
+
+  let type: MessageType
+  /// A row without texts removes its value.
+  private var rows: [(row: FlagRow, texts: [String])] = []
+
+  init(type: MessageType) { self.type = type }
+
+  /// In the order of the table.
+  var paths: [String] { rows.map(\.row.path) }
+
+  /// The text that was typed for a field.
+  subscript(path: String) -> String? {
+    rows.first { $0.row.path == path }.map { $0.texts.last ?? "" }
+  }
+
+  /// `values` with what was typed. An empty text removes a value.
+  func applied(to values: FieldValues, time: ReadTime) async throws -> FieldValues {
+    var values = values
+    for (row, texts) in rows {
+      guard paths.count(where: { $0 == row.path }) == 1 else {
+        throw Problem(
+          "give one of --\(row.flag) and --\(row.clearFlag ?? ""), not both", status: .usage)
+      }
+      let (kind, flag) = (row.kind(in: type), "--\(row.flag)")
+      values[row.path] = nil
+      guard let text = texts.last, !text.isEmpty || row.isRepeated(in: type) else { continue }
+      if let read = row.read {
+        values.merge(try read(texts)) { $1 }
+        continue
+      }
+      switch kind {
+      case .time: values[row.path] = .time(try await time(text, flag))
+      case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0) })
+      case .json:
+        // The content type has its row before the payload.
+        let isJSON = row.path != "payload" || values.hasJSONPayload
+        values[row.path] = .bytes(try Payload.read(text, as: row.flag, isJSON: isJSON))
+      default: values[row.path] = try FieldValue(text, as: kind, for: flag)
+      }
+    }
+    return values
+  }
+
+  fileprivate mutating func decode(_ all: [FlagRow], isUpdate: Bool, from decoder: any Decoder)
+    throws
+  {
+    let container = try decoder.container(keyedBy: FlagKey.self)
+    for row in all {
+      let key = FlagKey(stringValue: row.flag)
+      let texts: [String]
+      if row.kind(in: type) == .bool {
+        texts =
+          try container.decode(Flag<Bool?>.self, forKey: key).wrappedValue.map { ["\($0)"] }
+          ?? []
+      } else if row.isRepeated(in: type) {
+        texts = try container.decode(Option<[String]>.self, forKey: key).wrappedValue
+      } else if row.isRequired, !isUpdate {
+        texts = [try container.decode(Option<String>.self, forKey: key).wrappedValue]
+      } else {
+        texts =
+          try container.decode(Option<String?>.self, forKey: key).wrappedValue.map { [$0] }
+          ?? []
+      }
+      if !texts.isEmpty { rows.append((row, texts)) }
+      if isUpdate, let clear = row.clearFlag,
+        try container.decode(Flag<Bool>.self, forKey: FlagKey(stringValue: clear)).wrappedValue
+      {
+        rows.append((row, []))
+      }
+    }
+  }
+}
+
+private struct FlagKey: CodingKey {
+  let stringValue: String
+  var intValue: Int? { nil }
+
+  init(stringValue: String) { self.stringValue = stringValue }
+  init?(intValue: Int) { nil }
+}
+
+extension FlagRow {
+  fileprivate func kind(in type: MessageType) -> MessageType.Field.Kind {
+    guard let field = type[path] else { preconditionFailure("--\(flag) has no field \(path)") }
+    return field.kind
+  }
+
+  fileprivate func isRepeated(in type: MessageType) -> Bool {
+    switch kind(in: type) {
+    case .labels, .list: true
+    default: false
+    }
+  }
+
+  fileprivate func arguments(_ type: MessageType, _ isUpdate: Bool) -> [Mirror.Child] {
+    let kind = kind(in: type)
+    let name = NameSpecification.customLong(flag)
+    var (text, completion) = (help, completion)
+    if case .choice(let choices) = kind {
+      let words = choices.map { FieldValue.word($0.name) }
+      text += " One of \(words.joined(separator: ", "))."
+      completion = .list(words)
+    }
+    let help = ArgumentHelp(text, valueName: valueName ?? FlagRow.valueName(of: kind))
+    let argument: Any =
+      if kind == .bool {
+        Flag<Bool?>(name: name, inversion: .prefixedNo, help: help)
+      } else if isRepeated(in: type) {
+        Option<[String]>(wrappedValue: [], name: name, help: help, completion: completion)
+      } else if isRequired, !isUpdate {
+        Option<String>(name: name, help: help, completion: completion)
+      } else {
+        Option<String?>(name: name, help: help, completion: completion)
+      }
+    guard isUpdate, let clearFlag else { return [(flag, argument)] }
+    let clear = Flag<Bool>(
+      wrappedValue: false, name: .customLong(clearFlag),
+      help: ArgumentHelp("Remove what --\(flag) has set."))
+    return [(flag, argument), (clearFlag, clear)]
+  }
+
+  private static func valueName(of kind: MessageType.Field.Kind) -> String {
+    switch kind {
+    case .number: "n"
+    case .size: "size"
+    case .span: "span"
+    case .time: "time"
+    case .json: "json"
+    case .choice: "choice"
+    case .labels: "key=value"
+    case .bool, .text, .list, .message, .other: "text"
+    }
+  }
+}

@@ -1,0 +1,162 @@
+internal import Messages
+internal import Units
+
+/// A value in a file of jobs, which knows its place for errors.
+struct FileObject {
+  let file: String
+  /// Without comments, and with every value on its line.
+  private let text: Bytes
+  private(set) var json: JSON
+  private var path: [String] = []
+
+  /// Takes comments and last commas, as manifests do.
+  init(file: String, text: Bytes) throws(Problem) {
+    (self.file, self.text) = (file, JSONComments.strict(text))
+    guard self.text.contains(where: { $0 > 0x20 }) else {
+      throw Problem("\(file) is empty", hint: "'clusterctl job export' writes one", status: .data)
+    }
+    let isYAML = file.hasSuffix(".yaml") || file.hasSuffix(".yml")
+    json = try JSONFile.tree(self.text, of: file, hint: isYAML ? "it takes JSON, not YAML" : nil)
+  }
+
+  /// The member of an object; nil if it is absent or null.
+  subscript(key: String) -> FileObject? { json[key].flatMap { $0 == .null ? nil : child(key, $0) } }
+
+  func elements() throws(Problem) -> [FileObject] {
+    guard let elements = json.elements else { throw problem("a list in [ ] is expected") }
+    return elements.enumerated().map { child("\($0.offset)", $0.element) }
+  }
+
+  /// `jobs.json, line 12`
+  var place: String { "\(file), line \(JSONLayout.line(of: path, in: text))" }
+
+  func problem(_ what: String, hint: String? = nil) -> Problem {
+    Problem("\(place): \(path.isEmpty ? "" : "\(name): ")\(what)", hint: hint, status: .data)
+  }
+
+  /// A refusal of the cluster, at the line of the field that it names.
+  ///
+  /// - Parameter prefix: the path of this object in the request, such as `jobs[3]`.
+  func locating(_ refusal: Problem, under prefix: String) -> Problem {
+    guard [.data, .missing].contains(refusal.status) || !refusal.field.isEmpty else {
+      return refusal
+    }
+    let isInside = refusal.field.hasPrefix(prefix)
+    var found = self
+    for part in refusal.field.dropFirst(isInside ? prefix.count : 0)
+      .split(whereSeparator: ".[]/".contains)
+    {
+      let members = (try? found.members()) ?? (try? found.elements()) ?? []
+      guard let next = members.first(where: { FileObject.isSame($0.key, part) }) else { break }
+      found = next
+    }
+    var problem = refusal
+    var what = Substring(refusal.message)
+    if what.hasPrefix(refusal.field + ": ") { what = what.dropFirst(refusal.field.count + 2) }
+    let missing = found.path == path && isInside ? refusal.field.dropFirst(prefix.count) : ""
+    problem.message = "\(found.place): \(found.name)\(missing): \(what)"
+    return problem
+  }
+
+  /// The fields of a message, spelt as in the API's JSON or as in its proto.
+  ///
+  /// - Parameter others: keys that the caller reads by itself.
+  func values(of type: MessageType, besides others: [String] = []) throws(Problem) -> FieldValues {
+    var values = FieldValues()
+    var seen: Set<String> = []
+    let contentType = (self["contentType"] ?? self["content_type"])?.json.text ?? ""
+    let isJSON = ["content_type": FieldValue.text(contentType)].hasJSONPayload
+    for member in try members() where !others.contains(member.key) {
+      guard let field = type.fields.first(where: { [$0.name, $0.jsonName].contains(member.key) })
+      else { throw member.unknown(in: type, others) }
+      guard seen.insert(field.name).inserted else { throw member.problem("it is given twice") }
+      guard member.json != .null else { continue }
+      if case .message(let name) = field.kind {
+        for (path, value) in try member.values(of: MessageType(named: name)) {
+          values["\(field.name).\(path)"] = value
+        }
+      } else {
+        values[field.name] = try member.value(as: field.kind, isJSON: isJSON)
+      }
+    }
+    return values
+  }
+
+  private func value(as kind: FieldValue.Kind, isJSON: Bool) throws(Problem) -> FieldValue {
+    switch kind {
+    case .json where isJSON: return .bytes(Bytes(json.encoded.utf8))
+    case .json:
+      guard let bytes = json.text.flatMap({ Base64.decode(Bytes($0.utf8)[...]) }) else {
+        throw problem("Base64 is expected, since the content type is not JSON")
+      }
+      return .bytes(bytes)
+    case .labels:
+      var labels: [Label] = []
+      for member in try members() { labels.append(Label(member.key, try member.scalar())) }
+      return .labels(labels)
+    case .list(let name):
+      var items: [FieldValues] = []
+      for element in try elements() { items.append(try element.values(of: .init(named: name))) }
+      return .list(items)
+    default:
+      let text = try scalar()
+      // Programs that know only floating point write 3 as 3.0.
+      let whole =
+        json.text == nil && kind != .text ? Double(text).flatMap(UInt64.init(exactly:)) : nil
+      do throws(Problem) {
+        return try FieldValue(
+          UInt64(text) == nil ? whole.map(String.init) ?? text : text, as: kind, for: name)
+      } catch {
+        throw Problem("\(place): \(error.message)", hint: error.hint, status: .data)
+      }
+    }
+  }
+
+  private func scalar() throws(Problem) -> String {
+    switch json {
+    case .string(let text), .number(let text): return text
+    case .bool(let flag): return "\(flag)"
+    case .null, .array, .object: throw problem("a single value is expected")
+    }
+  }
+
+  private func unknown(in type: MessageType, _ others: [String]) -> Problem {
+    if let isOutputOnly = type.unwritable[key] {
+      return isOutputOnly
+        ? problem(
+          "only the cluster sets it", hint: "'clusterctl job export' leaves such fields out")
+        : problem("this release does not serve the field", hint: "remove it")
+    }
+    let names = type.fields.map(\.jsonName) + others
+    let nested = type.leaves.filter { $0.path.contains(".") }.first {
+      FileObject.isSame(key, $0.field.name) || FileObject.isSame(key, $0.path)
+    }
+    let hint =
+      nested.map { "it belongs into the object \($0.path.topLevelField), as \($0.field.jsonName)" }
+      ?? Suggestion.nearest(to: key, in: names).map { "did you mean \($0)?" }
+    return problem(
+      "there is no such field", hint: hint ?? "there are \(names.joined(separator: ", "))")
+  }
+
+  func members() throws(Problem) -> [FileObject] {
+    guard case .object(let members) = json else { throw problem("an object in { } is expected") }
+    return members.map { child($0.key, $0.value) }
+  }
+
+  var key: String { path.last ?? "" }
+
+  /// `jobs[3].retry.delay`
+  private var name: String {
+    path.reduce("") { $0 + (Int($1) != nil ? "[\($1)]" : $0.isEmpty ? $1 : ".\($1)") }
+  }
+
+  private func child(_ key: String, _ value: JSON) -> FileObject {
+    var child = self
+    (child.json, child.path) = (value, path + [key])
+    return child
+  }
+
+  private static func isSame(_ key: some StringProtocol, _ name: some StringProtocol) -> Bool {
+    key.lowercased().filter { $0 != "_" } == name.lowercased().filter { $0 != "_" }
+  }
+}

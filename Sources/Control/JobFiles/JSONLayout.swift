@@ -1,0 +1,52 @@
+internal import Units
+
+/// The layout of a valid JSON text, which its tree does not have.
+enum JSONLayout {
+  private static let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
+
+  /// The line on which the value at `path` begins, or the innermost value around it that exists.
+  ///
+  /// - Parameter path: keys, and the indexes of arrays as text.
+  static func line(of path: [String], in text: Bytes) -> Int {
+    var cursor = JSONCursor(text)
+    var offset = cursor.skipValue().lowerBound
+    for step in path {
+      cursor = JSONCursor(text, at: offset)
+      guard cursor.enter(Bytes(step.utf8)), let start = cursor.skipValue().first else { break }
+      offset = start
+    }
+    return 1 + text.prefix(offset).count { $0 == UInt8(ascii: "\n") }
+  }
+
+  /// With one member or element a line, so that a diff of two files shows what differs.
+  static func indented(_ text: Bytes) -> Bytes {
+    var (result, depth, isOpening) = (Bytes(), 0, false)
+    func breakLine() { result += [UInt8(ascii: "\n")] + Bytes(repeating: 0x20, count: 2 * depth) }
+    forEachToken(in: text) { token in
+      guard let first = token.first, first > 0x20 else { return }
+      let closes = "}]".utf8.contains(first)
+      if closes { depth -= 1 }
+      if closes != isOpening { breakLine() }
+      result += token
+      isOpening = "{[".utf8.contains(first)
+      if isOpening { depth += 1 }
+      if first == UInt8(ascii: ",") { breakLine() }
+      if first == UInt8(ascii: ":") { result.append(0x20) }
+    }
+    return result + [UInt8(ascii: "\n")]
+  }
+
+  /// Calls `body` with each string, and with each byte outside of strings.
+  private static func forEachToken(in text: Bytes, _ body: (ArraySlice<UInt8>) -> Void) {
+    var start = 0
+    while start < text.count {
+      var end = start + 1
+      if text[start] == quote {
+        while text[end] != quote { end += text[end] == backslash ? 2 : 1 }
+        end += 1
+      }
+      body(text[start..<end])
+      start = end
+    }
+  }
+}

@@ -1,0 +1,165 @@
+internal import Messages
+internal import Units
+
+/// Checks the plans of `job apply` with the cluster, and carries them out.
+struct JobApplier {
+  let plans: [JobPlan]
+  let owner: String
+  let cluster: Cluster
+
+  /// Of one request. Its answer has each job twice, and has to fit into a message too.
+  private static let (maxBatchJobs, maxBatchBytes) = (500, 1 << 20)
+  /// A request that prunes has to name all jobs that stay.
+  static let maxPruningJobs = 1_000
+
+  /// Asks the cluster about every change, and changes nothing.
+  func check() async throws {
+    try await applyJobs(validateOnly: true) { _ in }
+    for plan in plans {
+      // The cluster can check a whole schedule only against the job and the schema that it has.
+      let isKnown = plan.stored != nil && !plan.change.paths.contains("payload_schema")
+      for step in plan.steps where !step.comesWithJob {
+        if isKnown {
+          try await perform(step, validateOnly: true)
+        } else if [.created, .updated].contains(step.change.action) {
+          try await preview(step)
+        }
+      }
+    }
+  }
+
+  /// The jobs of the owner that the files lack.
+  func pruned() async throws -> [Job] {
+    let names = plans.map {
+      Job(name: $0.job.name, module: $0.job.module, handler: $0.job.handler, queue: $0.job.queue)
+    }
+    let answer: ApplyJobsResponse = try await cluster.write(
+      Methods.JobService.applyJobs,
+      ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true))
+    return answer.items.filter { $0.change == .deleted }.compactMap(\.before)
+  }
+
+  /// Changes the jobs, then their schedules, and deletes last.
+  ///
+  /// - Parameter done: gets each change once it is made.
+  func run(deleting pruned: [Job], done: (DefinitionChange) -> Void) async throws {
+    try await applyJobs(validateOnly: false) { plan in
+      done(plan.change)
+      for step in plan.steps where step.comesWithJob { done(step.change) }
+    }
+    for step in plans.flatMap(\.steps) where !step.comesWithJob {
+      try await perform(step, validateOnly: false)
+      done(step.change)
+    }
+    for job in pruned {
+      let _: Empty = try await cluster.write(
+        Methods.JobService.deleteJob, DeleteJobRequest(job: job.id, expectedVersion: job.version))
+      done(DefinitionChange(deleting: job))
+    }
+  }
+
+  /// Splits plans into requests that the cluster takes.
+  static func batches(_ plans: [JobPlan]) -> [[JobPlan]] {
+    var (batches, bytes) = ([[JobPlan]](), 0)
+    for plan in plans {
+      let size = max(plan.job.encoded().count, plan.stored?.encoded().count ?? 0)
+      if batches.last?.count ?? maxBatchJobs == maxBatchJobs || bytes + size > maxBatchBytes {
+        batches.append([])
+        bytes = 0
+      }
+      batches[batches.count - 1].append(plan)
+      bytes += size
+    }
+    return batches
+  }
+
+  private func applyJobs(validateOnly: Bool, done: (JobPlan) -> Void) async throws {
+    // Only a request can give a job its owner, so with one the unchanged jobs are sent too.
+    func isSent(_ plan: JobPlan) -> Bool {
+      !plan.isDeclared
+        && (!owner.isEmpty || plan.change.action != .unchanged
+          || plan.steps.contains(where: \.comesWithJob))
+    }
+    for batch in JobApplier.batches(plans.filter(isSent)) {
+      let request = ApplyJobsRequest(
+        jobs: batch.map(\.job), owner: owner, validateOnly: validateOnly)
+      do {
+        let _: ApplyJobsResponse = try await cluster.write(Methods.JobService.applyJobs, request)
+      } catch let problem as Problem {
+        guard let index = batch.indices.first(where: { problem.field.hasPrefix("jobs[\($0)]") })
+        else { throw problem }
+        throw locate(problem, in: batch[index], under: "jobs[\(index)]")
+      }
+      batch.forEach(done)
+    }
+    for plan in plans where !isSent(plan) {
+      if plan.change.action == .updated { try await update(plan, validateOnly: validateOnly) }
+      done(plan)
+    }
+  }
+
+  /// The job's `schedule` may come from an element of its `schedules`.
+  private func locate(_ problem: Problem, in plan: JobPlan, under prefix: String) -> Problem {
+    let renamed = ["\(prefix).schedule": "cron", "\(prefix).zone": "zone"][problem.field]
+    guard let renamed, let step = plan.steps.first(where: \.comesWithJob),
+      step.source[renamed] != nil
+    else { return plan.source.locating(problem, under: prefix) }
+    var problem = problem
+    problem.message = problem.message.replacing(problem.field, with: renamed)
+    problem.field = renamed
+    return step.source.locating(problem, under: "")
+  }
+
+  private func update(_ plan: JobPlan, validateOnly: Bool) async throws {
+    do {
+      _ = try await cluster.update(
+        UpdateJobRequest(
+          job: plan.job, updateMask: StatedJob.mask(for: plan.change.paths),
+          expectedVersion: plan.stored?.version ?? 0, validateOnly: validateOnly))
+    } catch let problem as Problem {
+      throw plan.source.locating(problem, under: "job")
+    }
+  }
+
+  private func perform(_ step: JobPlan.ScheduleStep, validateOnly: Bool) async throws {
+    do {
+      switch step.change.action {
+      case .unchanged: break
+      case .created:
+        let _: Schedule = try await cluster.write(
+          Methods.ScheduleService.createSchedule,
+          CreateScheduleRequest(schedule: step.schedule, validateOnly: validateOnly))
+      case .updated:
+        let _: Schedule = try await cluster.write(
+          Methods.ScheduleService.updateSchedule,
+          UpdateScheduleRequest(
+            schedule: step.schedule, updateMask: ScheduleOptions.mask(for: step.change.paths),
+            expectedVersion: step.schedule.version, validateOnly: validateOnly))
+      case .deleted:
+        let _: Empty = try await cluster.write(
+          Methods.ScheduleService.deleteSchedule,
+          DeleteScheduleRequest(schedule: step.schedule.id, validateOnly: validateOnly))
+      }
+    } catch let problem as Problem {
+      // The job's own request has deleted the one named `default`.
+      if step.change.action == .deleted, problem.status == .missing { return }
+      throw step.source.locating(problem, under: "schedule")
+    }
+  }
+
+  private func preview(_ step: JobPlan.ScheduleStep) async throws {
+    var timing = Schedule(zone: step.schedule.zone)
+    timing.timing = step.schedule.timing
+    do {
+      let _: PreviewScheduleResponse = try await cluster.read(
+        Methods.ScheduleService.previewSchedule,
+        PreviewScheduleRequest(definition: timing, count: 1))
+    } catch let problem as Problem {
+      throw step.source.locating(problem, under: "definition")
+    }
+  }
+}
+
+extension DefinitionChange {
+  init(deleting job: Job) { self.init("job", job.name, from: [:], to: nil) }
+}

@@ -1,0 +1,95 @@
+internal import Messages
+internal import Sandbox
+internal import Units
+
+/// A job of a file, with the places that errors name.
+struct WantedJob {
+  let source: FileObject
+  var job: Job
+  /// With the schedule that the job's `schedule` stands for.
+  var schedules: [(schedule: Schedule, source: FileObject)] = []
+
+  init(_ source: FileObject) throws(Problem) {
+    self.source = source
+    var values = try source.values(of: StatedJob.type, besides: ["schedules"])
+    for key in ["name", "handler"] where values.text(key).isEmpty {
+      throw source.problem("a job needs a \(key)")
+    }
+    var listed: [(values: FieldValues, source: FileObject)] = []
+    if let cron = source["schedule"], !values.text("schedule").isEmpty {
+      listed.append((["cron": .text(values.text("schedule"))], cron))
+    }
+    for one in try source["schedules"]?.elements() ?? [] {
+      listed.append((try one.values(of: ScheduleOptions.type), one))
+    }
+    values["schedule"] = nil
+    Terminal.warn(StatedJob.warnings(values).map { "\(source.place): \($0)" })
+    do { job = try StatedJob.job(values) } catch { throw source.locating(error, under: "") }
+    for (values, source) in listed { try add(values, source) }
+  }
+
+  private mutating func add(_ values: FieldValues, _ source: FileObject) throws(Problem) {
+    guard Set(values.keys.map(\.topLevelField)).intersection(ScheduleOptions.timings).count == 1
+    else { throw source.problem("a schedule needs exactly one of cron, interval and atTime") }
+    var schedule: Schedule
+    do { schedule = try values.message() } catch { throw source.locating(error, under: "") }
+    guard ["", job.name].contains(schedule.job) else {
+      throw source.problem("it names the job \(schedule.job), and stands in \(job.name)")
+    }
+    schedule.job = job.name
+    if schedule.name.isEmpty { schedule.name = "default" }
+    if schedule.zone.isEmpty { schedule.zone = job.zone }
+    if case .cron(let text) = schedule.timing { schedule.timing = .cron(Timing.trimmed(text)) }
+    if let first = schedules.first(where: { $0.schedule.name == schedule.name }) {
+      throw source.problem(
+        "the job has a schedule named \(schedule.name) already, at \(first.source.place)",
+        hint: "give each its own name; \"schedule\" and one without a name are named default")
+    }
+    schedules.append((schedule, source))
+  }
+}
+
+/// Reads the files of `job apply`.
+enum JobFile {
+  static let maxBytes = 64 << 20
+
+  /// - Parameter paths: files, folders with files that end in `.json`, or `-` for standard input.
+  static func read(_ paths: [String]) throws -> [WantedJob] {
+    var all: [WantedJob] = []
+    for path in try paths.flatMap(files) {
+      guard let text = try JSONFile.text(path, limit: maxBytes) else {
+        throw Problem("there is no file \(path)", status: .missing)
+      }
+      all += try jobs(in: FileObject(file: path == "-" ? "standard input" : path, text: text))
+    }
+    var first: [String: FileObject] = [:]
+    for wanted in all {
+      guard let earlier = first.updateValue(wanted.source, forKey: wanted.job.name) else {
+        continue
+      }
+      throw wanted.source.problem("the job \(wanted.job.name) is also at \(earlier.place)")
+    }
+    return all
+  }
+
+  /// Takes `{"jobs": […]}`, a list of jobs, or one job.
+  static func jobs(in root: FileObject) throws -> [WantedJob] {
+    if root.json.elements != nil { return try root.elements().map(WantedJob.init) }
+    if root["capabilities"] != nil {
+      throw root.problem(
+        "this is a module's manifest", hint: "see 'clusterctl module apply --help'")
+    }
+    guard let list = root["jobs"] else { return [try WantedJob(root)] }
+    if let other = try root.members().first(where: { !["jobs", "$schema"].contains($0.key) }) {
+      throw other.problem("there is no such field", hint: "the file has only \"jobs\"")
+    }
+    return try list.elements().map(WantedJob.init)
+  }
+
+  private static func files(at path: String) throws -> [String] {
+    guard path != "-", HostFiles.isDirectory(path) else { return [path] }
+    let names = try Folder.names(in: path).filter { $0.hasSuffix(".json") && !$0.hasPrefix(".") }
+    guard !names.isEmpty else { throw Problem("\(path) has no .json file", status: .missing) }
+    return names.map { path.hasSuffix("/") ? path + $0 : "\(path)/\($0)" }
+  }
+}

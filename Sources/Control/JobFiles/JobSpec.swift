@@ -1,0 +1,107 @@
+internal import Messages
+internal import Units
+
+/// A job with all its schedules, as a file states them: without defaults, so that two which act
+/// alike are equal.
+struct JobSpec: Hashable {
+  /// It has no `schedule`, and a `zone` only while no schedule is named `default`.
+  var job: FieldValues
+  /// Sorted by name, and without `job`.
+  var schedules: [FieldValues]
+
+  var name: String { job.text("name") }
+
+  /// - Parameter settings: the cluster's, from which a new schedule takes two of its defaults.
+  init(_ message: Job, _ schedules: [Schedule], _ settings: Settings) {
+    job = JobSpec.plain(StatedJob.values(of: message))
+    job["schedule"] = nil
+    if schedules.contains(where: { $0.name == "default" }) { job["zone"] = nil }
+    var blank = Schedule(zone: "UTC", enabled: true, overlap: .skip, catchUp: .latest)
+    (blank.bufferLimit, blank.catchUpLimit, blank.contentType) = (1_000, 100, "application/json")
+    (blank.lateness, blank.catchUpWindow) = (settings.lateness, settings.catchUpWindow)
+    let defaults = FieldValues(of: blank)
+    self.schedules = schedules.sorted { $0.name < $1.name }.map { schedule in
+      JobSpec.plain(FieldValues(of: schedule)).filter {
+        $0.key != "job" && defaults[$0.key] != $0.value
+      }
+    }
+  }
+
+  subscript(schedule name: String) -> FieldValues? { schedules.first { $0.text("name") == name } }
+
+  /// Without the differences that mean nothing: the spacing of JSON, and spans of zero that stand
+  /// for none.
+  private static func plain(_ values: FieldValues) -> FieldValues {
+    let zeroIsNone = [
+      "jitter", "spread", "timeouts.attempt", "timeouts.start_within", "resources.cpu_time",
+    ]
+    var plain = values.filter { !(zeroIsNone.contains($0.key) && $0.value == .span(.zero)) }
+    for case (let path, .bytes(let bytes)) in values where values.hasJSONPayload {
+      guard let tree = try? JSON(parsing: bytes) else { continue }
+      plain[path] = tree == .null ? nil : .bytes(Bytes(tree.encoded.utf8))
+    }
+    return plain
+  }
+
+  /// The file that `job apply` reads.
+  static func file(of specs: [JobSpec]) -> Bytes {
+    var writer = JSONWriter()
+    writer.beginObject()
+    writer.key("jobs")
+    writer.beginArray()
+    for spec in specs {
+      writer.beginObject()
+      write(spec.job, StatedJob.type, to: &writer)
+      if !spec.schedules.isEmpty {
+        writer.key("schedules")
+        writer.beginArray()
+        for var schedule in spec.schedules {
+          // Without a zone it would take the job's.
+          if spec.job["zone"] != nil, schedule["zone"] == nil { schedule["zone"] = .text("UTC") }
+          writer.beginObject()
+          write(schedule, ScheduleOptions.type, to: &writer)
+          writer.endObject()
+        }
+        writer.endArray()
+      }
+      writer.endObject()
+    }
+    writer.endArray()
+    writer.endObject()
+    return JSONLayout.indented(writer.bytes)
+  }
+
+  private static func write(
+    _ values: FieldValues, _ type: MessageType, under prefix: String = "",
+    to writer: inout JSONWriter
+  ) {
+    for field in type.fields where values.keys.contains(where: { $0.isOrIsIn(prefix + field.name) })
+    {
+      writer.key(field.jsonName)
+      switch (values[prefix + field.name], field.kind) {
+      case (_, .message(let name)):
+        writer.beginObject()
+        write(values, MessageType(named: name), under: "\(prefix)\(field.name).", to: &writer)
+        writer.endObject()
+      case (.list(let items)?, .list(let name)):
+        writer.beginArray()
+        for item in items {
+          writer.beginObject()
+          write(item, MessageType(named: name), to: &writer)
+          writer.endObject()
+        }
+        writer.endArray()
+      case (.labels(let labels)?, _):
+        JSON.object(labels.map { JSON.Member($0.key, .string($0.value)) }).write(to: &writer)
+      case (.bytes(let bytes)?, _):
+        if values.hasJSONPayload, (try? JSON.validate(bytes)) != nil {
+          writer.json(bytes)
+        } else {
+          writer.value(bytes)
+        }
+      case (let value?, .bool), (let value?, .number): writer.number(value.text(as: field.kind))
+      case (let value, _): writer.value(value?.text(as: field.kind) ?? "")
+      }
+    }
+  }
+}

@@ -1,0 +1,63 @@
+internal import Messages
+
+/// Jobs of the cluster with their schedules.
+struct StoredJobs {
+  var jobs: [String: Job] = [:]
+  /// By the name of their job.
+  var schedules: [String: [Schedule]] = [:]
+  /// The jobs that a module's manifest defines.
+  var declared: Set<String> = []
+  var settings = Settings()
+
+  /// Up to this many jobs are read one by one, instead of listing all.
+  private static let maxSingleReads = 20
+
+  func spec(of job: Job) -> JobSpec { JobSpec(job, schedules[job.name] ?? [], settings) }
+
+  /// - Parameter names: nil for all. A job that does not exist is left out.
+  static func read(_ names: [String]?, on cluster: Cluster) async throws -> StoredJobs {
+    var stored = StoredJobs(settings: try await cluster.settings())
+    var (jobs, schedules) = ([Job](), [Schedule]())
+    if let names, names.count <= maxSingleReads {
+      for name in Set(names) {
+        do {
+          let job: Job = try await cluster.read(Methods.JobService.getJob, GetJobRequest(job: name))
+          guard !jobs.contains(where: { $0.id == job.id }) else { continue }
+          jobs.append(job)
+          if JobText.isInService(job) { schedules += try await list(of: job.name, on: cluster) }
+        } catch let problem as Problem where problem.status == .missing {
+          continue
+        }
+      }
+    } else {
+      jobs = try await Listing<Job>(limit: .max) { size, token in
+        let page: ListJobsResponse = try await cluster.read(
+          Methods.JobService.listJobs, ListJobsRequest(pageSize: size, pageToken: token))
+        return (page.jobs, page.nextPageToken)
+      }.items
+      schedules = try await list(of: "", on: cluster)
+    }
+    stored.jobs = Dictionary(jobs.map { ($0.name, $0) }) { $1 }
+    stored.schedules = Dictionary(grouping: schedules, by: \.job)
+    for name in Set(jobs.map(\.module)) where !name.isEmpty {
+      do {
+        let module: Module = try await cluster.read(
+          Methods.ModuleService.getModule, GetModuleRequest(module: name))
+        stored.declared.formUnion(module.handlers.map(\.job) + module.listeners.map(\.job))
+      } catch let problem as Problem where problem.status == .missing {
+        // A job of an earlier release may have outlived its module.
+        continue
+      }
+    }
+    return stored
+  }
+
+  private static func list(of job: String, on cluster: Cluster) async throws -> [Schedule] {
+    try await Listing<Schedule>(limit: .max) { size, token in
+      let page: ListSchedulesResponse = try await cluster.read(
+        Methods.ScheduleService.listSchedules,
+        ListSchedulesRequest(pageSize: size, pageToken: token, job: job))
+      return (page.schedules, page.nextPageToken)
+    }.items
+  }
+}

@@ -1,0 +1,51 @@
+import Messages
+import Units
+
+@testable import Control
+
+/// The fields that a request may set, from the descriptors, and a value for each.
+enum EveryField {
+  /// What no flag and no form offers, and why.
+  static let excluded = [
+    "target": "an execution runs on one worker",
+    "child_policy": "there are no flows",
+    "concurrency.key_pointer": "there is no limit per key",
+    "force": "a manual run meets no rule that it could override",
+  ]
+
+  static func leaves(of message: (some WireMessage).Type) -> [MessageType.Leaf] {
+    MessageType(message).leaves.filter { leaf in !excluded.keys.contains(where: leaf.path.isOrIsIn)
+    }
+  }
+
+  static let time = Instant(seconds: 2_000_000_000)
+
+  /// A value that is no default: as it is typed, and as the API's JSON has it.
+  static func sample(for leaf: MessageType.Leaf) -> (text: String, json: JSON) {
+    switch leaf.field.kind {
+    case .bool: ("true", .bool(true))
+    case .number(let max): ("7", max == .max ? .string("7") : .number("7"))
+    case .size: ("7168", .string("7168"))
+    case .span: ("7m", .string("420s"))
+    case .time: ("2033-05-18T03:33:20Z", .string("2033-05-18T03:33:20Z"))
+    case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
+    case .labels: ("a=b", .object([.init("a", .string("b"))]))
+    case .list:
+      ("a=/b", .array([.object([.init("key", .string("a")), .init("pointer", .string("/b"))])]))
+    case .choice(let choices):
+      (
+        choices[leaf.path == "retry.backoff" ? 0 : choices.count - 1].name,
+        .string(choices[leaf.path == "retry.backoff" ? 0 : choices.count - 1].name)
+      )
+    case .text, .message, .other: ("seven", .string("seven"))
+    }
+  }
+
+  /// The field in the JSON that the generated code writes, which shares nothing with the flags.
+  static func value(at path: String, in message: some WireMessage) throws -> JSON? {
+    let words = path.replacing(".", with: "/").split(separator: "_")
+    let pointer =
+      words[0] + words.dropFirst().map { $0.prefix(1).uppercased() + $0.dropFirst() }.joined()
+    return try JSON(parsing: message.json).value(at: "/" + pointer)
+  }
+}

@@ -1,0 +1,140 @@
+import ArgumentParser
+import Foundation
+import Messages
+import TestKit
+import Testing
+import Units
+
+@testable import Control
+
+/// Whatever the API can set on a job, a schedule or an execution has a flag, and `get` shows it.
+@Suite struct EveryFieldTests {
+  private let directory: TemporaryDirectory
+
+  init() throws { directory = try TemporaryDirectory() }
+
+  /// The words that set a field to its sample.
+  private func words(for leaf: MessageType.Leaf, in rows: [FlagRow]) throws -> [String] {
+    let row = try #require(rows.first { $0.path == leaf.path }, "no flag sets \(leaf.path)")
+    var text = EveryField.sample(for: leaf).text
+    if leaf.path == "payload_schema" {
+      try text.write(toFile: directory.path + "/s.json", atomically: true, encoding: .utf8)
+      text = directory.path + "/s.json"
+    }
+    return ["--\(row.flag)"] + (leaf.field.kind == .bool ? [] : [text])
+  }
+
+  private func expect(_ leaf: MessageType.Leaf, in message: some WireMessage) throws {
+    #expect(
+      try EveryField.value(at: leaf.path, in: message) == EveryField.sample(for: leaf).json,
+      "\(leaf.path)")
+  }
+
+  @Test func descriptorsGiveTheServedFields() {
+    let paths = MessageType(Job.self).leaves.map(\.path)
+    for path in ["handler", "retry.on_lost", "retention.cancelled.count", "target.wave"] {
+      #expect(paths.contains(path))
+    }
+    for path in ["id", "warnings", "retry.lost_limit", "rate.permits"] {
+      #expect(!paths.contains(path))
+    }
+    let all = paths + MessageType(ExecuteJobRequest.self).leaves.map(\.path)
+    for excluded in EveryField.excluded.keys { #expect(all.contains { $0.isOrIsIn(excluded) }) }
+  }
+
+  @Test func everyFieldOfAJobIsSetClearedAndShown() async throws {
+    for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
+      let words = try words(for: leaf, in: JobOptions.rows)
+      let job = try await JobCreate.asyncParse(["j", "--handler", "h"] + words).definition()
+      #expect(job.name == "j")
+      try expect(leaf, in: job)
+      let update = try await JobUpdate.asyncParse(["j"] + words).request(for: Job(name: "j"))
+      try expect(leaf, in: try #require(update.job))
+      #expect(update.updateMask == StatedJob.mask(for: [leaf.path]))
+
+      let row = try #require(JobOptions.rows.first { $0.path == leaf.path })
+      let clearing =
+        leaf.field.kind == .bool
+        ? ["--no-\(row.flag)"] : row.clearFlag.map { ["--\($0)"] } ?? [words[0], ""]
+      let cleared = try await JobUpdate.asyncParse(["j"] + clearing).request(for: job)
+      #expect(cleared.updateMask.contains(leaf.path))
+      let left = try EveryField.value(at: leaf.path, in: try #require(cleared.job))
+      #expect(left == (leaf.path == "enabled" ? .bool(false) : nil), "\(leaf.path)")
+
+      var without = try FieldValues(of: job).filter { $0.key != leaf.path }.message(Job.self)
+      if leaf.path == "enabled" { without.enabled = false }
+      #expect(JobText.lines(job) != JobText.lines(without), "'job get' lacks \(leaf.path)")
+    }
+  }
+
+  @Test func everyFieldOfAScheduleIsSetAndShown() async throws {
+    for leaf in EveryField.leaves(of: Schedule.self) where !["name", "job"].contains(leaf.path) {
+      var words = leaf.path == "interval.unit" ? [] : try words(for: leaf, in: ScheduleOptions.rows)
+      if leaf.path == "interval.every" { words = [] }
+      if !["cron", "at_time"].contains(leaf.path) { words += ["--every", "7y"] }
+      let schedule = try await ScheduleCreate.asyncParse(["s", "--job", "j"] + words)
+        .definition { _, _ in EveryField.time }
+      #expect(schedule.name == "s" && schedule.job == "j")
+      try expect(leaf, in: schedule)
+      var stored = Schedule(name: "s", job: "j")
+      stored.timing = .cron("@daily")
+      let update = try await ScheduleUpdate.asyncParse(["s"] + words)
+        .request(for: stored) { _, _ in EveryField.time }
+      try expect(leaf, in: try #require(update.schedule))
+      #expect(update.updateMask.contains(leaf.path.topLevelField))
+
+      var without = try FieldValues(of: schedule).filter { $0.key != leaf.path }
+        .message(Schedule.self)
+      if leaf.path == "enabled" { without.enabled = false }
+      if leaf.path == "interval.every" {
+        without.timing = .interval(Interval(every: 1, unit: .year))
+      }
+      #expect(
+        ScheduleText.lines(schedule) != ScheduleText.lines(without),
+        "'schedule get' lacks \(leaf.path)")
+    }
+  }
+
+  /// `wait` has no row: `--wait` follows the execution's log instead, which outlasts a leader.
+  @Test func everyFieldOfAnExecutionIsSet() async throws {
+    func request(_ leaf: MessageType.Leaf, _ more: [String]) async throws -> ExecutionRun.Request {
+      let words =
+        switch leaf.path {
+        case "job": [String]()
+        case "validate_only": ["--dry-run"]
+        default: try words(for: leaf, in: ExecutionOptions.rows)
+        }
+      return try await ExecutionRun.asyncParse(["seven"] + more + words).request()
+    }
+    for leaf in EveryField.leaves(of: ExecuteJobRequest.self) where leaf.path != "wait" {
+      guard case .execute(let sent) = try await request(leaf, []) else {
+        Issue.record("\(leaf.path) makes no manual run")
+        continue
+      }
+      try expect(leaf, in: sent)
+    }
+    for leaf in EveryField.leaves(of: EnqueueRequest.self) {
+      guard case .enqueue(let sent) = try await request(leaf, ["--dedup-key", "k"]) else {
+        Issue.record("a manual run would lose the key")
+        continue
+      }
+      try expect(leaf, in: sent)
+    }
+  }
+
+  @Test func payloadThatIsNotJSONKeepsItsBytes() async throws {
+    let bytes: Bytes = [0xFF, 0xFE, 0, 1]
+    let request = try FileTests.with([("p", bytes)]) { folder in
+      try Payload.read("@\(folder)/p", isJSON: false)
+    }
+    #expect(request == bytes)
+    try "a,b".write(toFile: directory.path + "/p", atomically: true, encoding: .utf8)
+    let words = ["j", "--payload", "@\(directory.path)/p"]
+    let sent = try await ExecutionRun.asyncParse(words + ["--content-type", "text/csv"]).request()
+    #expect(
+      sent
+        == .execute(
+          ExecuteJobRequest(job: "j", payload: Bytes("a,b".utf8), contentType: "text/csv")))
+    await #expect(throws: Problem.self) { try await ExecutionRun.asyncParse(words).request() }
+  }
+}

@@ -1,0 +1,157 @@
+import Messages
+import Testing
+import Units
+
+@testable import Control
+
+/// The files of `job export` and `job apply`, and the changes that follow from them.
+@Suite struct JobFileTests {
+  private func read(_ bytes: Bytes) throws -> [WantedJob] {
+    try FileTests.with([("jobs.json", bytes)]) { try JobFile.read([$0]) }
+  }
+
+  private func plan(_ text: String, _ stored: StoredJobs) throws -> JobPlan {
+    try JobPlan(try #require(try read(Bytes(text.utf8)).first), in: stored)
+  }
+
+  private func cluster(_ job: Job, _ schedules: [Schedule] = []) -> StoredJobs {
+    StoredJobs(jobs: [job.name: job], schedules: [job.name: schedules])
+  }
+
+  /// A message with a value in every field but those that `skips` names.
+  private func full<Message: WireMessage>(_: Message.Type, skips: [String]) throws -> Message {
+    var values = FieldValues()
+    for leaf in MessageType(Message.self).leaves where !skips.contains(leaf.path) {
+      let text = EveryField.sample(for: leaf).text
+      values[leaf.path] =
+        switch leaf.field.kind {
+        case .json: .bytes(Bytes("{ \"a\": [1.50, \"é\\n\", {}] }".utf8))
+        case .labels: .labels([Label("a", "\"b\"")])
+        case .list: .list([["key": .text("a"), "pointer": .text("/b")]])
+        default: try FieldValue(text, as: leaf.field.kind, for: leaf.path)
+        }
+    }
+    return try values.message()
+  }
+
+  @Test func exportKeepsEveryFieldAndApplyThenChangesNothing() throws {
+    let job = try full(Job.self, skips: ["schedule", "retry.jitter_percent"])
+    let binary = try full(Schedule.self, skips: ["cron", "at_time"])
+    var plain = try full(Schedule.self, skips: ["content_type", "zone"])
+    (plain.name, plain.timing, plain.enabled, plain.zone) = ("a", .cron("@daily"), false, "UTC")
+    let stored = cluster(job, [binary, plain])
+    let file = JobSpec.file(of: [stored.spec(of: job)])
+    let wanted = try #require(try read(file).first)
+
+    var expected = job
+    (expected.config, expected.enabled) = (Bytes("{\"a\":[1.50,\"é\\n\",{}]}".utf8), nil)
+    expected.payloadSchema = expected.config
+    #expect(wanted.job == expected)
+    var schedules = [plain, binary]
+    (schedules[0].payload, schedules[1].enabled) = (expected.config, nil)
+    #expect(wanted.schedules.map(\.schedule) == schedules)
+
+    let plan = try JobPlan(wanted, in: stored)
+    #expect(plan.changes.map(\.action) == [.unchanged, .unchanged, .unchanged])
+    #expect(plan.job.config == job.config)
+  }
+
+  @Test func defaultsThatTheClusterFillsInAreNoDifference() throws {
+    var job = Job(name: "j", handler: "h", enabled: false, queue: "default", priority: 5)
+    (job.retry, job.timeouts) = (RetryPolicy(retries: 3), Timeouts(attempt: .minutes(5)))
+    #expect(try plan(#"{"name":"j","handler":"h"}"#, cluster(job)).change.action == .unchanged)
+    let changed = try plan(
+      #"{"name":"j","handler":"h","enabled":true,"retry":{"delay":"2s"}}"#, cluster(job))
+    #expect(
+      changed.change.lines(isDryRun: true) == [
+        "job j would be updated", "  - enabled: false", "  + retry.delay: 2s",
+      ])
+    #expect(changed.job.enabled == true && changed.job.retry?.jitterPercent == 20)
+  }
+
+  @Test func schedulesAreCreatedChangedAndDeleted() throws {
+    var own = Schedule(name: "default", job: "j", zone: "UTC")
+    own.timing = .cron("@daily")
+    var other = own
+    other.name = "old"
+    let stored = cluster(Job(name: "j", handler: "h", schedule: "@daily"), [own, other])
+    let text =
+      #"{"name":"j","handler":"h","schedule":"@hourly","schedules":[{"name":"n","cron":"@daily"}]}"#
+    let changed = try plan(text, stored)
+    #expect(
+      changed.changes.flatMap { $0.lines(isDryRun: false) } == [
+        "job j unchanged", "schedule j/old deleted", "schedule j/default updated: cron",
+        "schedule j/n created",
+      ])
+    #expect(changed.job.schedule == "@daily" && !changed.steps.contains { $0.comesWithJob })
+    let new = try plan(text, StoredJobs())
+    #expect(new.job.schedule == "@hourly" && new.steps.map(\.comesWithJob) == [true, false])
+  }
+
+  @Test func filesAreReadAsPeopleSaveThem() throws {
+    let text = """
+      // Größe\r
+      { "jobs": [ /* one */\r
+        { "name": "j", "handler": "h", "description": null, "priority": "2",\r
+          "retry": { "max_delay": "1h 30m", "retries": 2.0, "backoff": "FIXED", }, },\r
+      ] }\r
+
+      """
+    let utf16: Bytes = [0xFF, 0xFE] + text.utf16.flatMap { [UInt8($0 & 255), UInt8($0 >> 8)] }
+    let retry = RetryPolicy(retries: 2, backoff: .fixed, maxDelay: .minutes(90), jitterPercent: 20)
+    for bytes in [Bytes(text.utf8), [0xEF, 0xBB, 0xBF] + text.utf8, utf16] {
+      #expect(
+        try read(bytes).map(\.job) == [Job(name: "j", handler: "h", priority: 2, retry: retry)])
+    }
+  }
+
+  @Test(arguments: [
+    (
+      #""retry": {"dealy": "1s"}"#,
+      "line 3: jobs[0].retry.dealy: there is no such field\nhint: did you mean delay?"
+    ),
+    (#""retries": 3"#, "it belongs into the object retry"),
+    (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: '300' is no time span"),
+    (#""id": "1""#, "only the cluster sets it"), (#""rate": {}"#, "does not serve"),
+    (#""schedules": [{"name": "a"}]"#, "jobs[0].schedules[0]: a schedule needs exactly one"),
+    (#""schedule": "@daily", "schedules": [{"cron": "@daily"}]"#, "named default already"),
+    (#""queue": "a"}, {"name": "j", "handler": "h""#, "line 3: jobs[1]: the job j is also at"),
+    (#""queue" "a""#, "line 3, column 9"),
+  ])
+  func mistakeNamesFileLineAndField(_ line: String, _ expected: String) {
+    let text = "{\"jobs\": [\n{\"name\": \"j\", \"handler\": \"h\",\n\(line)\n}]}"
+    let problem = #expect(throws: Problem.self) { try read(Bytes(text.utf8)) }
+    #expect(problem?.status == .data && problem?.text.contains("jobs.json, line") == true)
+    #expect(problem?.text.contains(expected) == true, "\(problem?.text ?? "")")
+  }
+
+  @Test(arguments: ["", " \n", "// nothing\n"])
+  func emptyFileIsRefused(_ text: String) {
+    let problem = #expect(throws: Problem.self) { try read(Bytes(text.utf8)) }
+    #expect(problem?.message.hasSuffix("is empty") == true)
+  }
+
+  @Test func refusalOfTheClusterGetsItsLine() throws {
+    let text = "[{\"name\": \"j\", \"handler\": \"h\", \"retry\": {\n\"maxDelay\": \"99d\"}}]"
+    var refusal = Problem("jobs[7].retry.max_delay: too long", status: .data)
+    refusal.field = "jobs[7].retry.max_delay"
+    let located = try read(Bytes(text.utf8))[0].source.locating(refusal, under: "jobs[7]")
+    #expect(located.message.hasSuffix("jobs.json, line 2: [0].retry.maxDelay: too long"))
+  }
+
+  @Test func largeSetsAreSplit() throws {
+    let jobs = (0..<501).map { #"{"name":"j\#($0)","handler":"h"}"# }.joined(separator: ",")
+    let plans = try read(Bytes("[\(jobs)]".utf8)).map { try JobPlan($0, in: StoredJobs()) }
+    #expect(JobApplier.batches(plans).map(\.count) == [500, 1])
+  }
+
+  @Test func exportNamesWhatItLeavesOut() throws {
+    var stored = cluster(Job(name: "own"))
+    (stored.jobs["theirs"], stored.declared) = (Job(name: "theirs", module: "m"), ["theirs"])
+    let (all, notes) = try JobExport.choose([], from: stored)
+    #expect(all.map(\.name) == ["own"])
+    #expect(notes == ["left out: 1 job that the manifest of module m defines"])
+    #expect(try JobExport.choose(["theirs"], from: stored).0.map(\.name) == ["theirs"])
+    #expect(throws: Problem.self) { try JobExport.choose(["none"], from: stored) }
+  }
+}

@@ -1,0 +1,52 @@
+import ArgumentParser
+import Messages
+import Testing
+import Units
+
+@testable import Console
+@testable import Control
+
+/// The console's form has every field of a job, and the command beside it does the same.
+@Suite struct JobFormTests {
+  private func posted(_ job: Job, _ typed: [String: String]) -> FormValues {
+    let fields = JobEditor.fields(job)
+    var input = Parameters()
+    for field in fields {
+      input.set(FormValues.fingerprintName(field.name), FormValues.fingerprint(field.initial))
+      input.set(field.name, typed[field.name] ?? field.initial)
+    }
+    return FormValues(fields: fields, input: input, isPosted: true)
+  }
+
+  @Test func everyFieldIsSetShownAndSpeltAsAFlag() async throws {
+    for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
+      let (text, json) = EveryField.sample(for: leaf)
+      let stored = Job(name: "j", enabled: leaf.path != "enabled")
+      let values = posted(stored, [leaf.path: text])
+      try #require(values.changed == [leaf.path], "the form lacks \(leaf.path)")
+      let job = try JobEditor.read(values, into: stored)
+      #expect(try EveryField.value(at: leaf.path, in: job) == json, "\(leaf.path)")
+      #expect(JobEditor.mask(values).contains(where: leaf.path.isOrIsIn))
+      #expect(JobEditor.fields(job).first { $0.name == leaf.path }?.initial == text)
+
+      let line = JobEditor.command(Command("job update", "j"), values).text
+      let words = line.split(separator: " ").dropFirst(3).map { String($0.filter { $0 != "'" }) }
+      let update = try await JobUpdate.asyncParse(words)
+      #expect(update.settings.given.paths == [leaf.path], "\(line)")
+      // The command names a file, which the person has to write.
+      guard leaf.path != "payload_schema" else { continue }
+      let sent = try #require(try await update.request(for: stored).job)
+      #expect(try EveryField.value(at: leaf.path, in: sent) == json, "\(line)")
+    }
+  }
+
+  @Test func jitterStaysUnlessItIsChanged() throws {
+    let stored = Job(name: "j", retry: RetryPolicy(retries: 3))
+    let delayed = try JobEditor.read(posted(stored, ["retry.delay": "2s"]), into: stored)
+    #expect(delayed.retry == RetryPolicy(retries: 3, delay: .seconds(2), jitterPercent: 20))
+    let exact = try JobEditor.read(posted(stored, ["retry.jitter_percent": "0"]), into: stored)
+    #expect(exact.retry == RetryPolicy(retries: 3, backoff: .exponential))
+    let later = try JobEditor.read(posted(exact, ["retry.delay": "2s"]), into: exact)
+    #expect(later.retry?.jitterPercent == 0)
+  }
+}

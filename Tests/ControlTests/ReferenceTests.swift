@@ -1,0 +1,21 @@
+import Foundation
+import Testing
+
+@testable import Control
+
+@Suite struct ReferenceTests {
+  @Test func pageOfTheManualIsCurrent() throws {
+    let file = URL(filePath: #filePath).deletingLastPathComponent()
+      .appending(path: "../../docs/clusterctl.md")
+    let page = try Reference.page()
+    let isCurrent = try String(contentsOf: file, encoding: .utf8) == page
+    #expect(isCurrent, "it is stale: clusterctl reference > docs/clusterctl.md")
+    for (words, _) in CommandTests.leaves {
+      #expect(page.contains("# \(words.joined(separator: " "))\n"))
+    }
+    for row in JobOptions.rows {
+      #expect(page.contains("\(row.flag) ") || page.contains("]\(row.flag)`"))
+    }
+    #expect(page.components(separatedBy: "`--tls-key FILE`").count == 2)
+  }
+}
