@@ -1,6 +1,8 @@
+internal import Cron
 internal import GRPC
 internal import Messages
 internal import Node
+internal import Scheduler
 internal import StateMachine
 internal import Units
 
@@ -88,10 +90,22 @@ struct JobWrites {
         call.respond(set.encoded(), at: answer.position)
       }
     } else {
-      check([try? Job(decoding: bytes)], call) { jobs in
+      var job = try? Job(decoding: bytes)
+      if kind == .createJob, let made = job { job?.nextRunTime = firstRun(of: made) }
+      check([job], call) { jobs in
         call.respond(jobs[0]?.encoded() ?? bytes, at: answer.position)
       }
     }
+  }
+
+  /// The leader stores it with a later entry than the one that creates the job.
+  private func firstRun(of job: Job) -> Instant? {
+    guard !job.schedule.isEmpty, job.enabled != false, let created = job.updateTime,
+      let schedule = context.node.readMachine({ $0.schedule(named: "\(job.name)/default") }),
+      schedule.isActive, let zone = try? Checks(context.node).zone(schedule.zone, at: "job.zone")
+    else { return job.nextRunTime }
+    return SchedulePreview(of: schedule, in: zone, after: created, count: 1, now: created)
+      .runs.first?.time.due
   }
 
   /// Reads one bundle after the other. The jobs are stored already, so nothing fails the call.

@@ -7,9 +7,9 @@ import Units
 
 /// Fields whose effect the walk over all requests (`InteropTests/fields`) cannot see at its one node.
 @Suite struct ClusterFieldTests {
-  @Test func localStatusAndForcedZones() async throws {
-    let cluster = try await ServiceCluster.start(2)
-    for (isLocal, answering) in [(true, 1), (false, 2)] {
+  @Test func statusZonesAndReplacement() async throws {
+    let cluster = try await ServiceCluster.start()
+    for (isLocal, answering) in [(true, 1), (false, 3)] {
       try await cluster.eventually("\(answering) reports in the status") {
         let status: ClusterStatus = try await cluster.ask(
           0, Methods.ClusterService.getStatus, GetStatusRequest(local: isLocal))
@@ -25,6 +25,21 @@ import Units
       let zones: ZoneData = try await cluster.ask(0, Methods.ClusterService.getZones, Empty())
       #expect((zones.release == "1999a") == (force && !isDryRun))
     }
+    try await checkReplacement(cluster)
     try await cluster.stop()
+  }
+
+  private func checkReplacement(_ cluster: ServiceCluster) async throws {
+    let method = Methods.ClusterService.replaceMember
+    var request = ReplaceMemberRequest(member: "n3", address: "127.0.0.1:9", name: "n4")
+    request.expectedConfigurationIndex = 1
+    #expect(try await cluster.call(0, method, request).code == .aborted)
+    request.expectedConfigurationIndex = 0
+    for isDryRun in [true, false] {
+      request.validateOnly = isDryRun
+      let answer: ReplaceMemberResponse = try await cluster.ask(0, method, request)
+      let newcomer = answer.member.map { "\($0.name) \($0.address) \($0.replaces)" }
+      #expect(newcomer == (isDryRun ? nil : "n4 127.0.0.1:9 3"))
+    }
   }
 }

@@ -134,7 +134,7 @@ struct EventTrace: ClusterCommand {
     let whole = try await ExecutionID.resolve(id, on: cluster, takesEvents: true)
     let trace: TraceEventResponse = try await cluster.read(
       Methods.EventService.traceEvent,
-      TraceEventRequest(id: whole, depth: 32, limit: 10_000))
+      TraceEventRequest(id: whole, limit: 10_000))
     Printer(format: cluster.output).object(trace, name: whole) {
       TraceText.lines(trace, showsAll: all)
     }

@@ -160,7 +160,7 @@ enum ExecutionEnd {
     var pause = Timeout.milliseconds(50)
     while true {
       trace = try await cluster.read(
-        Methods.EventService.traceEvent, TraceEventRequest(id: ended.id, depth: 8, limit: 10_000))
+        Methods.EventService.traceEvent, TraceEventRequest(id: ended.id, limit: 10_000))
       let isSettled = trace.nodes.allSatisfy { node in
         guard case .execution(let execution) = node.kind else { return true }
         return Execution.State(protoName: execution.state).map(isEnd) ?? false

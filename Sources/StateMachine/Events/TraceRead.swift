@@ -19,17 +19,20 @@ struct TraceRead: Sendable {
 
   private let root: RecordID
   private let limit: Int
+  /// Deeper nodes are only counted; 0 sets no bound.
+  private let maxDepth: UInt32
   private var rounds = 0
   private var recordCount = 0
   private var response = TraceEventResponse()
   /// Indexes of the nodes that are executions or may be: the root first.
   private var places: [Int] = []
 
-  static func begin(root: RecordID, _ limit: Int) -> QueryStep {
-    TraceRead(root: root, limit: limit).read()
+  static func begin(root: RecordID, _ limit: Int, depth: UInt32) -> QueryStep {
+    TraceRead(root: root, limit: limit, maxDepth: depth).read()
   }
 
-  private init(root: RecordID, limit: Int) {
+  private init(root: RecordID, limit: Int, maxDepth: UInt32) {
+    self.maxDepth = maxDepth
     self.root = root
     self.limit = limit
   }
@@ -63,6 +66,10 @@ struct TraceRead: Sendable {
       }
       let depth = (depths[descendant.cause] ?? 0) + 1
       depths[id] = depth
+      if maxDepth > 0, depth > maxDepth {
+        response.more += 1
+        continue
+      }
       var node = TraceEventResponse.Node(id: id.text, parent: Rendering.text(descendant.cause))
       node.depth = depth
       if descendant.offset == 0 {
@@ -183,7 +190,7 @@ extension StateMachine {
     let id = try queriedID(request.id, "id", "record")
     let limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.most)))
     if let slot = executions.slot(of: id) {
-      return TraceRead.begin(root: executions[slot].root, limit)
+      return TraceRead.begin(root: executions[slot].root, limit, depth: request.depth)
     }
     // The id names an event of that entry, an ended execution, or the root itself.
     return .read(
@@ -198,7 +205,7 @@ extension StateMachine {
               let creation = (found.first?.first).flatMap {
                 NewExecutionRecord(job: ended.job, id: id, $0.value)
               }
-              return TraceRead.begin(root: creation?.root ?? id, limit)
+              return TraceRead.begin(root: creation?.root ?? id, limit, depth: request.depth)
             })
         }
         guard let range = EventReads.range(found.first) else { throw .notFound("record", id.text) }
@@ -207,7 +214,7 @@ extension StateMachine {
           QueryRun { found in
             let event = (found.first ?? []).lazy.compactMap { EventReads.event($0) }
               .first { $0.id == id }
-            return TraceRead.begin(root: event?.root ?? id, limit)
+            return TraceRead.begin(root: event?.root ?? id, limit, depth: request.depth)
           })
       })
   }
