@@ -113,6 +113,15 @@ struct ControlGroups {
     return 0
   }
 
+  /// The most memory that the attempt's group had, with its cache of files. Nil without a group,
+  /// and in version 2 before Linux 5.19.
+  func peakMemory(_ attempt: UInt64) -> ByteCount? {
+    guard let hierarchy = hierarchies.first(where: \.limitsMemory) else { return nil }
+    let file = hierarchy.isVersion2 ? "memory.peak" : "memory.max_usage_in_bytes"
+    let value = ControlGroups.words("\(hierarchy.path)/\(attempt)/\(file)").first
+    return value.flatMap { UInt64($0) }.map { ByteCount($0) }
+  }
+
   /// The CPU time of the attempt's group; nil without one of version 2.
   func cpuTime(_ attempt: UInt64) -> Timeout? {
     guard let hierarchy = hierarchies.first(where: \.isVersion2) else { return nil }

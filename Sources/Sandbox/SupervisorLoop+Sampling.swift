@@ -1,6 +1,8 @@
+import CLinux
 import Units
 
-/// Watches what the kernel does not report: the memory and the processes of an attempt.
+/// Watches what the kernel does not report: the memory and the processes of an attempt, and what it
+/// has used at its end.
 extension SupervisorLoop {
   /// Notes the attempt's memory, enforces the limits that no control group does, and checks whether
   /// a group's limit has already killed a part of the attempt.
@@ -52,5 +54,25 @@ extension SupervisorLoop {
     case .measure: attempts[place].sampleAt = .zero
     case .kill: kill(place, .memory)
     }
+  }
+
+  // MARK: Totals
+
+  /// The CPU time of an attempt that has no live processes. Its keeper still holds those that ended
+  /// after the handler.
+  func cpuTime(of attempt: RunningAttempt) -> Timeout {
+    let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
+    let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
+      .reduce(Timeout(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
+    // Only a group knows of children whose parent ignores SIGCHLD.
+    return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)
+  }
+
+  func peakMemory(of attempt: RunningAttempt, wasKilledByGroup: Bool) -> ByteCount {
+    let largestProcess = ByteCount.kibibytes(UInt64(max(0, attempt.end?.peak_kibibytes ?? 0)))
+    let peak = max(largestProcess, ByteCount(attempt.memory.peak))
+    // A group's own peak includes its cache of files, but the kernel frees that before it kills.
+    guard wasKilledByGroup else { return peak }
+    return max(peak, groups.peakMemory(attempt.start.attempt) ?? attempt.start.limits.memory)
   }
 }

@@ -273,28 +273,18 @@ struct SupervisorLoop {
       attempt.channels.filter { streams.contains($0.stream) }.reduce(0) { $0 + $1.dropped }
     }
     let end = attempt.end
-    let largestProcess = ByteCount.kibibytes(UInt64(max(0, end?.peak_kibibytes ?? 0)))
+    let memoryKills = groups.memoryKills(attempt.start.attempt)
     report(
       .ended(
         HandlerExit(
           attempt: attempt.start.attempt,
-          reason: attempt.endReason(memoryKills: groups.memoryKills(attempt.start.attempt)),
+          reason: attempt.endReason(memoryKills: memoryKills),
           exitCode: end?.exit_code ?? -1, signal: end?.signal ?? 0,
           cpu: cpuTime(of: attempt), wall: (attempt.goneAt ?? now) - attempt.began,
-          peakMemory: max(largestProcess, ByteCount(attempt.memory.peak)),
+          peakMemory: peakMemory(of: attempt, wasKilledByGroup: memoryKills > 0),
           droppedOutput: dropped([.output, .error]), droppedResult: dropped([.result]),
           droppedEvents: dropped([.events]),
           survivorsKilled: UInt32(clamping: attempt.survivors.count))))
-  }
-
-  /// The CPU time of an attempt that has no live processes. Its keeper still holds those that ended
-  /// after the handler.
-  private func cpuTime(of attempt: RunningAttempt) -> Timeout {
-    let reported = attempt.end.map { $0.cpu_microseconds + $0.orphans_cpu_microseconds } ?? 0
-    let total = ProcessTable.children(of: attempt.keeper).filter { $0 != attempt.pid }
-      .reduce(Timeout(microseconds: reported)) { $0 + (ProcessTable.entry($1)?.cpu ?? .zero) }
-    // Only a group knows of children whose parent ignores SIGCHLD.
-    return max(total, groups.cpuTime(attempt.start.attempt) ?? .zero)
   }
 
   /// Ends the keeper of an attempt that has no live processes.

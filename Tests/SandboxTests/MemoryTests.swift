@@ -59,7 +59,7 @@ import Units
   func endsBeyondTheLimit(_ python: String, _ controlGroups: Bool) throws {
     let (end, errors) = try run(python, controlGroups)
     #expect(end.reason == .memory, "\(errors)")
-    #expect(end.peakMemory < .mebibytes(512))
+    #expect(end.peakMemory > .mebibytes(60) && end.peakMemory < .mebibytes(512))
   }
 
   @Test(arguments: [true, false])
