@@ -27,14 +27,20 @@ enum ScheduleMeaning {
     let handlers =
       (try? JSON(parsing: manifest))?["capabilities"]?["jobs"]?["handlers"]?.elements ?? []
     var lines: [String] = []
-    for handler in handlers where lines.count < most {
-      guard let name = handler["name"]?.text, let cron = handler["schedule"]?.text, !cron.isEmpty,
-        changes.contains(where: { $0.name == name && $0.change != "unchanged" }),
-        !changes.contains(where: { $0.isInactive && [name, "\(name)/default"].contains($0.name) })
-      else { continue }
-      var schedule = Schedule(zone: handler["timezone"]?.text ?? "")
-      schedule.timing = .cron(cron)
-      if let text = await text(schedule, on: cluster) { lines.append("\(name) runs \(text)") }
+    for handler in handlers {
+      guard let job = handler["name"]?.text else { continue }
+      let plain = JSON.object([JSON.Member("cron", handler["schedule"] ?? .null)])
+      for item in [plain] + (handler["schedules"]?.elements ?? []) where lines.count < most {
+        let name = item["name"]?.text ?? "default"
+        let own = changes.filter { [job, "\(job)/\(name)"].contains($0.name) }
+        guard let cron = item["cron"]?.text, !cron.isEmpty, item["enabled"] != .bool(false),
+          own.contains(where: { $0.change != "unchanged" }), !own.contains(where: \.isInactive)
+        else { continue }
+        var schedule = Schedule(zone: (item["timezone"] ?? handler["timezone"])?.text ?? "")
+        schedule.timing = .cron(cron)
+        guard let text = await text(schedule, on: cluster) else { continue }
+        lines.append("\(name == "default" ? job : "\(job)/\(name)") runs \(text)")
+      }
     }
     return lines
   }

@@ -13,13 +13,15 @@ struct ModuleDeploys {
 
   func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
     let node = context.node
-    guard let request = try? ApplyModuleRequest(decoding: command.body),
-      let hash = ContentHash(text: request.bundle)
-    else { return submit(command, warnings: [], call, completion) }
+    let request = (try? ApplyModuleRequest(decoding: command.body)) ?? ApplyModuleRequest()
+    let idle = ModuleDeploys.idleKeyWarnings(in: request.manifest)
+    guard let hash = ContentHash(text: request.bundle) else {
+      return submit(command, warnings: idle, call, completion)
+    }
     inspector.inspect(hash, for: call) { result in
       do throws(Failure) {
         guard let contents = try result.get() else {
-          return submit(command, warnings: [], call, completion)
+          return submit(command, warnings: idle, call, completion)
         }
         let handlers = handlers(of: request)
         var request = request
@@ -35,7 +37,8 @@ struct ModuleDeploys {
           .compactMap { contents.warning(job: $0.job, handler: $0.handler) }
           .filter { seen.insert($0).inserted }
         submit(
-          Command(command.header, body: request.encoded()), warnings: warnings, call, completion)
+          Command(command.header, body: request.encoded()), warnings: idle + warnings, call,
+          completion)
       } catch {
         completion(.failure(error, at: node.appliedPosition))
       }
@@ -54,6 +57,27 @@ struct ModuleDeploys {
         warnings.prefix(ModuleDeploys.maxWarnings) + (more > 0 ? ["and \(more) more"] : [])
       completion(NodeAnswer(.success(response.encoded()), at: answer.position))
     }
+  }
+
+  /// Reads the text, because a message cannot tell `"network": false` from an absent key.
+  static func idleKeyWarnings(in manifest: Bytes) -> [String] {
+    let capabilities = (try? JSON(parsing: manifest))?["capabilities"]
+    var warnings: [String] = []
+    for case .array(let items)? in [
+      capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],
+    ] {
+      for item in items {
+        guard let limits = item["resources"] else { continue }
+        var job = Job()
+        job.resources = ResourceLimits(
+          scratchBytes: limits["scratchBytes"]?.integer == nil ? 0 : 1,
+          cpuPermille: limits["cpuPermille"]?.integer == nil ? 0 : 1,
+          network: limits["network"] == .bool(false))
+        let name = (item["name"] ?? item["handler"])?.text ?? ""
+        warnings += job.idleFieldWarnings().map { "'\(name)': \($0)" }
+      }
+    }
+    return warnings
   }
 
   private typealias Handlers = [(job: String, handler: String)]

@@ -16,6 +16,9 @@ extension Rendering {
       var item = Module.Handler(
         name: handler.definition.name, path: handler.definition.handler.withoutNUL)
       item.schedule = handler.schedule
+      if item.schedule.isEmpty, let first = handler.schedules.first {
+        item.schedule = (try? ScheduleReading.expression(of: first)) ?? ""
+      }
       item.timeout = handler.definition.timeout
       item.retries = handler.definition.attempts - 1
       item.job = handler.definition.name

@@ -76,6 +76,13 @@ enum ScheduleReading {
     return schedule
   }
 
+  /// Empty for a schedule that is due once.
+  static func expression(of message: Schedule) throws(Refusal) -> String {
+    var schedule = ScheduleState()
+    try read(message.timing, "", into: &schedule)
+    return schedule.expression
+  }
+
   private static func read(
     _ timing: Schedule.Timing?, _ path: String, into schedule: inout ScheduleState
   ) throws(Refusal) {

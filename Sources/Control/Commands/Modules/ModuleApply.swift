@@ -54,9 +54,10 @@ struct ModuleApply: ClusterCommand {
     request.functions = folder.functions
     if dryRun {
       var plan = try await plan(request, on: cluster)
-      if let known, plan.warnings.isEmpty {
-        plan.warnings = try await lostHandlers(of: known, on: cluster)
-        Terminal.warn(plan.warnings)
+      if let known, !plan.warnings.contains(where: { $0.contains("not in the bundle") }) {
+        let lost = try await lostHandlers(of: known, on: cluster)
+        plan.warnings += lost
+        Terminal.warn(lost)
       }
       let schedules = await ScheduleMeaning.lines(folder.manifest, plan.changes, on: cluster)
       return Printer(format: cluster.output).object(plan, name: plan.module?.name ?? "") {
