@@ -8,17 +8,23 @@ import Testing
 /// ports from 7601 on, and 7681, are replaced by free ones.
 struct ManualPage {
   let name: String
-  let blocks: [String]
+  let text: String
 
   init(_ name: String) throws {
     self.name = name
     let page = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "../../docs/\(name).md")
-    // The fenced blocks with shell commands.
-    blocks = try String(contentsOf: page, encoding: .utf8).components(separatedBy: "\n```sh\n")
-      .dropFirst().map { rest in
-        String(rest[..<(rest.range(of: "\n```")?.lowerBound ?? rest.endIndex)])
-      }
+    text = try String(contentsOf: page, encoding: .utf8)
+  }
+
+  /// The fenced blocks with shell commands.
+  var blocks: [String] { blocks(of: "sh") }
+
+  /// The contents of the fenced blocks in one language.
+  func blocks(of language: String) -> [String] {
+    text.components(separatedBy: "\n```\(language)\n").dropFirst().map { rest in
+      String(rest[..<(rest.range(of: "\n```")?.lowerBound ?? rest.endIndex)])
+    }
   }
 
   /// Runs all blocks, which must succeed, and returns the output of each.

@@ -1,7 +1,7 @@
 import TestKit
 import Testing
 
-/// Lists, operations, forecasts and figures as operators use them: the commands of `docs/many.md`.
+/// Lists, operations and figures as operators use them: the commands of `docs/many.md`.
 extension ProcessTests {
   @Suite struct ManyPageTests {
     @Test func commandsOfThePageSucceed() async throws {
@@ -20,11 +20,6 @@ extension ProcessTests {
           "2 of 2 executions set to priority 1", "2 of 2 executions cancelled",
           "1 of 1 dead letter discarded", "REPRIORITIZE",
         ],
-        [
-          "from 2025-02-28T23:00:00Z until 2025-03-03T23:00:00Z", "3 of 3 due times made up",
-          "RUNNING", "was cancelled",
-        ],
-        ["skips the next due time", "skipped on request", "2037 Dec 2", "skips nothing"],
         ["until the disk is replaced", "USUALLY", "HOUR", "MINUTE"],
       ]
       #expect(parts.count == expected.count + 1)

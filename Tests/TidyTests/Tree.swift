@@ -20,17 +20,13 @@ struct Tree {
     .deletingLastPathComponent().deletingLastPathComponent()
 
   /// Every Swift file under Sources and Tests, in order of path.
-  static let files: [File] = ["Sources", "Tests"].flatMap { folder in
-    let base = root.appending(path: folder)
-    let names =
-      FileManager.default.enumerator(atPath: base.path)?
-      .compactMap { $0 as? String } ?? []
-    return names.filter { $0.hasSuffix(".swift") }.sorted().compactMap { name -> File? in
-      guard let text = try? String(contentsOf: base.appending(path: name), encoding: .utf8) else {
-        return nil
-      }
-      return File(path: "\(folder)/\(name)", text: text)
-    }
+  static let files: [File] = ["Sources", "Tests"].flatMap(paths).filter { $0.hasSuffix(".swift") }
+    .compactMap { path in (try? read(path)).map { File(path: path, text: $0) } }
+
+  /// The paths of everything below a folder, in order.
+  static func paths(in folder: String) -> [String] {
+    let names = FileManager.default.enumerator(atPath: root.appending(path: folder).path)
+    return (names?.compactMap { $0 as? String } ?? []).sorted().map { "\(folder)/\($0)" }
   }
 
   static func read(_ path: String) throws -> String {
