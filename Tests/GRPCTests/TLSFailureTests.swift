@@ -51,7 +51,7 @@ import Units
     let name = "the server at 10.0.0.9:7600"
     let end = own.end.description.prefix(10)
     #expect(
-      refusal(own, at: own.end + .seconds(1))
+      refusal(own, at: own.end)
         == "the certificate of \(name) ended on \(end): clusterctl cert renew pki n1")
     let early = refusal(own, at: own.start - .seconds(1))
     #expect(early.hasPrefix("the certificate of \(name) is valid from"))

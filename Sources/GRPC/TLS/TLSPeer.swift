@@ -56,7 +56,7 @@ struct TLSPeer: Sendable {
   func endedAuthority(
     above top: @autoclosure () -> ParsedCertificate?, at now: Instant
   ) -> CertificateProblem? {
-    guard authorities.contains(where: { now > $0.end }), let top = top() else { return nil }
+    guard authorities.contains(where: { now >= $0.end }), let top = top() else { return nil }
     let issuers = authorities.filter { top.isIssued(by: $0) }
     return issuers.max { $0.end < $1.end }.flatMap { problem(withIssuer: $0, at: now) }
   }
@@ -72,7 +72,8 @@ struct TLSPeer: Sendable {
       return CertificateProblem(
         "\(title) is valid from \(TLSPeer.day(issuer.start)) on", hint: "set the clock")
     }
-    guard now > issuer.end else { return nil }
+    // For BoringSSL a certificate has ended in the second that its end names.
+    guard now >= issuer.end else { return nil }
     return CertificateProblem(
       "\(title) ended on \(TLSPeer.day(issuer.end))",
       hint: isOurs
@@ -89,7 +90,7 @@ struct TLSPeer: Sendable {
     if let culprit, culprit != certificate, let problem = problem(withIssuer: culprit, at: now) {
       return problem
     }
-    if now > certificate.end {
+    if now >= certificate.end {
       return CertificateProblem(
         "the certificate of \(name) ended on \(TLSPeer.day(certificate.end))",
         hint: "clusterctl cert renew pki \(TLSPeer.shown(certificate.commonName))")

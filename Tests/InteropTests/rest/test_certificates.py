@@ -139,9 +139,8 @@ class Certificates(unittest.TestCase):
         self.join("chain", "n1", "between")
         eventually("it is not ready", lambda: self.probe("readyz")[0] == 503)
         self.assertIn("'CN=between' of n1 ended on", self.probe("readyz")[1])
-        # The last second of a term still counts for TLS.
-        eventually("the refusal", lambda: self.ctl("status")[0] == 69)
-        said = self.ctl("status")[1]
+        status, said = self.ctl("status")
+        self.assertEqual(status, 69)
         self.assertIn("the intermediate certificate 'CN=between' of the server at", said)
         self.assertNotIn("--tls-authority", said)
 
