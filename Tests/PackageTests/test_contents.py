@@ -48,8 +48,19 @@ class Contents(unittest.TestCase):
 
     def test_depends(self):
         depends = run("dpkg-deb", "--field", DEB, "Depends")
-        for wanted in ["librocksdb", "tzdata", "libnghttp2-14 (>= 1.52.0-1+deb12u"]:
+        for wanted in ["libsnappy", "tzdata", "libnghttp2-14 (>= 1.52.0-1+deb12u"]:
             self.assertIn(wanted, depends)
+        # Debian 13 has or provides these names too. Look for a new one in each system of docs/install.md.
+        common = """adduser libarchive13 libbz2-1.0 libc6 libgcc-s1 libgflags2.2 liblz4-1 libnghttp2-14
+            libprotobuf-c1 libsnappy1v5 libstdc++6 libxxhash0 libzstd1 tzdata zlib1g"""
+        names = {entry.split()[0] for entry in depends.split(",")}
+        self.assertEqual(names - set(common.split()), set())
+
+    def test_rocksdb_is_carried_with_its_terms(self):
+        loaded = run("ldd", self.tree / "usr/bin/clusterd")
+        self.assertIn(f"=> {self.tree}/usr/bin/../lib/carillon/librocksdb.so", loaded)
+        (terms,) = self.tree.glob("usr/share/doc/carillon/libraries/*")
+        self.assertIn("RocksDB", terms.read_text())
 
     def test_every_command_and_option_is_in_the_manual_page(self):
         for program in PROGRAMS:

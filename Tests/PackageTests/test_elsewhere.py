@@ -85,7 +85,8 @@ class FromAGitURL(unittest.TestCase):
         programs = [BIN / name for name in ("clusterd", "clusterctl", "failover")]
         for file in programs:
             shutil.copy(file, machine.root / "mnt")
-        runtime = set(re.findall(r"=> (\S+/swift/linux/\S+)", run("ldd", *programs)))
+        carried = r"=> (\S+/(?:swift/linux/|librocksdb)\S+)"
+        runtime = set(re.findall(carried, run("ldd", *programs)))
         for library in runtime:
             run("install", "-D", library, machine.root / Path(library).relative_to("/"))
         machine.sh("git clone file:///srv/origin carillon && carillon/tools/install --bin /mnt")

@@ -3,7 +3,7 @@
 #   tools/package --out cluster/container/dist
 #   docker build --tag carillon:local cluster/container
 #
-# The package links to the libraries of the Debian release that it was built on, so BASE is that one.
+# BASE is the Debian release that the package was built on, or a later one.
 ARG BASE=docker.io/library/debian:12-slim
 FROM ${BASE}
 

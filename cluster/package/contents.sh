@@ -26,6 +26,16 @@ use_private_libraries() {
   patchelf --force-rpath --set-rpath '$ORIGIN/../lib/carillon' "$1"
 }
 
+# carry LIBRARY PREFIX: copies a library of this machine, with the terms of its Debian package.
+carry() {
+  local owner
+  install -m 644 "$1" "$2/lib/carillon"
+  owner=$(dpkg-query --search "*/$(basename "$(realpath "$1")")" 2>/dev/null | head -n 1) || true
+  owner=${owner%%[:,]*}
+  [ ! -f "/usr/share/doc/$owner/copyright" ] ||
+    install -D -m 644 "/usr/share/doc/$owner/copyright" "$2/share/doc/carillon/libraries/$owner"
+}
+
 # stage_programs PREFIX
 stage_programs() {
   local program library all runtime
@@ -36,13 +46,11 @@ stage_programs() {
     strip --strip-unneeded --remove-section=.comment -o "$1/lib/carillon/${library##*/}" "$library"
     chmod 644 "$1/lib/carillon/${library##*/}"
   done <<<"$runtime"
+  # Each release of RocksDB has another soname, so no two distributions have the same one.
+  carry "$(grep -E '/librocksdb\.so[^/]*$' <<<"$all")" "$1"
   for program in "${programs[@]}"; do
     strip --remove-section=.comment -o "$1/bin/$program" "$bin/$program"
-    if [ -n "$runtime" ]; then
-      use_private_libraries "$1/bin/$program"
-    else
-      patchelf --remove-rpath "$1/bin/$program"
-    fi
+    use_private_libraries "$1/bin/$program"
   done
   # failover loads this into nodes to delay their syncs.
   cc -shared -fPIC -O2 -s -D_FORTIFY_SOURCE=2 -Wl,-z,relro,-z,now -ISources/CSlowDisk/include \

@@ -142,7 +142,7 @@ step_alarms() {
 }
 
 describe package "as root: the package's contents, and one machine under systemd" \
-  "upgrades, three machines, the container, tools/build"
+  "upgrades, three machines, Debian 13, the container, tools/build"
 step_package() {
   local cases=(test_contents test_service.OneMachine)
   is_root || { echo "the package is not tested: that needs root"; return; }
