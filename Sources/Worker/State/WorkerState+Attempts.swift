@@ -156,7 +156,8 @@ extension WorkerState {
     case .refused(let token, let message):
       guard let place = place(token), attempts[place].phase == .running else { return }
       actions.append(.clear(token: token))
-      let isLate = attempts[place].stop != nil
+      // A grant may arrive after an outage, before the first renewal. That is not the job's failure.
+      let isLate = attempts[place].stop != nil || now >= leaseUntil
       conclude(
         place,
         EndReport.Failure(

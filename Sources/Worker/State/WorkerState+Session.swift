@@ -35,6 +35,10 @@ extension WorkerState {
     nextBeatTime = now + Timeout(microseconds: ttl.microseconds / 3)
     // `Hello` has renewed the session, so the lease counts from when it was sent.
     renew(until: since + ttl, &actions)
+    // A late `Welcome` leaves too little of it.
+    if leaseUntil <= nextBeatTime + Timeout(microseconds: ttl.microseconds / 3) {
+      nextBeatTime = now
+    }
 
     for place in attempts.indices.reversed()
     where attempts[place].phase != .ended

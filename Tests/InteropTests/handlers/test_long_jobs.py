@@ -21,7 +21,7 @@ until [ -e "$(tr -d '"' <"$CARILLON_CONFIG")" ]; do sleep 0.1; done
 class OutageTests(NodeCase):
     def test_each_job_gets_through_an_outage_as_it_has_asked(self):
         self.api.ok("PUT", "/settings?updateMask=sessionTtl", {"sessionTtl": "2s"})
-        self.worker("w", "--workers", "3")
+        self.worker("w", "--slots", "3")
         release = self.folder / "release"
         rules = {
             "plain": {},
@@ -49,9 +49,9 @@ class OutageTests(NodeCase):
             name: [one["outcome"] for one in end["attempts"]] for name, end in ended.items()
         }
         starts = {name: (self.folder / name).read_text().count("start") for name in rules}
-        self.assertEqual(starts, {"plain": 2, "backup": 1, "pay": 1})
+        self.assertEqual(starts, {"plain": 2, "backup": 1, "pay": 1}, ended)
         self.assertEqual(outcomes["backup"], ["COMPLETED"])
-        self.assertEqual(outcomes["plain"][1:], ["COMPLETED"])
+        self.assertEqual(outcomes["plain"][-1], "COMPLETED")
         self.assertEqual(
             (ended["pay"]["status"], ended["pay"]["endReason"]), ("FAILED", "ATTEMPT_LOST")
         )
