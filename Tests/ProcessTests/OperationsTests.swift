@@ -25,6 +25,7 @@ extension ProcessTests {
       #expect(parts[7].components(separatedBy: " LOW ").count == 4)
       #expect(parts[7].contains("refused") && parts[7].contains("nearly full"))
       #expect(parts[8].contains("job report deleted"))
+      #expect(parts[8].contains("retention.completed.age changed from 7d to 1d"))
       #expect(parts[9].contains("report") && !parts[9].contains("nearly full"))
       let json = try Data(contentsOf: URL(filePath: directory.path + "/monday.json"))
       let report = try #require(

@@ -112,7 +112,7 @@ struct JobPlan {
       if case .bytes = value { values[path] = value }
     }
     self.job = try StatedJob.job(values)
-    self.job.enabled = job.enabled
+    self.job.enabled = wanted.job.enabled
 
     func step(_ schedule: Schedule, _ source: FileObject) -> ScheduleStep {
       let change = DefinitionChange(
