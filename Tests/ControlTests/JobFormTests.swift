@@ -27,7 +27,9 @@ import Units
       let job = try JobEditor.read(values, into: stored)
       #expect(try EveryField.value(at: leaf.path, in: job) == json, "\(leaf.path)")
       #expect(JobEditor.mask(values).contains(where: leaf.path.isOrIsIn))
-      #expect(JobEditor.fields(job).first { $0.name == leaf.path }?.initial == text)
+      // The form indents JSON.
+      let shown = JobEditor.fields(job).first { $0.name == leaf.path }?.initial
+      #expect(shown?.filter { !$0.isWhitespace } == text)
 
       let line = JobEditor.command(Command("job update", "j"), values).text
       let words = line.split(separator: " ").dropFirst(3).map { String($0.filter { $0 != "'" }) }

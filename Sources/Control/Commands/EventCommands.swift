@@ -99,7 +99,7 @@ struct EventPublish: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "The event's name: parts separated by dots, as in vm.created.") var name: String
-  @Option var key = ""
+  @Option(help: "What it is about, such as a host; lists filter by it.") var key = ""
   @Option(help: "JSON, or @file.") var payload = ""
 
   func run(on cluster: Cluster) async throws {

@@ -212,7 +212,7 @@ struct JobDisable: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
-  @Option var note = ""
+  @Option(help: "Why, for whoever finds it stopped.") var note = ""
 
   func run(on cluster: Cluster) async throws {
     let job: Job = try await cluster.write(

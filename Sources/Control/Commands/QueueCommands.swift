@@ -60,11 +60,11 @@ struct QueueUpdate: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: Completion.queues) var queue: String
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
   @Option(help: "The most executions that run at a time; 0 is no limit.") var concurrency: UInt32?
   @Option(help: "The most executions that it holds; more are refused. 0 is 10,000,000.")
   var depthLimit: UInt64?
-  @Option var description: String?
+  @Option(help: "What it is for.") var description: String?
   @Flag(help: "Check the settings, and change nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
@@ -119,8 +119,8 @@ struct QueuePause: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: Completion.queues) var queue: String
-  @Option var note = ""
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+  @Option(help: "Why, for whoever finds it stopped.") var note = ""
 
   func run(on cluster: Cluster) async throws {
     let paused: Queue = try await cluster.write(
@@ -141,7 +141,7 @@ struct QueueResume: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: Completion.queues) var queue: String
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
 
   func run(on cluster: Cluster) async throws {
     let resumed: Queue = try await cluster.write(

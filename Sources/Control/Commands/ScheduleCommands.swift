@@ -205,7 +205,7 @@ struct SchedulePreview: ClusterCommand {
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "A stored schedule: id, name, or job/name.") var schedule: String?
-  @Option var cron: String?
+  @Option(help: "A cron expression.") var cron: String?
   @Option(help: "An interval, as in 90s, 6h, 1d, 1mo.") var every: String?
   @Option(help: "An IANA zone (default UTC).") var zone = ""
   @Option(help: "Start at this time (default: now): in the zone, unless it has Z or an offset.")
@@ -272,7 +272,7 @@ struct SchedulePause: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
   var schedule: String
-  @Option var note = ""
+  @Option(help: "Why, for whoever finds it stopped.") var note = ""
 
   func run(on cluster: Cluster) async throws {
     let paused: Schedule = try await cluster.write(

@@ -33,10 +33,15 @@ struct JobApplier {
     let names = plans.map {
       Job(name: $0.job.name, module: $0.job.module, handler: $0.job.handler, queue: $0.job.queue)
     }
-    let answer: ApplyJobsResponse = try await cluster.write(
-      Methods.JobService.applyJobs,
-      ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true))
-    return answer.items.filter { $0.change == .deleted }.compactMap(\.before)
+    do {
+      let answer: ApplyJobsResponse = try await cluster.write(
+        Methods.JobService.applyJobs,
+        ApplyJobsRequest(jobs: names, prune: true, owner: owner, validateOnly: true))
+      return answer.items.filter { $0.change == .deleted }.compactMap(\.before)
+    } catch var problem as Problem where problem.code.hasSuffix("JOB_HAS_LIVE_EXECUTIONS") {
+      problem.hint = "--prune would delete that job: wait, or use 'clusterctl job delete --live'"
+      throw problem
+    }
   }
 
   /// Changes the jobs, then their schedules, and deletes last.

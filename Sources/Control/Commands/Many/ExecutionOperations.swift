@@ -37,7 +37,7 @@ struct ExecutionCancel: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
-  @Option var reason = ""
+  @Option(help: "Why; it stays with the execution.") var reason = ""
 
   func run(on cluster: Cluster) async throws {
     let selection = try await targets.selection(on: cluster)

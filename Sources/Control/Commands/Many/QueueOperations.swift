@@ -12,7 +12,7 @@ struct QueuePurge: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: Completion.queues) var queue: String
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
   @OptionGroup var options: OperationOptions
 
@@ -40,7 +40,7 @@ struct QueueReprioritize: ClusterCommand {
       """)
 
   @OptionGroup var global: GlobalOptions
-  @Argument(completion: Completion.queues) var queue: String
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
   @Option(help: "The new priority: 1 (highest) to 9.") var priority: UInt32
   @OptionGroup(title: "Selection") var selection: ExecutionSelection
   @OptionGroup var options: OperationOptions
