@@ -17,6 +17,9 @@ import Units
       }
     }
     let utc = Bytes(try Data(contentsOf: URL(filePath: "/usr/share/zoneinfo/UTC")))
+    let new = try ZoneBundle(release: "2099a", zones: [("UTC", utc)]).encoded
+    let _: UpdateZonesResponse = try await cluster.ask(
+      0, Methods.ClusterService.updateZones, UpdateZonesRequest(bundle: new, force: true))
     let old = try ZoneBundle(release: "1999a", zones: [("UTC", utc)]).encoded
     for (force, isDryRun) in [(false, false), (true, true), (true, false)] {
       let request = UpdateZonesRequest(bundle: old, force: force, validateOnly: isDryRun)

@@ -1,0 +1,1 @@
+"""Every field of every request acts, is warned of, or is refused."""

@@ -1,0 +1,415 @@
+"""Jobs and schedules."""
+
+import datetime
+
+from .api import METHODS, encoded, leaves
+from .cases import (
+    FAR,
+    LABELS,
+    STALE,
+    Acts,
+    Guards,
+    Repeats,
+    Same,
+    Shown,
+    Tested,
+    Warns,
+    method,
+    pages,
+    under,
+    values,
+)
+from .world import YEARLY, in_days, until
+
+
+def runs(w, _):
+    """What two executions of the job are, and what a worker gets of them."""
+    for _ in range(2):
+        w.attempt("Enqueue", job=w.name, payload=encoded('{"vm": "a"}'))
+    return w.take(), w.executions()
+
+
+def pauses(w, _):
+    """The seconds before the first two retries. The second is seen only after a first without pause."""
+    execution = w.api("Enqueue", job=w.name)["execution"]
+    w.api("FailExecution", session=w.session, fail=w.start(execution) | {"retry_after": "0s"})
+    w.api("FailExecution", session=w.session, fail=w.start(execution))
+    found = w.api("GetExecution", execution=execution)
+    times = found["not_before_time"], found["attempts"][-1]["end_time"]
+    start, end = map(datetime.datetime.fromisoformat, times)
+    return (start - end).total_seconds()
+
+
+def lost(w, _):
+    execution = w.api("Enqueue", job=w.name)["execution"]
+    fail = w.start(execution) | {"outcome": "LOST"}
+    return w.api("FailExecution", session=w.session, fail=fail)["state"] == "FAILED"
+
+
+def due(w, _):
+    """When the job's schedules are due next."""
+
+    def computed():
+        listed = w.attempt("ListSchedules", job=w.name)
+        schedules = [] if listed == "NOT_FOUND" else listed.get("schedules", [])
+        is_done = not any(one.get("to_be_computed") for one in schedules)
+        return is_done and [[(one["name"], one.get("next_run_time")) for one in schedules]]
+
+    return until(computed)
+
+
+def leased(w, _):
+    w.start(w.api("Enqueue", job=w.name)["execution"])
+    return w.take()
+
+
+def jobs(w, _):
+    return [w.attempt("GetJob", job=name) for name in (w.name, w.name + "b")]
+
+
+TARGET = {
+    "mode=ONE": Same(),
+    "count": Warns(3),
+    "wave": Warns(2),
+    "wave_pause": Warns("1s"),
+    "stop_after": Warns(1),
+}
+CHILD_POLICY = values("child_policy", Warns(), "FAIL_PARENT CONTINUE IGNORE")
+KEEPING = "StateMachineTests/RetentionTests.swift:"
+RULE = {
+    "age": Tested(KEEPING + "jobKeepsLongerOrShorterThanTheCluster"),
+    "count": Tested(KEEPING + "countOfAJobGoesByTheEndAndLeavesOtherJobsAlone"),
+    "bytes": Tested(KEEPING + "bytesIncludePayloadResultAndLog"),
+}
+RETENTION = {
+    **under("completed", RULE),
+    **under("failed", RULE),
+    **under("cancelled", RULE),
+    "keep_last": Tested(KEEPING + "defaultOfKeepLastGivesWayAndAChosenOneDoesNot"),
+}
+LIMITS = "SandboxTests/LimitTests.swift:"
+JOB = {
+    "name": Acts(),
+    "module": Acts(lambda w: w.module, then=runs),
+    "handler": Acts(),
+    "enabled": Acts(False, then=runs),
+    "description": Shown("text"),
+    "queue": Acts(then=runs),
+    "priority": Acts(1, then=runs),
+    "config": Acts(encoded("{}"), then=leased),
+    "retry.retries": Acts(then=leased),
+    "retry.backoff=FIXED": Acts(then=pauses),
+    "retry.backoff=EXPONENTIAL": Same(then=pauses),
+    "retry.delay": Acts(then=pauses),
+    "retry.max_delay": Acts(then=pauses),
+    "retry.jitter_percent": Acts(50, then=pauses),
+    "retry.on_lost=REPEAT": Same(then=lost),
+    "retry.on_lost=FAIL": Acts(then=lost),
+    "timeouts.attempt": Acts("7s", then=leased),
+    "timeouts.start_within": Acts("60s", then=runs),
+    "timeouts.without_contact": Acts("3600s", then=leased),
+    "concurrency.limit": Acts(1, then=runs),
+    "concurrency.key_pointer": Warns("/vm"),
+    "schedule": Acts(YEARLY, then=due),
+    "zone": Acts("Asia/Tokyo", given={"schedule": YEARLY}, then=due),
+    "labels": LABELS,
+    "resources.memory_bytes": Tested(LIMITS + "limitsMemoryOfAProcessWithoutControlGroups"),
+    "resources.cpu_time": Tested(LIMITS + "endsAHandlerOverItsProcessorTime"),
+    "resources.processes": Tested(LIMITS + "limitsProcesses"),
+    "resources.open_files": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
+    "resources.file_bytes": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
+    "resources.scratch_bytes": Warns(1 << 20),
+    "resources.cpu_permille": Warns(500),
+    "resources.network": Warns(True),
+    "resources.strict": Tested(
+        "WorkerTests/AttemptTests.swift:refusesStrictLimitsThatTheHostCannotEnforce"
+    ),
+    "payload_schema": Acts(encoded('{"type": "array"}'), then=runs),
+    "indexed_labels.key": Acts("vm", given={"indexed_labels.pointer": "/vm"}, then=runs),
+    "indexed_labels.pointer": Acts("/vm", given={"indexed_labels.key": "vm"}, then=runs),
+    **CHILD_POLICY,
+    **under("target", TARGET),
+    **under("retention", RETENTION),
+}
+DRY = Acts(True)
+
+
+def changed(w):
+    return w.definition(name=w.job, description="changed")
+
+
+def owned(w):
+    w.api("ApplyJobs", jobs=[w.definition(name=w.name + "b")], owner=w.name)
+    return {"jobs": [w.definition()], "owner": w.name}
+
+
+def disabled(w):
+    w.api("DisableJob", job=w.job)
+    return {"job": w.job}
+
+
+method(
+    "CreateJob",
+    lambda w: {"job": w.definition()},
+    under("job", JOB) | {"validate_only": Acts(True, then=jobs)},
+)
+method(
+    "UpdateJob",
+    lambda w: {"job": changed(w)},
+    under("job", JOB)
+    | {
+        "job.description": Shown(),
+        "update_mask": Acts("labels"),
+        "expected_version": STALE,
+        "validate_only": Acts(True, then=jobs),
+    },
+)
+method(
+    "ApplyJobs",
+    owned,
+    under("jobs", JOB)
+    | {
+        "prune": Acts(True, then=jobs),
+        "owner": Acts(given={"prune": True}, then=jobs),
+        "validate_only": Acts(True, then=jobs),
+    },
+)
+BUSY = {"job": lambda w: w.waiting and w.job}
+method(
+    "DeleteJob",
+    lambda w: {"job": w.job},
+    {
+        "job": Acts(),
+        "live_executions=REFUSE": Same(given=BUSY),
+        "live_executions=CANCEL": Acts(given=BUSY, then=lambda w, _: w.execution()["state"]),
+        "live_executions=ORPHAN": Acts(given=BUSY, then=lambda w, _: w.execution()["state"]),
+        "expected_version": STALE,
+        "validate_only": DRY,
+    },
+    then=jobs,
+)
+method("EnableJob", disabled, {"job": Acts(), "expected_version": STALE})
+method(
+    "DisableJob",
+    lambda w: {"job": w.job},
+    {"job": Acts(), "expected_version": STALE, "note": Shown("why")},
+)
+method("GetJob", lambda w: {"job": w.job}, {"job": Acts()}, reads=True)
+method(
+    "ListJobs",
+    lambda w: w.job and w.other_job and {},
+    pages("ListJobs") | {"module": Acts(lambda w: w.module)},
+    reads=True,
+)
+
+# Schedules
+
+
+def overlapping(w, _):
+    """What becomes of a run that goes on, and of three more."""
+    first = w.api("TriggerSchedule", schedule=f"{w.name}/s")["execution"]
+    w.start(first)
+    answers = [w.api("TriggerSchedule", schedule=f"{w.name}/s") for _ in range(3)]
+    return answers, w.api("KeepAlive", session=w.session), w.executions()
+
+
+def triggered(w, _):
+    w.api("TriggerSchedule", schedule=f"{w.name}/s")
+    return w.executions()
+
+
+def timing(w):
+    return {"name": "s", "job": w.job, "cron": YEARLY}
+
+
+SCHEDULER = "SchedulerTests/SchedulerTests.swift:"
+CATCH_UP = Tested(SCHEDULER + "catchUpPolicyDecidesWhichLateRunsFire")
+EVERY = {"interval": {"every": 900_000, "unit": "MINUTE", "anchor_time": FAR}, "start_time": FAR}
+TIMING = {
+    "cron": Acts(),
+    "interval.every": Acts(given=EVERY),
+    **values(
+        "interval.unit",
+        Acts(given={"interval": {"every": 1, "anchor_time": FAR}, "start_time": FAR}),
+        "SECOND MINUTE HOUR DAY WEEK MONTH YEAR",
+    ),
+    "interval.anchor_time": Acts(
+        "2039-12-31T07:00:00Z", given={"interval": {"every": 1, "unit": "DAY"}, "start_time": FAR}
+    ),
+    "at_time": Acts(FAR),
+    "zone": Acts("Asia/Tokyo"),
+    "start_time": Acts(FAR),
+    "end_time": Acts("2040-02-01T00:00:00Z", given={"start_time": FAR}),
+    "spread": Acts("86400s"),
+}
+OVERLAPS = "ALLOW BUFFER_ONE BUFFER_ALL CANCEL_OTHER TERMINATE_OTHER"
+SCHEDULE = TIMING | {
+    "name": Acts(),
+    "job": Acts(),
+    "enabled": Acts(False),
+    "overlap=SKIP": Same(then=overlapping),
+    **values("overlap", Acts(then=overlapping), OVERLAPS),
+    **values("catch_up", CATCH_UP, "LATEST EACH NOTHING"),
+    "payload": Acts(encoded("[2]"), then=triggered),
+    "content_type": Acts("text/plain", then=triggered),
+    "description": Shown("text"),
+    "labels": LABELS,
+    "max_runs": Tested(SCHEDULER + "startEndAndRunLimitAreRespected"),
+    "jitter": Tested("SchedulerTests/DelayTests.swift:jitterDelaysEachRunWithinItsSpan"),
+    "buffer_limit": Acts(1, given={"overlap": "BUFFER_ALL"}, then=overlapping),
+    "catch_up_window": CATCH_UP,
+    "catch_up_limit": CATCH_UP,
+    "lateness": Tested("SchedulerTests/DelayTests.swift:latenessDecidesWhatIsMissed"),
+}
+method(
+    "CreateSchedule",
+    lambda w: {"schedule": timing(w)},
+    under("schedule", SCHEDULE) | {"validate_only": DRY},
+    then=due,
+)
+method(
+    "UpdateSchedule",
+    lambda w: w.schedule and {"schedule": timing(w) | {"cron": "0 3 29 2 *"}},
+    under("schedule", SCHEDULE)
+    | {
+        "schedule.job": Guards("absent"),
+        "update_mask": Acts("labels"),
+        "expected_version": STALE,
+        "validate_only": DRY,
+    },
+    then=due,
+)
+
+
+def named(w):
+    return {"schedule": w.schedule}
+
+
+def paused(w):
+    w.api("PauseSchedule", schedule=w.schedule)
+    return named(w)
+
+
+def running(w):
+    w.start(w.api("TriggerSchedule", schedule=w.schedule)["execution"])
+    return w.schedule
+
+
+def skipped(w):
+    """A schedule that has left out due times for two reasons."""
+    schedule = timing(w) | {"cron": "* * * * * *"}
+    name = w.__dict__["schedule"] = w.api("CreateSchedule", schedule=schedule)["id"]
+    w.api("SkipDueTimes", schedule=name, count=1)
+    w.api("DisableJob", job=w.job)
+    until(lambda: len(w.api("ListSkips", schedule=name).get("skips", [])) > 1)
+    w.api("PauseSchedule", schedule=name)
+    return named(w)
+
+
+method("GetSchedule", lambda w: named(w) | (due(w, None) and {}), {"schedule": Acts()}, reads=True)
+method(
+    "ListSchedules",
+    lambda w: w.schedule and due(w, None) and {},
+    pages("ListSchedules") | {"job": Acts(lambda w: w.job)},
+    reads=True,
+)
+method(
+    "DeleteSchedule",
+    named,
+    {"schedule": Acts(), "expected_version": STALE, "validate_only": DRY},
+    then=due,
+)
+method("PauseSchedule", named, {"schedule": Acts(), "note": Shown("why")})
+method("ResumeSchedule", paused, {"schedule": Acts()})
+method(
+    "TriggerSchedule",
+    named,
+    {
+        "schedule": Acts(),
+        "overlap=SKIP": Same(given={"schedule": running}),
+        **values("overlap", Acts(given={"schedule": running}), OVERLAPS),
+        "payload": Acts(encoded("[2]")),
+        "content_type": Acts("text/plain", given={"payload": encoded("[2]")}),
+    },
+    then=lambda w, _: w.executions(),
+)
+method(
+    "SkipDueTimes",
+    lambda w: named(w) | {"count": 1},
+    {
+        "schedule": Acts(),
+        "count": Acts(),
+        "due_times": Acts(["2040-02-29T02:00:00Z"], given={"count": None}),
+        "undo": Acts(True),
+    },
+)
+PAST = {"start_time": "2010-01-01T00:00:00Z", "end_time": "2017-01-01T00:00:00Z"}
+BACKFILL = "SchedulerTests/BackfillTests.swift:"
+SPACING = Tested(BACKFILL + "rateSpacesTheExecutionsAndADeletedScheduleEndsIt")
+method(
+    "BackfillSchedule",
+    lambda w: named(w) | {"range": dict(PAST), "validate_only": True},
+    {
+        "schedule": Acts(),
+        "range.start_time": Acts(),
+        "range.end_time": Acts(),
+        **values(
+            "overlap",
+            Tested(BACKFILL + "liveExecutionHoldsBackTheNextOrHasItSkipped"),
+            "ALLOW SKIP BUFFER_ALL",
+        ),
+        **values("overlap", Guards(), "BUFFER_ONE CANCEL_OTHER TERMINATE_OTHER"),
+        "rate.permits": SPACING,
+        "rate.period": SPACING,
+        "validate_only": Acts(given={"overlap": "ALLOW"}),
+    },
+)
+method(
+    "Forecast",
+    lambda w: w.outlook,
+    {
+        "page_size": Acts(1),
+        "page_token": Acts(
+            lambda w: w.api("Forecast", **w.outlook, page_size=1)["next_page_token"]
+        ),
+        "filter": Acts("job = other"),
+        "range.start_time": Acts(in_days(101)),
+        "range.end_time": Acts(in_days(101)),
+    },
+    reads=True,
+)
+method(
+    "ListSkips",
+    skipped,
+    pages("ListSkips", "reason = MISSED", schedule=lambda w: w.schedule) | {"schedule": Acts()},
+    reads=True,
+)
+
+
+def is_aside(path, kind):
+    """Whether a field of a definition says nothing about its due times."""
+    aside = """name job enabled overlap catch_up payload content_type description labels jitter
+        buffer_limit catch_up_window catch_up_limit lateness pause_on_failure queue priority"""
+    return not kind and path.removeprefix("definition.").partition("=")[0] in aside.split()
+
+
+method(
+    "PreviewSchedule",
+    lambda w: {"definition": {"cron": YEARLY}},
+    {
+        path: Repeats(...)
+        for path, _, kind in leaves(METHODS["PreviewSchedule"])
+        if is_aside(path, kind)
+    }
+    | under("definition", TIMING)
+    | {
+        "schedule": Acts(lambda w: w.schedule, given={"definition": None}),
+        "after_time": Acts(FAR),
+        "count": Acts(1),
+        "definition.max_runs": Acts(1),
+        "definition.spread": Acts("60s"),
+        "definition.calendars": Acts(["holidays"]),
+        **{f"definition.exclusions.{path}": Acts(...) for path in ("cron", "span", "zone", "note")},
+    },
+    reads=True,
+)

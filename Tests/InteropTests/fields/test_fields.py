@@ -1,0 +1,227 @@
+"""Walks the descriptors of all served methods. A field without a case fails; `cases.py` has the kinds.
+
+CARILLON_FIELDS, a regular expression over `METHOD:PATH`, selects cases."""
+
+import os
+import re
+import subprocess
+import threading
+import time
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from . import cases_executions  # noqa: F401, its import adds its cases
+from .api import METHODS, Refused, leaves
+from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
+from .node import BIN, node
+from .trial import Trials, warnings
+from .world import World, until
+
+TESTS = Path(__file__).parents[2]
+MANUAL = (TESTS.parent / "docs/unsupported.md").read_text()
+SELECTED = re.compile(os.environ.get("CARILLON_FIELDS", ""))
+
+
+def objections_to(cases):
+    found = []
+    with node() as api:
+        trials = Trials(api)
+        for name, path, field, case in cases:
+            try:
+                objection = trials.objection(name, path, field, case)
+            except Refused as refusal:
+                objection = f"its scene is refused: {refusal}"
+            found += [f"{name}:{path}: {objection}"] if objection else []
+    return found
+
+
+class Fields(unittest.TestCase):
+    maxDiff = None
+
+    @classmethod
+    def setUpClass(cls):
+        cls.api = cls.enterClassContext(node())
+        cls.fields = [
+            (name, *leaf)
+            for name, method in METHODS.items()
+            if cls.is_served(name)
+            for leaf in leaves(method)
+        ]
+
+    @classmethod
+    def is_served(cls, name):
+        """Asks with bytes that are no message, which changes nothing."""
+        if not METHODS[name].input_type.fields:
+            return False
+        try:
+            cls.api.send(name, b"\xff")
+        except Refused as refusal:
+            return "not of this version" not in refusal.args[1]
+        return True
+
+    def selected(self):
+        return [one for one in self.fields if SELECTED.search(f"{one[0]}:{one[1]}")]
+
+    def test_each_field_has_a_case_and_each_case_a_field(self):
+        fields = {f"{name}:{path}" for name, path, _, kind in self.fields if not kind}
+        cases = {f"{name}:{path}" for name in CASES for path in CASES[name]}
+        self.assertGreater(len(fields), 700)
+        self.assertEqual(" ".join(sorted(fields - cases)), "", "these fields need a case")
+        self.assertEqual(" ".join(sorted(cases - fields)), "", "these cases have no field")
+
+    def test_fields_do_what_their_cases_say(self):
+        sent = [
+            (name, path, field, case)
+            for name, path, field, _ in self.selected()
+            if isinstance(case := CASES.get(name, {}).get(path), Sent)
+        ]
+        # A node of a debug build gets slow with thousands of jobs and workers, so each takes a share.
+        shares = [sent[start : start + 100] for start in range(0, len(sent), 100)]
+        with ThreadPoolExecutor(2) as pool:
+            objections = [one for found in pool.map(objections_to, shares) for one in found]
+        self.assertEqual(len(objections), 0, "\n" + "\n".join(objections))
+
+    def test_fields_without_a_version_are_refused_by_name(self):
+        trials = Trials(self.api)
+        for name, path, field, kind in self.selected():
+            if kind == "refused":
+                self.assertTrue(name in SCENES, name)
+                with self.subTest(f"{name}:{path}"):
+                    code, message = trials.refusal(name, path, field)
+                    self.assertEqual(code, "UNIMPLEMENTED", message)
+                    self.assertIn(field.name, message)
+
+    def test_named_tests_exist(self):
+        named = {one.test for all in CASES.values() for one in all.values() if type(one) is Tested}
+        for test in sorted(named):
+            with self.subTest(test):
+                file, function = test.split(":")
+                pattern = rf"(@Test(?:(?!func ).)*func |def (?=test_)){function}\("
+                self.assertTrue(re.search(pattern, (TESTS / file).read_text(), re.DOTALL))
+
+    def test_the_manual_lists_fields_without_effect(self):
+        for name, path, field, _ in self.fields:
+            if isinstance(CASES.get(name, {}).get(path), Repeats | Warns):
+                word = "returned" if "returned." in path else field.name
+                self.assertRegex(MANUAL, rf"`[\w.]*\b{word}`", f"{name}:{path}")
+
+    def test_a_poll_keeps_its_count_and_wait(self):
+        w = World(self.api)
+        began = time.monotonic()
+        self.assertEqual(self.api("LeaseExecutions", session=w.session, wait="0.2s"), {})
+        self.assertTrue(0.2 <= time.monotonic() - began < 20)
+        for _ in range(3):
+            w.enqueue()
+        self.assertEqual(len(self.api("LeaseExecutions", session=w.session, count=2)["leases"]), 2)
+
+    def test_a_stream_keeps_its_credit(self):
+        w = World(self.api)
+        for _ in range(3):
+            w.enqueue()
+        send, answers = self.api.work()
+        self.addCleanup(send, None)
+        send({"hello": w.hello()})
+        next(answers)
+        send({"credit": {"count": 2}})
+        self.assertEqual([list(next(answers)) for _ in range(2)], [["lease"]] * 2)
+        w.enqueue()
+        self.assertEqual([one["state"] for one in w.executions()].count("RUNNING"), 2)
+
+    def test_a_call_that_waits_warns_too(self):
+        w = World(self.api)
+        assert w.job and w.session
+        threading.Thread(target=lambda: w.end(until(w.executions)[0]["id"], completes=True)).start()
+        answer = self.api("ExecuteJob", job=w.job, wait=True, force=True)
+        self.assertEqual(answer["state"], "COMPLETED")
+        self.assertIn("force has no effect", answer["warnings"][0])
+
+    def test_a_batch_warns_once_of_each_field_and_keeps_equal_keys(self):
+        w = World(self.api)
+        item = {"job": w.job, "dedup_key": "k", "deduplication": {"conflict": "REFUSE"}}
+        answers = self.api("EnqueueBatch", requests=[item | {"child_policy": "IGNORE"}] * 3)
+        first, second, third = answers["responses"]
+        self.assertRegex(first["warnings"][0], "^child_policy .*this and 2 more")
+        self.assertRegex(second["warnings"][0], "^deduplication.conflict REFUSE .*this and 1 more")
+        self.assertEqual((third["disposition"], third.get("warnings")), ("KEPT", None))
+
+    def test_fields_that_lack_their_companion_warn(self):
+        w = World(self.api)
+        renamed = {"id": self.api("GetSchedule", schedule=w.schedule)["id"], "name": "other"}
+        retyped = {"selection": {"ids": [w.failed]}, "content_type": "a/b"}
+        for name, request, field in [
+            ("Enqueue", {"job": w.job, "deduplication": {"conflict": "KEEP"}}, "conflict"),
+            ("ExecuteJob", {"job": w.job, "wait": True, "validate_only": True}, "wait"),
+            ("UpdateJob", {"job": {"name": w.job}, "update_mask": "name"}, "name"),
+            ("UpdateSchedule", {"schedule": renamed, "update_mask": "name"}, "name"),
+            ("RequeueExecutions", retyped, "content_type"),
+            ("OpenSession", {"hello": {"session": w.session, "capacity": 1}}, "capacity"),
+        ]:
+            with self.subTest(name):
+                self.assertIn(f"{field} has no effect", warnings(self.api.send(name, request))[0])
+
+    def test_an_update_warns_only_of_what_its_mask_names(self):
+        job = {"name": World(self.api).job, "resources": {"cpu_permille": 1}}
+        self.assertNotIn("warnings", self.api("UpdateJob", job=job, update_mask="labels"))
+
+    def test_an_explicit_false_for_the_network_warns(self):
+        job = b"\x0a\x03net\x2a\x01h" + b"\xc2\x01\x02\x40\x00"
+        answer = self.api.send("CreateJob", b"\x0a" + bytes([len(job)]) + job)
+        self.assertIn("resources.network has no effect", answer["warnings"][0])
+
+    def test_a_filter_that_cannot_be_read_requeues_nothing(self):
+        w = World(self.api)
+        answer = self.api(
+            "RequeueExecutions", selection={"ids": [w.failed], "filter": "colour = 1"}
+        )
+        self.assertEqual(answer["items"][0]["error"]["reason"], "EXECUTION_NOT_SELECTED")
+        self.assertIn("colour", answer["warnings"][0])
+        self.assertEqual(len(w.executions()), 1)
+
+    def test_a_worker_learns_why_it_is_to_end_an_attempt(self):
+        w = World(self.api)
+        self.api("CancelExecution", execution=w.lease["execution"], reason="wrong rack")
+        cancels = self.api("KeepAlive", session=w.session)["cancels"]
+        self.assertEqual([one["reason"] for one in cancels], ["cancelled: wrong rack"])
+
+    def test_a_handler_that_cannot_run_warns(self):
+        w = World(self.api)
+        for module, handler, words in [
+            (w.module, "a.sh", None),
+            (w.module, "b.sh", "which is not in the bundle"),
+            (w.module, "a.sh --all", "takes no arguments"),
+            ("", "/bin/true", "never an absolute one"),
+        ]:
+            job = w.definition(module=module, handler=handler)
+            for name, request in [("CreateJob", {"job": job}), ("ApplyJobs", {"jobs": [job]})]:
+                with self.subTest(name, handler=handler):
+                    found = warnings(self.api(name, **request, validate_only=True))
+                    self.assertEqual([words in one for one in found], [True] if words else [])
+
+    def test_the_answer_to_a_creation_has_the_next_run(self):
+        job = World(self.api).definition(schedule="H 2 29 2 *", zone="Asia/Tokyo")
+        made = self.api("CreateJob", job=job)
+        stored = until(lambda: self.api("GetJob", job=job["name"]).get("next_run_time"))
+        self.assertEqual(made["next_run_time"], stored)
+
+    def test_a_huge_text_is_refused_by_name(self):
+        huge = "x" * 70_000
+        for name, request, field in [
+            ("GetJob", {"job": huge}, "job"),
+            ("Enqueue", {"job": huge}, "job"),
+            ("EnqueueBatch", {"requests": [{"job": huge}]}, "requests.job"),
+            ("Work", {"hello": {"isolation": [huge]}}, "hello.isolation"),
+        ]:
+            with (
+                self.subTest(name),
+                self.assertRaisesRegex(Refused, f"{field}: it has 70000 bytes"),
+            ):
+                self.api.send(name, request)
+
+    def test_clusterctl_prints_warnings_on_standard_error(self):
+        name = World(self.api).name
+        command = [BIN / "clusterctl", "job", "create", name, "--handler", "/bin/true"]
+        environment = os.environ | {"CARILLON_ENDPOINTS": self.api.address}
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
+        self.assertRegex(done.stderr, "^warning: .* never an absolute one\n$")
+        self.assertNotIn("warning", done.stdout)
