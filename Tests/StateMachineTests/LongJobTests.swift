@@ -80,6 +80,19 @@ import Units
     try node.expectSameAfterRestart()
   }
 
+  @Test(arguments: [false, true])
+  func forgottenLeaseCountsAsAnAttemptIfItHasLogged(hasLogged: Bool) throws {
+    var node = SingleNode()
+    _ = node.job("sync")
+    let (id, session) = try start(&node, "sync")
+    let grants = node.dispatch([session])
+    let grant = try #require(grants.first)
+    node.append(hasLogged ? [20] : [], to: grant)
+    let lease = LeaseID(execution: id, token: grant.token)
+    node.propose(.returnLeases, ReturnCommand(leases: [lease]).encoded())
+    #expect(node.dispatch([session]).map(\.attempt) == [hasLogged ? 2 : 1])
+  }
+
   @Test func leaseThatIsHandedBackBeforeItsStartIsGrantedAgain() throws {
     var node = SingleNode()
     _ = node.job("pay") { $0.retry = RetryPolicy(retries: 0, onLost: .fail) }

@@ -81,8 +81,8 @@ extension StateMachine {
     return grant
   }
 
-  /// Takes back grants that their sessions never received. They do not count as attempts, except for a job
-  /// that must not start twice: a worker that has forgotten a lease looks the same.
+  /// Takes back grants that their sessions never received. They do not count as attempts, except for a
+  /// job that must not start twice: a worker that has forgotten a lease looks the same.
   mutating func returnLeases(
     _ command: ReturnCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
@@ -96,6 +96,9 @@ extension StateMachine {
           session: executions[slot].session, execution: lease.execution, token: lease.token))
       if executions[slot].cancelling != nil {
         endCancelled(slot, record(of: slot, .cancelled), &output)
+      } else if version >= .functions, executions[slot].logged > 0 {
+        // Its log proves that it ran. The next attempt would write over that log under the same number.
+        endLost(slot, record(of: slot, .lost), waits: false, &output)
       } else if !failIfNotRepeatable(slot, record(of: slot, .lost), &output) {
         executions[slot].attempt -= 1
         returnToQueue(slot, notBefore: time, &output)
