@@ -11,15 +11,18 @@ import Units
     #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
   }
 
-  /// The workload's job of this seed may go on without contact, and must never start twice.
+  /// The workload's job of these seeds may go on without contact, and must never start twice.
   @Test func longJobsOutlastSilencesAndStartOnce() {
     var options = SimulatorOptions()
     options.nodes = 3
     options.duration = .seconds(6)
-    let simulation = Simulation(seed: 13, options: options)
-    let outcome = simulation.run()
-    #expect(outcome.violation == nil)
-    #expect(outcome.statistics.outlasted > 0 && simulation.clients.startedOnce.count > 10)
+    let isShown = [12, 13, 14, 15, 36, 37, 38, 39].contains { (seed: UInt64) in
+      let simulation = Simulation(seed: seed, options: options)
+      let outcome = simulation.run()
+      #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
+      return outcome.statistics.outlasted > 0 && simulation.clients.startedOnce.count > 10
+    }
+    #expect(isShown)
   }
 
   @Test func runsReachTheNewestMachineVersion() {

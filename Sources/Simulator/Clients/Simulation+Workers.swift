@@ -359,7 +359,11 @@ extension Simulation {
     if lease.maxAttempts == 1, !clients.startedOnce.insert(execution).inserted {
       fail("\(execution) must never start twice, and starts again under \(token)")
     }
-    let plan = clients.workload.attemptPlan()
+    var plan = clients.workload.attemptPlan()
+    // Only an attempt that is longer than the session's time to live can outlast a silence.
+    if lease.withoutContact != nil, !isHealed, random.clients.happens(100) {
+      plan.duration = plan.duration + Clients.ttl + .milliseconds(300)
+    }
     clients.workers[number].leases.append(
       Worker.HeldLease(
         execution: execution, token: token, until: now + plan.duration, plan: plan,
