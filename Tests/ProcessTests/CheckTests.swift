@@ -73,7 +73,7 @@ extension ProcessTests {
         toFile: path, atomically: true, encoding: .utf8)
       try await expectRefusal(
         ["--config", path], 78,
-        "line 4: there is no setting 'retired'; remove it, or put // before it")
+        "line 5: there is no setting 'retired'; remove it, or put // before it")
       #expect(try await run(["check", "--keys"]).text.contains("CARILLON_LOG_FORMAT"))
     }
 

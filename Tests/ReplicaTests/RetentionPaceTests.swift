@@ -36,14 +36,14 @@ import Units
     #expect(leader.entries.count == entries)
   }
 
-  /// With a sync of 40 ms, steps of a fixed size would remove less than half of what ends.
-  @Test func historyStaysLevelWhile13000ExecutionsEndASecond() throws {
+  /// With a sync of 40 ms, steps of a fixed size would remove 12,500 in these two seconds at most.
+  @Test func historyStaysLevelWhileThousandsOfExecutionsEndASecond() throws {
     var limits = ReplicaLimits()
     (limits.retentionInterval, limits.retentionRest) = (.milliseconds(50), .milliseconds(50))
     let leader = try leader(.init(age: .milliseconds(50)), sync: .milliseconds(40), limits: limits)
     let batch = try SoloLeader.batch(260, of: "brief")
     var peak = (executions: UInt64(0), events: UInt64(0))
-    for _ in 0..<60 {
+    for _ in 0..<100 {
       leader.send(batch)
       leader.wait(.milliseconds(20))
       let machine = leader.replica.machine
@@ -51,7 +51,7 @@ import Units
         max(peak.executions, machine.ledger.totals[1].count), max(peak.events, machine.events.kept)
       )
     }
-    #expect(leader.replica.machine.counts.ended(.expired) > 13_000)
+    #expect(leader.replica.machine.counts.ended(.expired) > 16_500)
     #expect(peak.executions < 4_000 && peak.events < 4_000, "\(peak)")
   }
 

@@ -106,7 +106,7 @@ import Units
     #expect(now.retry?.retries == 5)
     let change = try #require(DeployTests.change(changes, "job", "a"))
     #expect(change.change == "updated" && change.changedFields == ["retry"])
-    #expect(change.keptFields == ["queue", "concurrency"])
+    #expect(change.keptFields == ["queue", "concurrency", "labels"])
     // A value that the manifest changes takes effect.
     _ = DeployTests.deploy(&node, "3", DeployTests.handler("a", #","retries":5,"queue":"night""#))
     #expect(DeployTests.job(node, "a")?.queue == "night")

@@ -46,7 +46,7 @@ import Units
     #expect(job.resources == ResourceLimits(memoryBytes: 1_000_000, strict: true))
     #expect(job.retention == Retention(failed: .init(age: .hours(720), count: 50), keepLast: 2))
     #expect(job.schedule == "0 2 * * *" && job.zone == "Europe/Berlin")
-    let schedules = DeployTests.schedules(node, "a")
+    let schedules = DeployTests.schedules(node, "a").sorted { $0.name < $1.name }
     try #require(schedules.map(\.name) == ["default", "hourly"])
     #expect(schedules[0].overlap == .bufferOne && schedules[0].payload == Bytes(#"{"a":1}"#.utf8))
     #expect(schedules[1].payload == Bytes("go".utf8) && schedules[1].enabled == false)
@@ -96,9 +96,9 @@ import Units
     let changed = try #require(DeployTests.change(changes, "schedule", "a/x"))
     #expect(changed.changedFields == ["cron"] && changed.keptFields == ["overlap"])
     #expect(DeployTests.change(changes, "schedule", "a/y")?.change == "deleted")
-    let schedules = DeployTests.schedules(node, "a")
-    #expect(schedules.map(\.name) == ["x", "own"])
-    #expect(schedules.first?.timing == .cron("@weekly") && schedules.first?.overlap == .allow)
+    let schedules = DeployTests.schedules(node, "a").sorted { $0.name < $1.name }
+    #expect(schedules.map(\.name) == ["own", "x"])
+    #expect(schedules.last?.timing == .cron("@weekly") && schedules.last?.overlap == .allow)
   }
 
   @Test func defaultScheduleMovesBetweenItsTwoForms() throws {

@@ -113,9 +113,11 @@ struct Rules {
     // It belongs to no target, and is the only file that may import XCTest.
     guard file.path != "Tests/XCTMain.swift" else { return [] }
     var found: [String] = []
+    var isInLiteral = false
     for (offset, line) in file.lines.enumerated() {
-      // An import of Swift has no quotes. This one is TypeScript in a literal.
-      if line.hasSuffix("\";") { continue }
+      // Scripts in literals have imports of their own.
+      if line.ranges(of: "\"\"\"").count % 2 == 1 { isInLiteral.toggle() }
+      if isInLiteral || line.hasSuffix("\";") { continue }
       guard line.range(of: "import ") != nil, let module = importedModule(line) else { continue }
       guard !table.allows(module, in: file.target) else { continue }
       let isImpure =

@@ -1,7 +1,7 @@
 import Units
 
-/// Brings the ledger up to date by reading: works off its notes, and then enters the executions that ended
-/// before it was opened. Only its own steps change entries, one at a time, so nothing is counted twice.
+/// Brings the ledger up to date by reading: works off its notes, and then enters the executions that
+/// ended before it was opened. Only its own steps change entries, one at a time, so none counts twice.
 struct Census: Sendable {
   /// An ended execution that may lack its entry.
   private struct Candidate: Sendable {

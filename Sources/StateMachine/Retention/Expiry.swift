@@ -1,7 +1,7 @@
 import Units
 
-/// Finds the executions that one step removes: the oldest of each series as far as its rule says, and then
-/// the oldest of all jobs as far as the cluster is above a bound.
+/// Finds the executions that one step removes: the oldest of each series as far as its rule says, and
+/// then the oldest of all jobs as far as the cluster is above a bound.
 ///
 /// How much a series gives up is known only from its entries. So all series get an equal share of the
 /// step, and further rounds of reads give the rest to those that had more.

@@ -55,7 +55,8 @@ class JobTests(NodeCase):
         for patch in steps:
             job = self.api.ok("PATCH", "/jobs/j", patch)
         wanted = {"description": "d", "enabled": False, "config": {"a": 1}, "schedule": "0 3 1 1 *"}
-        wanted |= {"retry": {"retries": 7, "delay": "5s"}, "zone": "Europe/Oslo", "moduleId": "m"}
+        retry = {"retries": 7, "backoff": "EXPONENTIAL", "delay": "5s", "jitterPercent": 20}
+        wanted |= {"retry": retry, "zone": "Europe/Oslo", "moduleId": "m"}
         self.assertEqual({key: job[key] for key in wanted}, wanted)
         self.assertNotIn("config", self.api.ok("PATCH", "/jobs/" + job["id"], {"config": None}))
         for wrong in (

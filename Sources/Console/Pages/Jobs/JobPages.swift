@@ -78,7 +78,7 @@ enum JobPages {
           ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
             ifEmpty: job.lastExecution.isEmpty
               ? "It has not run yet."
-              : "It has run, but its executions are gone: retention removed them, or somebody deleted them."
+              : "It has run, but its executions are gone: retention or somebody has deleted them."
           )),
         .section(
           "Schedules", aside: more,
