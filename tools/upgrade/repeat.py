@@ -29,10 +29,11 @@ def choose(calls: list[Any], most: int, random: Random) -> list[Any]:
 
 
 def held(answer: list[Any]) -> list[Any]:
-    """The answer as JSON, without warnings and the message that says what an execution waits for."""
+    """The answer as JSON, without what the node adds: warnings, the next run, and why an execution waits."""
     held = json.loads(json.dumps(answer))
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
+        held[3].pop("next_run_time", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
         held[3]["waiting"].pop("detail", None)
     return held
