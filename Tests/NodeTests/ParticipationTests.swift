@@ -252,14 +252,17 @@ import Units
   @Test(arguments: [false, true])
   func nodeWithAlteredStateEndsAndTheOthersServe(leads: Bool) async throws {
     let cluster = try await NodeCluster.start(3) {
-      $0.replica.digestInterval = 4
+      $0.replica.digestInterval = 16
       // The store of a stopped node must have what the node applied. By default it may be only in
       // the log.
       $0.replica.overlayChanges = 1
     }
-    // The digest at the node's first entry as leader must not be one that is compared. Otherwise
-    // the node would take itself out before anyone saw it lead.
-    for _ in 0..<2 { #expect(try await cluster.write(0).code == .ok) }
+    // No digest may be compared at the node's first entries as leader. Otherwise the node would
+    // take itself out before anyone saw it lead.
+    try await cluster.eventually("a digest was just compared") {
+      let index = try await cluster.write(0).index
+      return index >= 32 && index % 16 < 2
+    }
     let place = 1
     try await cluster.waitUntilAllHaveApplied()
     await cluster.stop(place)

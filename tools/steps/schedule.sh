@@ -29,7 +29,7 @@ run_schedule() {
   alone unit-io load
   side_by_side 'processes handlers' commands
   alone failpoints power-cuts
-  side_by_side console 'python rest package'
+  side_by_side 'console python' 'rest package'
   alone alarms
 
   for kit in "${kits[@]}"; do older+=" $newest" newest=kit-${kit##*/}; done

@@ -113,7 +113,7 @@ JOB = {
     "schedule": Acts(YEARLY, then=due),
     "zone": Acts("Asia/Tokyo", given={"schedule": YEARLY}, then=due),
     "labels": LABELS,
-    "resources.memory_bytes": Tested(LIMITS + "limitsMemoryOfAProcessWithoutControlGroups"),
+    "resources.memory_bytes": Tested("SandboxTests/MemoryTests.swift:endsBeyondTheLimit"),
     "resources.cpu_time": Tested(LIMITS + "endsAHandlerOverItsProcessorTime"),
     "resources.processes": Tested(LIMITS + "limitsProcesses"),
     "resources.open_files": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),

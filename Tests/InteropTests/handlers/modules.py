@@ -127,7 +127,8 @@ class NodeCase(Case):
         return ctl(*arguments, CARILLON_ENDPOINTS=self.endpoint, **keys)
 
     def execute(self, job, payload=None):
-        return self.api.ok("POST", f"/jobs/{job}/execute", {"payload": payload})["id"]
+        body = {} if payload is None else {"payload": payload}
+        return self.api.ok("POST", f"/jobs/{job}/execute", body)["id"]
 
     def ended(self, execution):
         return self.api.ok(

@@ -26,9 +26,8 @@ class WorkerTests(NodeCase):
         self.assertIn(
             "vmware", self.ctl("module", "apply", ROOT / "cluster/examples/vmware").stdout
         )
-        self.assertEqual(
-            self.ended(self.execute("sync-inventory"))["result"], {"machines": 3, "created": 2}
-        )
+        ended = self.ended(self.execute("sync-inventory"))
+        self.assertEqual(ended.get("result"), {"machines": 3, "created": 2}, ended)
         answers = [
             one["id"] for one in self.api.ok("GET", "/jobs/on-vm-created/executions")["executions"]
         ]

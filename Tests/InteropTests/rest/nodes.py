@@ -77,6 +77,10 @@ class API:
         finally:
             response.connection.close()
 
+    def ask_patiently(self, *request):
+        """Repeats after a change of leader, which megabytes cause in debug builds on a busy machine."""
+        return eventually("a leader", lambda: (one := self.ask(*request)).status != 503 and one, 90)
+
     def ok(self, method, path, body=None, headers=None):
         answer = self.ask(method, path, body, headers)
         assert answer.status == 200, f"{method} {path}: {answer.status} {answer.body!r}"

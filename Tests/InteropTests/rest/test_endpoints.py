@@ -155,7 +155,7 @@ class Endpoints(unittest.TestCase):
             ("DELETE", "/jobs/there", None, {"Sec-Fetch-Site": "same-site"}, 403, "Sec-Fetch"),
         ]:
             with self.subTest(f"{method} {path} {headers}"):
-                answer = self.api.ask(method, path, body, headers)
+                answer = self.api.ask_patiently(method, path, body, headers)
                 self.assertEqual((answer.status, answer.json["error"]["code"]), (status, status))
                 self.assertIn(text, answer.message)
                 self.assertEqual(answer.headers["X-Content-Type-Options"], "nosniff")
@@ -166,5 +166,5 @@ class Endpoints(unittest.TestCase):
         archive = tar({"module.json": b"{}", "blob": os.urandom(1_500_000)})
         path = f"/bundles/{hashlib.sha256(archive).hexdigest()}"
         self.assertEqual(self.api.ask("PUT", "/bundles/" + "0" * 64, archive[:9]).status, 400)
-        self.assertTrue(self.api.ok("PUT", path, archive)["bundle"]["complete"])
-        self.assertEqual(self.api.ask("GET", path + ":download").body, archive)
+        self.assertTrue(self.api.ask_patiently("PUT", path, archive).json["bundle"]["complete"])
+        self.assertEqual(self.api.ask_patiently("GET", path + ":download").body, archive)
