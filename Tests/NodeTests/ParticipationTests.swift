@@ -257,11 +257,11 @@ import Units
       // the log.
       $0.replica.overlayChanges = 1
     }
-    // No digest may be compared at the node's first entries as leader. Otherwise the node would
-    // take itself out before anyone saw it lead.
-    try await cluster.eventually("a digest was just compared") {
+    // No digest may be compared at the entries that the node applies again, or at its first ones as
+    // leader. Otherwise the node would take itself out before anyone saw it lead.
+    try await cluster.eventually("the last digest is a few entries back") {
       let index = try await cluster.write(0).index
-      return index >= 32 && index % 16 < 2
+      return index > 16 && (4...6).contains(index % 16)
     }
     let place = 1
     try await cluster.waitUntilAllHaveApplied()
