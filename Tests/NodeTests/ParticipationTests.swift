@@ -252,17 +252,14 @@ import Units
   @Test(arguments: [false, true])
   func nodeWithAlteredStateEndsAndTheOthersServe(leads: Bool) async throws {
     let cluster = try await NodeCluster.start(3) {
-      $0.replica.digestInterval = 16
+      $0.replica.digestInterval = 4
       // The store of a stopped node must have what the node applied. By default it may be only in
       // the log.
       $0.replica.overlayChanges = 1
     }
-    // No digest may be compared at the entries that the node applies again, or at its first ones as
-    // leader. Otherwise the node would take itself out before anyone saw it lead.
-    try await cluster.eventually("the last digest is a few entries back") {
-      let index = try await cluster.write(0).index
-      return index > 16 && (4...6).contains(index % 16)
-    }
+    // One write only. A second would change nothing in the store, so the node would apply it again
+    // after its start, and take itself out before anyone saw it lead.
+    #expect(try await cluster.write(0).code == .ok)
     let place = 1
     try await cluster.waitUntilAllHaveApplied()
     await cluster.stop(place)
