@@ -66,6 +66,7 @@ import Units
     (Retention(completed: .init(age: .minutes(59))), 0),
     (Retention(completed: .init(age: .seconds(2)), keepLast: 1), 1),
     (Retention(completed: .init(count: 2)), 2), (Retention(completed: .init(bytes: 1)), 0),
+    (Retention(completed: .init(bytes: 1 << 20)), 3),
     (Retention(completed: .init(count: 1, bytes: 1), keepLast: 4), 4), (Retention(keepLast: 0), 0),
   ])
   func defaultOfKeepLastGivesWayAndAChosenOneDoesNot(_ retention: Retention, left: Int) throws {
@@ -122,6 +123,14 @@ import Units
     node.set(Retention(completed: .init(count: 1), keepLast: 1))
     node.clean()
     #expect(node.history == [rare, ids[26], ids[29]] && node.clean() == 0)
+  }
+
+  @Test func jobWithinItsOwnBytesKeepsItsLastRunsAboveTheBoundOfTheSettings() throws {
+    var node = SingleNode.retaining(Retention(completed: .init(bytes: 1 << 20)))
+    let ids = try (0..<5).map { _ in try node.run("a") }
+    node.set(Retention(completed: .init(count: 1)))
+    node.clean()
+    #expect(node.history == Array(ids.suffix(3)))
   }
 
   @Test func noisyJobGivesUpItsOwnBeforeOthersLoseAny() throws {

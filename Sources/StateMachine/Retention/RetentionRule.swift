@@ -62,6 +62,8 @@ struct RetentionRule: Hashable, Sendable {
   var age: Timeout
   var bound = Volume()
   var keepLast: UInt64 = 0
+  /// How many stay above `bound`. That is the job's own, so only a chosen `keep_last` overrides it.
+  private var keepAboveBound: UInt64 = 0
 
   static let defaultKeepLast: UInt64 = 3
   /// Whoever sets a shorter age wants the data gone, so the default of `keep_last` does not apply.
@@ -77,15 +79,16 @@ struct RetentionRule: Hashable, Sendable {
       bound = Volume(count: own.count, bytes: own.bytes)
     }
     if let chosen = job?.keepLast ?? settings.keepLast {
-      keepLast = UInt64(chosen)
-    } else if age >= RetentionRule.minAgeForDefault, bound.bytes == 0 {
-      keepLast = min(RetentionRule.defaultKeepLast, bound.count == 0 ? .max : bound.count)
+      (keepLast, keepAboveBound) = (UInt64(chosen), UInt64(chosen))
+    } else if age >= RetentionRule.minAgeForDefault {
+      keepLast = RetentionRule.defaultKeepLast
     }
   }
 
   /// Whether the oldest of `kept`, which ended at `ended`, has to go.
   func removes(oldestOf kept: Volume, ended: Instant, at now: Instant) -> Bool {
-    kept.count > keepLast && (ended < now - age || !kept.excess(over: bound).isZero)
+    kept.count > keepLast && ended < now - age
+      || kept.count > keepAboveBound && !kept.excess(over: bound).isZero
   }
 }
 
