@@ -34,7 +34,7 @@ struct JobWrites {
   private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
-    let warnings = warnings(about: job ?? Job(), EncodedMessage(body).messages(1))
+    let warnings = warnings(about: job ?? Job(), EncodedMessage(body).messages(1), checks)
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
       checksHandlers: true)
@@ -47,7 +47,8 @@ struct JobWrites {
     // The zone may be meant for the schedule that the job has.
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
     let warnings =
-      request.idleFieldWarnings() + warnings(about: job, EncodedMessage(body).messages(1), mask)
+      request.idleFieldWarnings()
+      + warnings(about: job, EncodedMessage(body).messages(1), checks, mask)
     return Converted(
       kind: .updateJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
       checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module"))
@@ -58,7 +59,7 @@ struct JobWrites {
     var found = ItemWarnings()
     for (place, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(place)]")
-      found.add(warnings(about: job, [encoded]), about: place)
+      found.add(warnings(about: job, [encoded], checks), about: place)
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
     guard !found.isEmpty else { return converted }
@@ -70,12 +71,21 @@ struct JobWrites {
 
   /// - Parameter encoded: the job's bytes, which alone show a `resources.network` that is false.
   private static func warnings(
-    about job: Job, _ encoded: [EncodedMessage], _ mask: [String] = []
+    about job: Job, _ encoded: [EncodedMessage], _ checks: Checks, _ mask: [String] = []
   ) -> [String] {
     var job = job
     let isOnWire = encoded.flatMap { $0.messages(24) }.contains { $0.number(8) != nil }
     if isOnWire { job.resources?.network = true }
-    return job.idleFieldWarnings(mask: mask)
+    var warnings = job.idleFieldWarnings(mask: mask)
+    // Release 0.2.0 accepted any zone without a schedule, so this is no refusal.
+    do throws(Failure) {
+      if mask.isEmpty { _ = try checks.zone(job.zone, at: "zone") }
+    } catch {
+      if error.code != .unavailable {
+        warnings.append("\(error.message); a schedule that takes the job's zone will not fire")
+      }
+    }
+    return warnings
   }
 
   // MARK: Handlers

@@ -119,8 +119,9 @@ extension StateMachine {
       Rendering.jobSource(self, slot), plan.message, at: version)
     item.change = item.changedFields.isEmpty ? .unchanged : .updated
     item.after = plan.message
+    let oldOwner = jobs[job: slot].owner
+    let owner = request.owner.isEmpty ? oldOwner : request.owner
     if !request.validateOnly {
-      let owner = request.owner.isEmpty ? jobs[job: slot].owner : request.owner
       recordEnabledChange(slot, to: plan.definition, principal: principal)
       update(slot, to: plan.definition, owner: owner, principal: principal, &output)
       attachToModule(slot, &output)
@@ -128,6 +129,11 @@ extension StateMachine {
         setDefaultSchedule(slot, plan.schedule, principal: principal, &output)
       }
       item.after = Rendering.job(self, slot)
+    }
+    if version >= .functions, !oldOwner.isEmpty, owner != oldOwner {
+      item.after?.warnings.append(
+        "job '\(item.job)' passes from the owner '\(oldOwner)' to '\(owner)', whose prune can delete it"
+      )
     }
     return item
   }

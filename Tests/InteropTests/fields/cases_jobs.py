@@ -2,6 +2,8 @@
 
 import datetime
 
+from rest.nodes import eventually
+
 from .api import METHODS, encoded, leaves
 from .cases import (
     FAR,
@@ -19,7 +21,7 @@ from .cases import (
     under,
     values,
 )
-from .world import YEARLY, in_days, until
+from .world import YEARLY, in_days
 
 
 def runs(w, _):
@@ -55,7 +57,7 @@ def due(w, _):
         is_done = not any(one.get("to_be_computed") for one in schedules)
         return is_done and [[(one["name"], one.get("next_run_time")) for one in schedules]]
 
-    return until(computed)
+    return eventually("next runs", computed)
 
 
 def leased(w, _):
@@ -301,7 +303,7 @@ def skipped(w):
     name = w.__dict__["schedule"] = w.api("CreateSchedule", schedule=schedule)["id"]
     w.api("SkipDueTimes", schedule=name, count=1)
     w.api("DisableJob", job=w.job)
-    until(lambda: len(w.api("ListSkips", schedule=name).get("skips", [])) > 1)
+    eventually("two skips", lambda: len(w.api("ListSkips", schedule=name).get("skips", [])) > 1)
     w.api("PauseSchedule", schedule=name)
     return named(w)
 

@@ -1,5 +1,7 @@
 """What workers send, by calls and over a stream."""
 
+from rest.nodes import eventually
+
 from carillon.v1 import executions_pb2, workers_pb2
 
 from .api import METHODS, Refused, encoded, leaves
@@ -17,7 +19,6 @@ from .cases import (
     under,
     values,
 )
-from .world import until
 
 
 def chunk(w, offset=0):
@@ -63,7 +64,7 @@ def kept(w, _):
 def regranted(w, answer):
     """Whether the execution has been taken back. A poll may or may not bring its next lease."""
     answer.clear()
-    return until(w.take)[0]["token"] != w.lease["token"]
+    return eventually("a lease", w.take)[0]["token"] != w.lease["token"]
 
 
 def cancelled(w):

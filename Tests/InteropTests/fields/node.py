@@ -5,20 +5,16 @@ import os
 import socket
 import subprocess
 import tempfile
-from pathlib import Path
+
+import grpc
+from rest.nodes import BIN, eventually
 
 from .api import API
 from .cases_cluster import USUAL, bound
-from .world import World, until
+from .world import World
 
-BIN = Path(os.environ["CARILLON_BIN"])
 # Thousands of writes follow each other, and each would wait for the disk.
 MEMORY = "/dev/shm" if os.access("/dev/shm", os.W_OK) else None
-
-
-def is_listening(port):
-    with socket.socket() as probe:
-        return probe.connect_ex(("127.0.0.1", port)) == 0
 
 
 @contextlib.contextmanager
@@ -34,13 +30,17 @@ def node():
         process = subprocess.Popen([BIN / "clusterd", *flags], stdout=log, stderr=log)
         stack.callback(process.wait)
         stack.callback(process.kill)
-        until(lambda: is_listening(port))
         api = API(address)
         stack.callback(api.channel.close)
+        grpc.channel_ready_future(api.channel).result(60)
         first = World(api)
-        until(lambda: isinstance(first.attempt("UpdateSettings", settings=USUAL), dict))
+        eventually(
+            "a leader", lambda: isinstance(first.attempt("UpdateSettings", settings=USUAL), dict)
+        )
         # A new cluster raises its machine version a moment after its start.
-        until(lambda: isinstance(first.attempt("ApplyModule", **probe_of(first)), dict))
+        eventually(
+            "the version", lambda: isinstance(first.attempt("ApplyModule", **probe_of(first)), dict)
+        )
         for world in (first, World(api)):
             assert world.schedule and world.session and world.module and world.token
             bound(world)

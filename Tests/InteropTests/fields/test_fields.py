@@ -11,12 +11,14 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
+from rest.nodes import BIN, eventually
+
 from . import cases_executions  # noqa: F401, its import adds its cases
 from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
-from .node import BIN, node
+from .node import node
 from .trial import Trials, warnings
-from .world import World, until
+from .world import World
 
 TESTS = Path(__file__).parents[2]
 MANUAL = (TESTS.parent / "docs/unsupported.md").read_text()
@@ -131,7 +133,11 @@ class Fields(unittest.TestCase):
     def test_a_call_that_waits_warns_too(self):
         w = World(self.api)
         assert w.job and w.session
-        threading.Thread(target=lambda: w.end(until(w.executions)[0]["id"], completes=True)).start()
+
+        def complete():
+            w.end(eventually("an execution", w.executions)[0]["id"], completes=True)
+
+        threading.Thread(target=complete).start()
         answer = self.api("ExecuteJob", job=w.job, wait=True, force=True)
         self.assertEqual(answer["state"], "COMPLETED")
         self.assertIn("force has no effect", answer["warnings"][0])
@@ -198,10 +204,28 @@ class Fields(unittest.TestCase):
                     found = warnings(self.api(name, **request, validate_only=True))
                     self.assertEqual([words in one for one in found], [True] if words else [])
 
+    def test_an_unknown_zone_without_a_schedule_warns(self):
+        for zone, count in [("Europe/Oslo", 0), ("Mars/X", 1)]:
+            found = warnings(self.api("CreateJob", job=World(self.api).definition(zone=zone)))
+            self.assertEqual([zone in one for one in found], [True] * count)
+
+    def test_a_job_that_passes_to_another_owner_warns(self):
+        jobs = [World(self.api).definition()]
+        for owner, is_dry, count in [
+            ("a", False, 0),
+            ("", False, 0),
+            ("b", True, 1),
+            ("b", False, 1),
+        ]:
+            found = warnings(self.api("ApplyJobs", jobs=jobs, owner=owner, validate_only=is_dry))
+            self.assertEqual(["from the owner 'a' to 'b'" in one for one in found], [True] * count)
+
     def test_the_answer_to_a_creation_has_the_next_run(self):
         job = World(self.api).definition(schedule="H 2 29 2 *", zone="Asia/Tokyo")
         made = self.api("CreateJob", job=job)
-        stored = until(lambda: self.api("GetJob", job=job["name"]).get("next_run_time"))
+        stored = eventually(
+            "a next run", lambda: self.api("GetJob", job=job["name"]).get("next_run_time")
+        )
         self.assertEqual(made["next_run_time"], stored)
 
     def test_a_huge_text_is_refused_by_name(self):

@@ -8,19 +8,12 @@ import tarfile
 import time
 from functools import cached_property
 
+from rest.nodes import eventually
+
 from .api import Refused, encoded
 
 YEARLY = "0 2 29 2 *"
 NUMBERS = itertools.count(10_000)
-
-
-def until(read):
-    """The first result that is true."""
-    deadline = time.monotonic() + 20
-    while not (result := read()):
-        assert time.monotonic() < deadline, "waited in vain"
-        time.sleep(0.005)
-    return result
 
 
 def in_days(days):
@@ -109,7 +102,7 @@ class World:
             leases = self.api("LeaseExecutions", session=self.session, count=9).get("leases", [])
             return [lease for lease in leases if lease["execution"] == execution]
 
-        return {"execution": execution, "token": until(granted)[0]["token"]}
+        return {"execution": execution, "token": eventually("a lease", granted)[0]["token"]}
 
     def end(self, execution, completes=False):
         lease = self.start(execution)
