@@ -15,7 +15,8 @@ extension ProcessTests {
         [#""status":"COMPLETED""#, "log lines: true"],
         [#""name":"deploy.finished","source":"ci","payload":{"version":7}"#],
         [
-          #""schedule":"30 2 * * *","timezone":"Europe/Berlin","retry":{"retries":1,"#
+          #""schedule":"30 2 * * *","timezone":"Europe/Berlin","retry":{"retries":1,"#,
+          #""backoff":"EXPONENTIAL","delay":"30s","jitterPercent":20}"#,
         ],
         [#"{"site":"west","team":"ops"}"#],
         [#""schedule":"30 2 * * *","timeouts":{"attempt":"90s"}"#],

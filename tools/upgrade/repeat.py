@@ -28,12 +28,13 @@ def choose(calls: list[Any], most: int, random: Random) -> list[Any]:
     return [calls[number] for number in sorted(chosen)]
 
 
-def held(answer: list[Any]) -> list[Any]:
-    """The answer as JSON, without what the node adds: warnings, the next run, and why an execution waits."""
+def held(method: str, answer: list[Any]) -> list[Any]:
+    """The answer as JSON, without warnings, a new job's next run, and why an execution waits."""
     held = json.loads(json.dumps(answer))
     if isinstance(held[3], dict):
         held[3].pop("warnings", None)
-        held[3].pop("next_run_time", None)
+        if method == "JobService.CreateJob":
+            held[3].pop("next_run_time", None)
     if isinstance(held[3], dict) and isinstance(held[3].get("waiting"), dict):
         held[3]["waiting"].pop("detail", None)
     return held
@@ -75,7 +76,7 @@ def main() -> int:
     for (method, expected, _, _, before), answer in zip(chosen, answers):
         # A method that was not served before may be served now.
         is_new = before[0] == "UNIMPLEMENTED" and fits(answer, expected)
-        if held(answer.held()) != held(before) and not is_new:
+        if held(method, answer.held()) != held(method, before) and not is_new:
             differences.append(
                 f"{method} was answered {before!s:.300} and is now {answer.held()!s:.300}"
             )

@@ -81,8 +81,8 @@ extension StateMachine {
     return grant
   }
 
-  /// Takes back grants that their sessions never received. They do not count as attempts, except for a
-  /// job that must not start twice: a worker that has forgotten a lease looks the same.
+  /// Takes back grants that their sessions never received. A worker that has forgotten a lease looks
+  /// the same, so a grant counts as an attempt if it has a log, or if its job must not start twice.
   mutating func returnLeases(
     _ command: ReturnCommand, _ output: inout ApplyOutput
   ) -> CommandOutcome {
