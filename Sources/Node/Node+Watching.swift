@@ -34,8 +34,8 @@ extension Node {
     guard watchers.count > 0 else { return }
     for notice in notices {
       switch notice {
-      case .changed(let execution):
-        for body in watchers.bodies(for: execution) { body(.changed) }
+      case .changed(let id), .consumerChanged(let id):
+        for body in watchers.bodies(for: id) { body(.changed) }
       case .finished(let id), .operationEnded(let id):
         for body in watchers.bodies(for: id) { body(.finished) }
       case .logAppended(let execution, let attempt):

@@ -17,6 +17,7 @@ public enum Services {
     OperationService(context: context).register(into: &router)
     WorkerService(context: context).register(into: &router)
     EventService(context: context).register(into: &router)
+    ConsumerService(context: context).register(into: &router)
     ModuleService(context: context).register(into: &router)
     ClusterService(context: context).register(into: &router)
     SettingsService(context: context).register(into: &router)
@@ -52,7 +53,7 @@ public enum Services {
   static let names = [
     Methods.ClusterService.name, Methods.EventService.name, Methods.ExecutionService.name,
     Methods.JobService.name, Methods.MaintenanceService.name, Methods.ModuleService.name,
-    Methods.OperationService.name, Methods.QueueService.name,
+    Methods.OperationService.name, Methods.QueueService.name, Methods.ConsumerService.name,
     Methods.ScheduleService.name, Methods.SettingsService.name, Methods.WorkerService.name,
     Methods.AccessService.name, Methods.Health.name, Methods.ServerReflection.name,
   ].sorted()

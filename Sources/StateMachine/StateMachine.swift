@@ -38,6 +38,7 @@ public struct StateMachine: Sendable {
   var sessions = SessionTable()
   var modules = ModuleTable()
   var events = EventState()
+  var consumers = ConsumerTable()
   var idempotency = IdempotencyWindow()
   var deadLetters = DeadLetterTable()
   var roots = RootTable()

@@ -102,7 +102,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 17, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1143,11 +1143,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 1, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1176,6 +1176,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1207,36 +1208,34 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 5, 4, 0, 0},
-  {65535, 175, 4, 0, 0},
-  {65535, 0, 0, 2, 1},
-  {65535, 0, 0, 2, 1},
-  {65535, 9, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 5, 4, 0, 0},
+  {9, 175, 4, 0, 0},
+  {9, 0, 0, 2, 1},
+  {9, 0, 0, 2, 1},
+  {9, 9, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 17, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 17, 4, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 17, 0},
-  {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 17, 0},
+  {9, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1245,12 +1244,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 188, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 0, 9, 0},
+  {9, 0, 0, 9, 0},
+  {9, 0, 0, 9, 0},
+  {9, 0, 0, 13, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 188, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1262,56 +1268,60 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 188, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 188, 4, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 188, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 27, 3, 0, 0},
-  {65535, 175, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 6, 4, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 95, 4, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 27, 3, 0, 0},
+  {9, 175, 4, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 6, 4, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 95, 4, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 17, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 2, 1},
-  {65535, 0, 0, 2, 1},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 17, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 2, 1},
+  {9, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 195, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 195, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1323,25 +1333,25 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 195, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 195, 4, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 195, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 2, 1},
-  {65535, 0, 0, 2, 1},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 2, 1},
+  {9, 0, 0, 2, 1},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 170, 4, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1355,8 +1365,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 205, 4, 1, 0},
   {65535, 180, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 210, 4, 2, 1},
@@ -1383,20 +1393,20 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 23, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 208, 4, 1, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 208, 4, 1, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 208, 4, 1, 0},
+  {9, 0, 1, 0, 0},
+  {9, 208, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 208, 4, 1, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 208, 4, 1, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 208, 4, 1, 0},
+  {9, 208, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 170, 4, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1412,13 +1422,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 220, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 2, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 2, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 2, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 2, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 8, 0},
@@ -1724,6 +1734,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1745,7 +1761,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 276, 4, 0, 0},
+  {65535, 277, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1753,10 +1769,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 276, 4, 1, 0},
+  {65535, 277, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 276, 4, 0, 0},
+  {65535, 277, 4, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1770,7 +1786,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 284, 4, 1, 0},
+  {65535, 285, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1796,7 +1812,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 32, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1815,11 +1831,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {5, 0, 0, 0, 0},
   {65535, 0, 0, 1, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 32, 0},
   {65535, 0, 1, 0, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 0, 0},
+  {1, 286, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1827,7 +1843,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 1, 0},
+  {65535, 286, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1842,19 +1858,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 290, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 293, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -1862,13 +1878,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 290, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {9, 293, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {9, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1902,7 +1918,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 296, 4, 1, 0},
+  {65535, 297, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1920,7 +1936,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 22, 4, 1, 0},
   {1, 65, 4, 1, 0},
-  {1, 300, 4, 0, 0},
+  {1, 301, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1931,11 +1947,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 299, 4, 2, 2},
+  {65535, 300, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 22, 4, 1, 0},
-  {1, 300, 4, 0, 0},
+  {1, 301, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 32, 3, 0, 0},
@@ -1972,31 +1988,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 297, 4, 2, 1},
   {1, 298, 4, 2, 1},
-  {1, 306, 4, 2, 1},
+  {1, 299, 4, 2, 1},
   {1, 307, 4, 2, 1},
-  {1, 301, 4, 2, 1},
-  {1, 304, 4, 2, 1},
-  {1, 303, 4, 2, 1},
-  {1, 292, 4, 2, 1},
   {1, 308, 4, 2, 1},
-  {9, 293, 4, 2, 1},
+  {1, 302, 4, 2, 1},
+  {1, 305, 4, 2, 1},
+  {1, 304, 4, 2, 1},
+  {1, 293, 4, 2, 1},
+  {1, 309, 4, 2, 1},
+  {9, 294, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 290, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 290, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 295, 4, 2, 1},
-  {1, 312, 4, 2, 1},
+  {1, 296, 4, 2, 1},
   {1, 313, 4, 2, 1},
-  {1, 310, 4, 2, 1},
-  {1, 294, 4, 2, 1},
   {1, 314, 4, 2, 1},
-  {65535, 315, 4, 2, 1},
+  {1, 311, 4, 2, 1},
+  {1, 295, 4, 2, 1},
+  {1, 315, 4, 2, 1},
+  {65535, 316, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2009,10 +2025,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 311, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 293, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -2021,64 +2037,64 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 292, 4, 0, 0},
+  {1, 293, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 294, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 290, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 310, 4, 1, 0},
-  {65535, 314, 4, 0, 0},
+  {1, 295, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 291, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 311, 4, 1, 0},
+  {65535, 315, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 290, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 291, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
-  {65535, 310, 4, 1, 0},
-  {65535, 314, 4, 0, 0},
+  {65535, 296, 4, 1, 0},
+  {65535, 311, 4, 1, 0},
+  {65535, 315, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 303, 4, 0, 0},
+  {1, 304, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {1, 0, 2, 0, 0},
-  {1, 0, 1, 0, 0},
-  {1, 297, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {1, 8, 3, 0, 0},
-  {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 298, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 8, 3, 0, 0},
+  {1, 0, 0, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {1, 0, 2, 0, 0},
+  {1, 0, 1, 0, 0},
+  {1, 299, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {1, 8, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 301, 4, 0, 0},
+  {1, 302, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 304, 4, 0, 0},
+  {1, 305, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 290, 4, 1, 0},
+  {1, 291, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2087,14 +2103,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 34, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
+  {1, 292, 4, 1, 0},
+  {1, 0, 1, 0, 0},
+  {1, 0, 1, 0, 0},
   {1, 291, 4, 1, 0},
-  {1, 0, 1, 0, 0},
-  {1, 0, 1, 0, 0},
-  {1, 290, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 314, 4, 32, 0},
+  {9, 315, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2104,14 +2120,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {9, 293, 4, 0, 0},
+  {9, 294, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 333, 4, 1, 0},
+  {65535, 334, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -3299,6 +3315,7 @@ const char *const carillon_field_names[] = {
   "first_offset",
   "last_offset",
   "reason",
+  "count",
   NULL,
   "offset",
   "live",
@@ -3348,7 +3365,7 @@ const char *const carillon_field_names[] = {
   "hard_cap_bytes",
   "consumers_win",
   "module",
-  NULL,
+  "owner",
   NULL,
   NULL,
   NULL,
@@ -3371,6 +3388,11 @@ const char *const carillon_field_names[] = {
   "first_offset",
   "count",
   "bytes",
+  "system",
+  "emitters",
+  "listeners",
+  "consumers",
+  "warnings",
   NULL,
   "event_type",
   "validate_only",
@@ -3432,6 +3454,10 @@ const char *const carillon_field_names[] = {
   "cut_time",
   "redeliveries",
   "lost",
+  "counting",
+  "acknowledged",
+  "coalesced",
+  "waiting",
   NULL,
   "consumer",
   "validate_only",
@@ -3846,6 +3872,12 @@ const char *const carillon_field_names[] = {
   "reason",
   "message",
   "warning",
+  NULL,
+  "module",
+  "route",
+  "payload",
+  "key",
+  "validate_only",
   NULL,
   "name",
   "id",
@@ -4270,7 +4302,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {82, 3, 65535, 0, 0}, /* carillon.v1.LogPolicy */
   {85, 5, 65535, 0, 0}, /* carillon.v1.ExclusionWindow */
   {90, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {93, 10, 65535, 0, 0}, /* carillon.v1.EventDraft */
+  {93, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
   {103, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
   {109, 20, 65535, 0, 0}, /* carillon.v1.Token */
   {129, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
@@ -4419,173 +4451,174 @@ const carillon_message_rule carillon_message_rules[] = {
   {1102, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
   {1102, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
   {1108, 21, 65535, 0, 0}, /* carillon.v1.Event */
-  {1129, 3, 65535, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1129, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
   {1132, 2, 1, 0, 0}, /* carillon.v1.PublishEventsResponse */
   {1134, 4, 1, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
   {1138, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1140, 6, 65535, 0, 0}, /* carillon.v1.EventFilter */
+  {1140, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
   {1146, 8, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
   {1154, 7, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
   {1161, 5, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
   {1166, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1170, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1174, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1177, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1181, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1184, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1191, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1196, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1204, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1213, 33, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1246, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1249, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1251, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1256, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1259, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1264, 4, 65535, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1268, 39, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1307, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1310, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1312, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1317, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1320, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1325, 4, 65535, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1329, 4, 65535, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1333, 2, 65535, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1335, 5, 65535, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1340, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1345, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1349, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1352, 3, 65535, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1355, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1361, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1363, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1365, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1367, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1372, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1377, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1380, 4, 65535, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1384, 3, 65535, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1387, 6, 65535, 0, 0}, /* carillon.v1.RejectRequest */
-  {1393, 2, 65535, 0, 0}, /* carillon.v1.RejectResponse */
-  {1395, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1400, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1406, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1409, 4, 65535, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1413, 4, 65535, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1417, 53, 65535, 0, 0}, /* carillon.v1.Job */
-  {1470, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1473, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1476, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1479, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1481, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1487, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1492, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1497, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1502, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1505, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1509, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1521, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1526, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1528, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1534, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {1539, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {1542, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {1546, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {1560, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {1565, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {1567, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {1574, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {1578, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {1580, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {1583, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {1589, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {1595, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {1597, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {1599, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {1602, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {1607, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {1630, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {1638, 7, 65535, 0, 0}, /* carillon.v1.Module.Listener */
-  {1645, 4, 65535, 0, 0}, /* carillon.v1.Module.Emitter */
-  {1649, 4, 65535, 0, 0}, /* carillon.v1.Module.Route */
-  {1653, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {1658, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {1666, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {1668, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {1672, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {1681, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {1683, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {1688, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {1692, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {1695, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {1699, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {1704, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {1708, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {1711, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {1714, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {1721, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1742, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1745, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1750, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1753, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1758, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1762, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1767, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1769, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1773, 43, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1816, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1816, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1821, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1824, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1827, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1831, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1836, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1853, 2, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1855, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1868, 37, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1905, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {1911, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {1919, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {1935, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {1939, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {1946, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1956, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1958, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1962, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1967, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {1980, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1982, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1984, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1987, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1995, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2001, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2006, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2008, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2011, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2014, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2018, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2020, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2022, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2026, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2030, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2036, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2040, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2044, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2046, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2050, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2053, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2057, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2060, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2064, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2067, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2071, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2073, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2078, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2103, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2108, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2113, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2115, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1170, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1175, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1178, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1182, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1185, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1192, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1197, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1205, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1214, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1252, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1255, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1257, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1262, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1265, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1270, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1274, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1317, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1320, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1322, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1327, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1330, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1335, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1339, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1343, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1345, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1350, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1355, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1359, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1362, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1365, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1371, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1373, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1375, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1377, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1382, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1387, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1390, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1394, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1397, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1403, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1405, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1410, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1416, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1419, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1423, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1427, 53, 65535, 0, 0}, /* carillon.v1.Job */
+  {1480, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1483, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1486, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1489, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1491, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1497, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1502, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1507, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1512, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1515, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1519, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1531, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1536, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1538, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1544, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {1549, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {1552, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {1556, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {1570, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {1575, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {1577, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {1584, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {1588, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {1590, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {1593, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {1599, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {1605, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {1607, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {1609, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {1612, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {1617, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {1640, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {1648, 7, 65535, 0, 0}, /* carillon.v1.Module.Listener */
+  {1655, 4, 65535, 0, 0}, /* carillon.v1.Module.Emitter */
+  {1659, 4, 65535, 0, 0}, /* carillon.v1.Module.Route */
+  {1663, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {1668, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {1676, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {1678, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {1682, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {1691, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {1693, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {1698, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {1702, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {1705, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {1709, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {1714, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {1718, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {1721, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {1724, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {1731, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {1737, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1758, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1761, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1766, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1769, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1774, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1778, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {1783, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {1785, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {1789, 43, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1832, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1832, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {1837, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {1840, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1843, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1847, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1852, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1869, 2, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1871, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1884, 37, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1921, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {1927, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {1935, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {1951, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {1955, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {1962, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1972, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1974, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1978, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1983, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {1996, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1998, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2000, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2003, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2011, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2017, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2022, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2024, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2027, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2030, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2034, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2036, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2038, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2042, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2046, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2052, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2056, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2060, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2062, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2066, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2069, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2073, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2076, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2080, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2083, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2087, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2089, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2094, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2119, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2124, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2129, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2131, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -4623,7 +4656,7 @@ const uint16_t carillon_value_rules[] = {
   6,
   6,
   6,
-  65535,
+  9,
   65535,
   65535,
   65535,
@@ -4765,9 +4798,9 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
-  65535,
-  65535,
-  65535,
+  9,
+  9,
+  9,
   0,
   1,
   1,

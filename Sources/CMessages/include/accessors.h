@@ -355,6 +355,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__validate_manifest_request(void) { return &carillon__v1__validate_manifest_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__validate_manifest_response__problem(void) { return &carillon__v1__validate_manifest_response__problem__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__validate_manifest_response(void) { return &carillon__v1__validate_manifest_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__call_hook_request(void) { return &carillon__v1__call_hook_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__secret__labels_entry(void) { return &carillon__v1__secret__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__secret(void) { return &carillon__v1__secret__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_secret_request(void) { return &carillon__v1__create_secret_request__descriptor; }

@@ -109,7 +109,7 @@ enum Comments {
     carillon.v1.Operation.subject What it is about: a schedule, a queue, a consumer.
     carillon.v1.Operation.counting The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
     carillon.v1.Operation.cancelled_by Who stopped it.
-    carillon.v1.Operation.range Of a backfill.
+    carillon.v1.Operation.range Of a backfill, or of a replay by time.
     carillon.v1.Operation.priority Of REPRIORITIZE.
     carillon.v1.Operation.warnings About the request that started it.
     carillon.v1.ExecutionService.EnqueueBatch All or nothing, up to 10,000.
@@ -186,7 +186,7 @@ enum Comments {
     carillon.v1.Schedule.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
     carillon.v1.Pause Why something stands still, who said so and until when.
-    carillon.v1.Pause.until_time Only a freeze has an end.
+    carillon.v1.Pause.until_time Only a freeze and a consumer's pause have an end.
     carillon.v1.GetScheduleRequest.schedule Id, or `name` where it is unique, or `job/name`.
     carillon.v1.TriggerScheduleRequest.overlap Instead of the schedule's own.
     carillon.v1.TriggerScheduleResponse.execution Empty where the overlap policy left it out.
@@ -275,9 +275,10 @@ enum Comments {
     carillon.v1.EventService.PublishEvents 1 to 1,000, all or nothing.
     carillon.v1.EventService.Subscribe From now, an offset or a time, then the live tail, without a gap between.
     carillon.v1.EventService.TraceEvent The chain up and down from an event or an execution.
+    carillon.v1.EventService.ReplayEvents Gives stored events to a consumer or a job again. Nobody else sees them a second time.
     carillon.v1.Event.offset Consecutive over all events of the cluster, from 1. A restore leaves one gap.
     carillon.v1.Event.system The runtime's own.
-    carillon.v1.Event.replayed Made by a replay.
+    carillon.v1.Event.replayed In a delivery that a replay has asked for.
     carillon.v1.Event.executions Executions that listeners made of it.
     carillon.v1.Event.stopped_listeners Listeners that were stopped from answering it, and why.
     carillon.v1.PublishEventsResponse.Item.offset 0 where it is not visible yet.
@@ -290,34 +291,56 @@ enum Comments {
     carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
     carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
     carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
+    carillon.v1.SubscribeResponse.Gap.count Of a consumer: how many of its events were among them.
     carillon.v1.SubscribeResponse.Mark Everything up to here was looked at.
     carillon.v1.SubscribeResponse.Mark.live From here on it is live.
     carillon.v1.TraceEventRequest.id An event's or an execution's id.
     carillon.v1.TraceEventResponse.nodes Parents before children, the root first.
     carillon.v1.TraceEventResponse.more Left out beyond `limit`.
     carillon.v1.TraceEventResponse.Node.stopped A listener that was stopped, and why.
+    carillon.v1.ReplayEventsRequest.first_offset Offsets or `range`, not both. A start is required; without an end, up to the newest event.
+    carillon.v1.ReplayEventsRequest.filter Narrows what the consumer or the listener selects. A job that is no listener needs `names`.
     carillon.v1.EventType.name A name or a pattern.
     carillon.v1.EventType.hard_cap_bytes Consumers win over retention, up to this cap; then publishing is refused.
+    carillon.v1.EventType.module The module whose manifest declares it.
+    carillon.v1.EventType.owner Whom to ask about it; by default its module or its creator.
     carillon.v1.EventType.first_offset Output only.
-    carillon.v1.ConsumerService.Fetch Long poll.
+    carillon.v1.EventType.system One of the runtime's own; its schema describes the payload.
+    carillon.v1.EventType.emitters Modules that declare it, and routes as `module/route`.
+    carillon.v1.EventType.listeners The jobs of listeners.
+    carillon.v1.EventType.warnings About the request that this answers.
+    carillon.v1.ConsumerService.SeekConsumer Forgets what is pending, and continues at an offset or a time. Dead letters stay.
+    carillon.v1.ConsumerService.Fetch Answers as soon as there is something to deliver, or empty after `wait`.
+    carillon.v1.ConsumerService.Consume The first message is `open`. Each delivery uses up one credit.
     carillon.v1.Consumer.max_in_flight In flight at once; 0 is 1,000.
-    carillon.v1.Consumer.max_deliveries Deliveries before the dead letters; 0 is 10.
+    carillon.v1.Consumer.max_deliveries Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
     carillon.v1.Consumer.acknowledge_timeout To acknowledge in; 30 s where it is absent.
-    carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`.
-    carillon.v1.Consumer.coalesce At most one live execution per key, with the newest ids.
-    carillon.v1.Consumer.reenter How often the same chain may come by here again.
-    carillon.v1.Consumer.start_offset 0 is from now.
+    carillon.v1.Consumer.backoff After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
+    carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
+    carillon.v1.Consumer.coalesce Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
+    carillon.v1.Consumer.reenter With a job: how often the same chain may come by here again.
+    carillon.v1.Consumer.start_offset 0 is from now, 1 from the oldest event that is stored.
     carillon.v1.Consumer.start_time Where a new one begins.
-    carillon.v1.Consumer.acknowledged_offset Output only.
+    carillon.v1.Consumer.acknowledged_offset Output only. Nothing up to this offset is pending, apart from what was replayed or requeued.
+    carillon.v1.Consumer.lag Its events that are neither acknowledged nor dead letters.
     carillon.v1.Consumer.cut_time When retention will cut what it has not seen.
+    carillon.v1.Consumer.lost Its events that retention removed before they were acknowledged.
+    carillon.v1.Consumer.counting `lag` is not counted up to the newest event yet, and may be higher.
+    carillon.v1.Consumer.coalesced Events that a newer one of their key has replaced.
+    carillon.v1.Consumer.waiting Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+    carillon.v1.SeekConsumerRequest.offset The next to be delivered; 0 and 1 are the oldest that is stored.
     carillon.v1.Delivery An event on its way to a consumer.
     carillon.v1.Delivery.token Names this delivery; grows.
     carillon.v1.Delivery.count 1 for the first.
+    carillon.v1.FetchRequest.count At most 1,000; 0 is 100.
+    carillon.v1.FetchRequest.wait At most 5 min. Without it the call answers with what there is.
     carillon.v1.FetchResponse.gap Offsets that the consumer lost to retention.
     carillon.v1.ConsumeRequest.Rejection.final To the dead letters at once.
     carillon.v1.ConsumeResponse.Result.error Absent is success.
     carillon.v1.AcknowledgeRequest.up_to_offset All up to and including this offset; STRICT only.
     carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
+    carillon.v1.RequeueDeadLettersRequest.selection Its ids are those of events, or their offsets.
+    carillon.v1.DiscardDeadLettersRequest.selection Its ids are those of events, or their offsets.
     carillon.v1.JobService.ExecuteJob The manual trigger.
     carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
     carillon.v1.Job A definition. An execution keeps the version that it was created with; only waiting executions of a module's job follow the newest one.
@@ -363,6 +386,7 @@ enum Comments {
     carillon.v1.SetLogLevelRequest.label A part of the daemon; empty is all.
     carillon.v1.ModuleService.GetBundle How much of an upload is here, to go on after.
     carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
+    carillon.v1.ModuleService.CallHook Publishes the event of a module's route, with the body as its payload.
     carillon.v1.Bundle The files of a module, as a tar or zip archive that is named by its hash.
     carillon.v1.Bundle.hash SHA-256, lower-case hex.
     carillon.v1.UploadBundleRequest.hash In the first message.
@@ -389,6 +413,7 @@ enum Comments {
     carillon.v1.ValidateManifestRequest.name The module's name, if the manifest has none.
     carillon.v1.ValidateManifestResponse.module What it would be.
     carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
+    carillon.v1.CallHookRequest.key The event's key, instead of the one that the route takes from the payload.
     carillon.v1.SecretService.ResolveSecrets For a held lease.
     carillon.v1.Secret Never answers its value.
     carillon.v1.Secret.value Input only.

@@ -9,7 +9,7 @@ public struct Consumer: WireMessage {
     case unspecified
     /// One in flight; a failing event holds all behind it.
     case strict
-    /// Order per key; a failing event holds its key; the default.
+    /// Order per key; a failing event holds its key. Events without a key have no order. The default.
     case keyed
     case free
     /// A value that this version does not know; it survives as it is.
@@ -49,7 +49,7 @@ public struct Consumer: WireMessage {
   }
 
   public enum Start: Hashable, Sendable {
-    /// 0 is from now.
+    /// 0 is from now, 1 from the oldest event that is stored.
     case startOffset(UInt64)
     case startTime(Instant)
   }
@@ -61,18 +61,19 @@ public struct Consumer: WireMessage {
   public var filter: EventFilter?
   /// In flight at once; 0 is 1,000.
   public var maxInFlight: UInt32 = 0
-  /// Deliveries before the dead letters; 0 is 10.
+  /// Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
   public var maxDeliveries: UInt32 = 0
   /// To acknowledge in; 30 s where it is absent.
   public var acknowledgeTimeout: Timeout?
+  /// After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
   public var backoff: RetryPolicy?
   public var description: String = ""
   public var pause: Pause?
-  /// Enqueue this job for each event, instead of waiting for `Fetch`.
+  /// Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
   public var job: String = ""
-  /// At most one live execution per key, with the newest ids.
+  /// Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
   public var coalesce: Bool = false
-  /// How often the same chain may come by here again.
+  /// With a job: how often the same chain may come by here again.
   public var reenter: UInt32 = 0
   public var createTime: Instant?
   public var updateTime: Instant?
@@ -80,9 +81,10 @@ public struct Consumer: WireMessage {
   public var creator: String = ""
   /// Where a new one begins.
   public var start: Start?
-  /// Output only.
+  /// Output only. Nothing up to this offset is pending, apart from what was replayed or requeued.
   public var acknowledgedOffset: UInt64 = 0
   public var deliveredOffset: UInt64 = 0
+  /// Its events that are neither acknowledged nor dead letters.
   public var lag: UInt64 = 0
   public var inFlight: UInt32 = 0
   public var deadLetters: UInt64 = 0
@@ -90,9 +92,17 @@ public struct Consumer: WireMessage {
   /// When retention will cut what it has not seen.
   public var cutTime: Instant?
   public var redeliveries: UInt64 = 0
+  /// Its events that retention removed before they were acknowledged.
   public var lost: UInt64 = 0
+  /// `lag` is not counted up to the newest event yet, and may be higher.
+  public var counting: Bool = false
+  public var acknowledged: UInt64 = 0
+  /// Events that a newer one of their key has replaced.
+  public var coalesced: UInt64 = 0
+  /// Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+  public var waiting: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: Timeout? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: Timeout? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -121,6 +131,10 @@ public struct Consumer: WireMessage {
     self.cutTime = cutTime
     self.redeliveries = redeliveries
     self.lost = lost
+    self.counting = counting
+    self.acknowledged = acknowledged
+    self.coalesced = coalesced
+    self.waiting = waiting
   }
 
   public init() {}
@@ -232,6 +246,7 @@ public struct ResumeConsumerRequest: WireMessage {
 
 public struct SeekConsumerRequest: WireMessage {
   public enum To: Hashable, Sendable {
+    /// The next to be delivered; 0 and 1 are the oldest that is stored.
     case offset(UInt64)
     case time(Instant)
   }
@@ -270,7 +285,9 @@ public struct Delivery: WireMessage {
 
 public struct FetchRequest: WireMessage {
   public var consumer: String = ""
+  /// At most 1,000; 0 is 100.
   public var count: UInt32 = 0
+  /// At most 5 min. Without it the call answers with what there is.
   public var wait: Timeout?
 
   public init(consumer: String = "", count: UInt32 = 0, wait: Timeout? = nil) {
@@ -507,6 +524,7 @@ public struct ListDeadLettersResponse: WireMessage {
 
 public struct RequeueDeadLettersRequest: WireMessage {
   public var consumer: String = ""
+  /// Its ids are those of events, or their offsets.
   public var selection: Selection?
   public var validateOnly: Bool = false
 
@@ -521,6 +539,7 @@ public struct RequeueDeadLettersRequest: WireMessage {
 
 public struct DiscardDeadLettersRequest: WireMessage {
   public var consumer: String = ""
+  /// Its ids are those of events, or their offsets.
   public var selection: Selection?
   public var validateOnly: Bool = false
 
@@ -597,6 +616,10 @@ extension Consumer: @unsafe Carried {
     if unsafe c.pointee.cut_time != nil { self.cutTime = try unsafe Reading.instant(c.pointee.cut_time, "cut_time") }
     self.redeliveries = unsafe c.pointee.redeliveries
     self.lost = unsafe c.pointee.lost
+    self.counting = unsafe c.pointee.counting != 0
+    self.acknowledged = unsafe c.pointee.acknowledged
+    self.coalesced = unsafe c.pointee.coalesced
+    if unsafe c.pointee.waiting.len > 0 { self.waiting = try unsafe Reading.text(c.pointee.waiting, "waiting") }
   }
 
   @inline(never)
@@ -671,6 +694,12 @@ extension Consumer: @unsafe Carried {
     }
     unsafe c.pointee.redeliveries = redeliveries
     unsafe c.pointee.lost = lost
+    unsafe c.pointee.counting = counting ? 1 : 0
+    unsafe c.pointee.acknowledged = acknowledged
+    unsafe c.pointee.coalesced = coalesced
+    if !waiting.isEmpty {
+      unsafe c.pointee.waiting = Writing.bytes(waiting)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -709,6 +738,10 @@ extension Consumer: @unsafe Carried {
     writer.field("cutTime", cutTime)
     writer.field("redeliveries", redeliveries)
     writer.field("lost", lost)
+    writer.field("counting", counting)
+    writer.field("acknowledged", acknowledged)
+    writer.field("coalesced", coalesced)
+    writer.field("waiting", waiting)
     writer.endObject()
   }
 }

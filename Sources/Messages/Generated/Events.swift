@@ -18,7 +18,7 @@ public struct Event: WireMessage {
   public var correlation: String = ""
   /// The runtime's own.
   public var system: Bool = false
-  /// Made by a replay.
+  /// In a delivery that a replay has asked for.
   public var replayed: Bool = false
   public var creator: String = ""
   public var headers: [Label] = []
@@ -199,11 +199,14 @@ public struct SubscribeResponse: WireMessage {
     public var firstOffset: UInt64 = 0
     public var lastOffset: UInt64 = 0
     public var reason: String = ""
+    /// Of a consumer: how many of its events were among them.
+    public var count: UInt64 = 0
 
-    public init(firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, reason: String = "") {
+    public init(firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, reason: String = "", count: UInt64 = 0) {
       self.firstOffset = firstOffset
       self.lastOffset = lastOffset
       self.reason = reason
+      self.count = count
     }
 
     public init() {}
@@ -328,9 +331,11 @@ public struct ReplayEventsRequest: WireMessage {
     case job(String)
   }
 
+  /// Offsets or `range`, not both. A start is required; without an end, up to the newest event.
   public var firstOffset: UInt64 = 0
   public var lastOffset: UInt64 = 0
   public var range: TimeRange?
+  /// Narrows what the consumer or the listener selects. A job that is no listener needs `names`.
   public var filter: EventFilter?
   public var into: Into?
   public var rate: RateLimit?
@@ -360,7 +365,10 @@ public struct EventType: WireMessage {
   /// Consumers win over retention, up to this cap; then publishing is refused.
   public var hardCapBytes: UInt64 = 0
   public var consumersWin: Bool = false
+  /// The module whose manifest declares it.
   public var module: String = ""
+  /// Whom to ask about it; by default its module or its creator.
+  public var owner: String = ""
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
@@ -369,8 +377,17 @@ public struct EventType: WireMessage {
   public var firstOffset: UInt64 = 0
   public var count: UInt64 = 0
   public var bytes: UInt64 = 0
+  /// One of the runtime's own; its schema describes the payload.
+  public var system: Bool = false
+  /// Modules that declare it, and routes as `module/route`.
+  public var emitters: [String] = []
+  /// The jobs of listeners.
+  public var listeners: [String] = []
+  public var consumers: [String] = []
+  /// About the request that this answers.
+  public var warnings: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", schema: Bytes = [], retention: Retention.Rule? = nil, hardCapBytes: UInt64 = 0, consumersWin: Bool = false, module: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", firstOffset: UInt64 = 0, count: UInt64 = 0, bytes: UInt64 = 0) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", schema: Bytes = [], retention: Retention.Rule? = nil, hardCapBytes: UInt64 = 0, consumersWin: Bool = false, module: String = "", owner: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", firstOffset: UInt64 = 0, count: UInt64 = 0, bytes: UInt64 = 0, system: Bool = false, emitters: [String] = [], listeners: [String] = [], consumers: [String] = [], warnings: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -380,6 +397,7 @@ public struct EventType: WireMessage {
     self.hardCapBytes = hardCapBytes
     self.consumersWin = consumersWin
     self.module = module
+    self.owner = owner
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -387,6 +405,11 @@ public struct EventType: WireMessage {
     self.firstOffset = firstOffset
     self.count = count
     self.bytes = bytes
+    self.system = system
+    self.emitters = emitters
+    self.listeners = listeners
+    self.consumers = consumers
+    self.warnings = warnings
   }
 
   public init() {}
@@ -1133,6 +1156,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
     self.firstOffset = unsafe c.pointee.first_offset
     self.lastOffset = unsafe c.pointee.last_offset
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    self.count = unsafe c.pointee.count
   }
 
   @inline(never)
@@ -1143,6 +1167,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
     if !reason.isEmpty {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
+    unsafe c.pointee.count = count
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1150,6 +1175,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
     writer.field("firstOffset", firstOffset)
     writer.field("lastOffset", lastOffset)
     writer.field("reason", reason)
+    writer.field("count", count)
     writer.endObject()
   }
 }
@@ -1601,6 +1627,7 @@ extension EventType: @unsafe Carried {
     self.hardCapBytes = unsafe c.pointee.hard_cap_bytes
     self.consumersWin = unsafe c.pointee.consumers_win != 0
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -1610,6 +1637,19 @@ extension EventType: @unsafe Carried {
     self.firstOffset = unsafe c.pointee.first_offset
     self.count = unsafe c.pointee.count
     self.bytes = unsafe c.pointee.bytes
+    self.system = unsafe c.pointee.system != 0
+    if unsafe c.pointee.n_emitters > 0 {
+      self.emitters = try unsafe Reading.texts(c.pointee.n_emitters, c.pointee.emitters, "emitters")
+    }
+    if unsafe c.pointee.n_listeners > 0 {
+      self.listeners = try unsafe Reading.texts(c.pointee.n_listeners, c.pointee.listeners, "listeners")
+    }
+    if unsafe c.pointee.n_consumers > 0 {
+      self.consumers = try unsafe Reading.texts(c.pointee.n_consumers, c.pointee.consumers, "consumers")
+    }
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
   }
 
   @inline(never)
@@ -1636,6 +1676,9 @@ extension EventType: @unsafe Carried {
     if !module.isEmpty {
       unsafe c.pointee.module = Writing.bytes(module)
     }
+    if !owner.isEmpty {
+      unsafe c.pointee.owner = Writing.bytes(owner)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -1656,6 +1699,23 @@ extension EventType: @unsafe Carried {
     unsafe c.pointee.first_offset = firstOffset
     unsafe c.pointee.count = count
     unsafe c.pointee.bytes = bytes
+    unsafe c.pointee.system = system ? 1 : 0
+    if !emitters.isEmpty {
+      unsafe c.pointee.n_emitters = emitters.count
+      unsafe c.pointee.emitters = Writing.all(emitters)
+    }
+    if !listeners.isEmpty {
+      unsafe c.pointee.n_listeners = listeners.count
+      unsafe c.pointee.listeners = Writing.all(listeners)
+    }
+    if !consumers.isEmpty {
+      unsafe c.pointee.n_consumers = consumers.count
+      unsafe c.pointee.consumers = Writing.all(consumers)
+    }
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1669,6 +1729,7 @@ extension EventType: @unsafe Carried {
     writer.field("hardCapBytes", hardCapBytes)
     writer.field("consumersWin", consumersWin)
     writer.field("module", module)
+    writer.field("owner", owner)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -1676,6 +1737,11 @@ extension EventType: @unsafe Carried {
     writer.field("firstOffset", firstOffset)
     writer.field("count", count)
     writer.field("bytes", bytes)
+    writer.field("system", system)
+    writer.field("emitters", emitters)
+    writer.field("listeners", listeners)
+    writer.field("consumers", consumers)
+    writer.field("warnings", warnings)
     writer.endObject()
   }
 }

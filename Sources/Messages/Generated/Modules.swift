@@ -499,6 +499,25 @@ public struct ValidateManifestResponse: WireMessage {
   public init() {}
 }
 
+public struct CallHookRequest: WireMessage {
+  public var module: String = ""
+  public var route: String = ""
+  public var payload: Bytes = []
+  /// The event's key, instead of the one that the route takes from the payload.
+  public var key: String = ""
+  public var validateOnly: Bool = false
+
+  public init(module: String = "", route: String = "", payload: Bytes = [], key: String = "", validateOnly: Bool = false) {
+    self.module = module
+    self.route = route
+    self.payload = payload
+    self.key = key
+    self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
 
 extension Bundle: @unsafe Carried {
   typealias Carrier = Carillon__V1__Bundle
@@ -1937,6 +1956,63 @@ extension ValidateManifestResponse.Problem: @unsafe Carried {
     writer.field("reason", reason)
     writer.field("message", message)
     writer.field("warning", warning)
+    writer.endObject()
+  }
+}
+
+extension CallHookRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CallHookRequest
+  public static var typeName: String { "carillon.v1.CallHookRequest" }
+  public static var rules: MessageRules { MessageRules(276) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__call_hook_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.route.len > 0 { self.route = try unsafe Reading.text(c.pointee.route, "route") }
+    if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    self.validateOnly = unsafe c.pointee.validate_only != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__call_hook_request__init(c)
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
+    if !route.isEmpty {
+      unsafe c.pointee.route = Writing.bytes(route)
+    }
+    if !payload.isEmpty {
+      unsafe c.pointee.payload = Writing.bytes(payload)
+    }
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
+    unsafe c.pointee.validate_only = validateOnly ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("module", module)
+    writer.field("route", route)
+    writer.field("payload", json: payload, contentType: "")
+    writer.field("key", key)
+    writer.field("validateOnly", validateOnly)
     writer.endObject()
   }
 }

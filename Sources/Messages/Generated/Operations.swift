@@ -152,7 +152,7 @@ public struct Operation: WireMessage {
   public var counting: Bool = false
   /// Who stopped it.
   public var cancelledBy: String = ""
-  /// Of a backfill.
+  /// Of a backfill, or of a replay by time.
   public var range: TimeRange?
   /// Of REPRIORITIZE.
   public var priority: UInt32 = 0

@@ -66,6 +66,7 @@ public enum Registry {
     Bundle.self,
     BundleFunctions.self,
     Calendar.self,
+    CallHookRequest.self,
     CancelExecutionRequest.self,
     CancelExecutionsRequest.self,
     CancelOperationRequest.self,

@@ -305,7 +305,7 @@ public struct Pause: WireMessage {
   public var note: String = ""
   public var author: String = ""
   public var startTime: Instant?
-  /// Only a freeze has an end.
+  /// Only a freeze and a consumer's pause have an end.
   public var untilTime: Instant?
 
   public init(note: String = "", author: String = "", startTime: Instant? = nil, untilTime: Instant? = nil) {

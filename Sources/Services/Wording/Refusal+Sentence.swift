@@ -72,6 +72,18 @@ extension Refusal {
       "what ran at the time of the backup is tried again, as after the loss of its worker: say that "
         + "this is wanted"
 
+    // Events and consumers.
+    case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
+    case .offsetOutOfRange(_, let offset, let first, let last):
+      "#\(offset) is outside the log: "
+        + (first > last ? "it is empty, and the next event is #\(first)" : "it has #\(first) to #\(last)")
+    case .needsSetting(_, let setting): "it acts only on a consumer with \(setting)"
+    case .notDelivered(_, let offset):
+      "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
+        + "delivery; nothing was changed"
+    case .consumerHasJob(let name):
+      "consumer \(quoted(name)) gives its events to a job: create another one for clients"
+
     // Resources that the request names.
     case .notFound(let kind, let name): "there is no \(kind.name) \(quoted(name))"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
@@ -151,7 +163,7 @@ extension Refusal {
       "\(count) operations run, as many as may: wait for one, or cancel one"
     case .quota(.queue, let count):
       "there are \(count) queues, as many as may be, and none can be deleted: use one that exists"
-    case .quota(let kind, let count) where [.job, .schedule, .session].contains(kind):
+    case .quota(let kind, let count) where [.job, .schedule, .session, .consumer].contains(kind):
       "there are \(count) \(kind.plural), as many as may be: delete some, or raise the setting"
     case .quota(let kind, let count):
       "there are \(count) \(kind.plural), as many as may be: delete some"

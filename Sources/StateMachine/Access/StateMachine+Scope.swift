@@ -61,7 +61,7 @@ extension StateMachine {
       }
 
     case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,
-      .startBackfill:
+      .startBackfill, .startReplay, .startRequeueEvents, .startDiscardEvents:
       return scope(of: try command.decode(StartOperationCommand.init).spec)
     case .cancelOperation:
       let text = try read(CancelOperationRequest.self).operation
@@ -89,6 +89,16 @@ extension StateMachine {
       items = try read(PublishEventsRequest.self).events.map {
         Item(kind: .event, name: $0.name, target: AccessTarget(name: $0.name), isLookedUp: false)
       }
+
+    case .createConsumer:
+      return scope(creating: try read(CreateConsumerRequest.self).consumer ?? Consumer())
+    case .updateConsumer: return scope(updating: try read(UpdateConsumerRequest.self))
+    case .deleteConsumer: return scope(consumer: try read(DeleteConsumerRequest.self).consumer)
+    case .pauseConsumer: return scope(consumer: try read(PauseConsumerRequest.self).consumer)
+    case .resumeConsumer: return scope(consumer: try read(ResumeConsumerRequest.self).consumer)
+    case .seekConsumer: return scope(consumer: try read(SeekConsumerRequest.self).consumer)
+    case .acknowledge: return scope(receiving: try read(AcknowledgeRequest.self).consumer)
+    case .reject: return scope(receiving: try read(RejectRequest.self).consumer)
 
     case .putBundleChunk:
       // A bundle does nothing until a module names it.
@@ -138,7 +148,7 @@ extension StateMachine {
       return .cluster((age + others).joined(separator: ", "))
     case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
-      .recordAudit, .operationStep:
+      .recordAudit, .operationStep, .deliver, .countBacklog:
       return .cluster()
     }
     return CommandScope(items)
@@ -209,6 +219,7 @@ extension StateMachine {
     var items: [Item] = []
     if spec.kind == .purge || spec.kind == .reprioritize { items = [item(queue: spec.subject)] }
     if spec.kind == .backfill { items = scope(schedule: spec.backfill.schedule.text).items }
+    if let events = spec.events { items = scope(of: events.target, named: spec.subject).items }
     let named = spec.ids.prefix(3).map(\.text) + (spec.ids.count > 3 ? ["…"] : [])
     let parts = [spec.subject, spec.filter.prefix(bytes: 256)].filter { !$0.isEmpty } + named
     return CommandScope(items, subject: parts.joined(separator: ", "))

@@ -33,6 +33,8 @@ public struct Visibility: Sendable {
   func shows(job: RecordID) -> Bool { shows(jobs.target(of: job)) }
   func shows(module: String) -> Bool { shows(AccessTarget(module: module)) }
   public func shows(queue: String) -> Bool { shows(AccessTarget(queue: queue)) }
+  /// Consumers and event types are seen by their names.
+  func shows(name: String) -> Bool { shows(AccessTarget(name: name)) }
 
   // MARK: Events
 
@@ -66,6 +68,7 @@ public struct Visibility: Sendable {
       return shows(jobs.target(named: String(event.key.prefix { $0 != "/" }), in: id))
     case "module": return shows(module: event.key)
     case "queue": return shows(queue: event.key)
+    case "consumer": return shows(name: event.key)
     case "freeze": return true
     default: return false
     }

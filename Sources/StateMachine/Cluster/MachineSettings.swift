@@ -10,6 +10,7 @@ public struct MachineSettings: Hashable, Sendable {
   public var sessions: UInt64 = 10_000
   public var schedules: UInt64 = 1_000_000
   public var jobs: UInt64 = 100_000
+  var consumers: UInt64 = 10_000
   public var idempotencyKeys: UInt64 = 8_000_000
   /// How long a key's answer is kept, in milliseconds; from 2 minutes to 24 hours.
   public var idempotencyWindow: UInt64 = 86_400_000
@@ -92,6 +93,7 @@ public struct MachineSettings: Hashable, Sendable {
       ("keep_last_plus_one", \.keepLastPlusOne, unlimited),
       ("event_count", \.eventBound.count, unlimited),
       ("event_total_bytes", \.eventBound.bytes, unlimited),
+      ("consumers", \.consumers, 1...100_000),
     ]
 
   /// Names and values, in the order of the record.

@@ -54,6 +54,8 @@ public enum Notice: Hashable, Sendable {
   case finished(execution: RecordID)
   /// Answer the calls that wait for the operation.
   case operationEnded(RecordID)
+  /// The calls that wait for its events should look again.
+  case consumerChanged(RecordID)
   /// Events with these offsets were published.
   case events(first: UInt64, count: UInt64)
   case logAppended(execution: RecordID, attempt: UInt16)

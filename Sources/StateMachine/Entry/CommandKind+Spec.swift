@@ -53,6 +53,16 @@ extension CommandKind {
     case .publishEvents:
       Spec("PublishEvents", .publisher, PublishEventsResponse.rules, [.grows, .floods])
 
+    case .createConsumer:
+      Spec("CreateConsumer", .operator, Consumer.rules, [.grows, .changesDefinitions])
+    case .updateConsumer: Spec("UpdateConsumer", .operator, Consumer.rules, .changesDefinitions)
+    case .deleteConsumer: Spec("DeleteConsumer", .operator, nil, .changesDefinitions)
+    case .pauseConsumer: Spec("PauseConsumer", .operator, Consumer.rules, [])
+    case .resumeConsumer: Spec("ResumeConsumer", .operator, Consumer.rules, [])
+    case .seekConsumer: Spec("SeekConsumer", .operator, Consumer.rules, [])
+    case .acknowledge: Spec("Acknowledge", .operator, AcknowledgeResponse.rules, .floods)
+    case .reject: Spec("Reject", .operator, RejectResponse.rules, .floods)
+
     case .putBundleChunk: Spec("UploadBundle", .operator, UploadBundleResponse.rules, .grows)
     case .applyModule: Spec("ApplyModule", .operator, ApplyModuleResponse.rules, .grows)
     case .enableModule: Spec("EnableModule", .operator, Module.rules, .grows)
@@ -94,11 +104,13 @@ extension CommandKind {
     case .startPurge: Spec("PurgeQueue", .operator, Operation.rules, [])
     case .startReprioritize: Spec("ReprioritizeQueue", .operator, Operation.rules, [])
     case .startBackfill: Spec("BackfillSchedule", .operator, Operation.rules, .grows)
+    case .startReplay: Spec("ReplayEvents", .operator, Operation.rules, .grows)
+    case .startRequeueEvents: Spec("RequeueDeadLetters", .operator, Operation.rules, [])
+    case .startDiscardEvents: Spec("DiscardDeadLetters", .operator, Operation.rules, [])
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
     case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .clean, .tick,
-      .sessionLost,
-      .setMember, .recordAudit, .operationStep:
+      .sessionLost, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }
   }

@@ -121,7 +121,24 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case cancelOperation = 206
   /// `OperationStepCommand`, by the leader.
   case operationStep = 207
+  case startReplay = 208
+  case startRequeueEvents = 209
+  case startDiscardEvents = 210
 
   /// `CleanCommand`, by the leader: retention from machine version 9 on.
   case clean = 220
+
+  // Consumers. `Services` replaces a time in a creation or a seek by its offset.
+  case createConsumer = 230
+  case updateConsumer = 231
+  case deleteConsumer = 232
+  case pauseConsumer = 233
+  case resumeConsumer = 234
+  case seekConsumer = 235
+  case acknowledge = 236
+  case reject = 237
+  /// `DeliverCommand`, by the leader.
+  case deliver = 238
+  /// `BacklogCommand`, by the leader.
+  case countBacklog = 239
 }

@@ -79,6 +79,17 @@ extension StateMachine {
 
     case .publishEvents: try publishEvents(command.request(), command, &output)
 
+    case .createConsumer: try createConsumer(command.request(), command, &output)
+    case .updateConsumer: try updateConsumer(command.request(), command, &output)
+    case .deleteConsumer: try deleteConsumer(command.request(), command, &output)
+    case .pauseConsumer: try pauseConsumer(command.request(), command, &output)
+    case .resumeConsumer: try resumeConsumer(command.request(), command, &output)
+    case .seekConsumer: try seekConsumer(command.request(), command, &output)
+    case .acknowledge: try acknowledge(command.request(), &output)
+    case .reject: try reject(command.request(), &output)
+    case .deliver: deliver(try command.decode(DeliverCommand.init), &output)
+    case .countBacklog: countBacklog(try command.decode(BacklogCommand.init), &output)
+
     case .putBundleChunk: try putBundleChunk(command.decode(BundleChunkCommand.init), &output)
     case .applyModule: try applyModule(command.request(), command, &output)
     case .enableModule: try enableModule(command.request(), command, &output)
@@ -111,7 +122,7 @@ extension StateMachine {
     case .recordAudit: try recordAudit(command.decode(AuditCommand.init(decoding:)))
 
     case .startCancel, .startDiscard, .startRequeue, .startPurge, .startReprioritize,
-      .startBackfill:
+      .startBackfill, .startReplay, .startRequeueEvents, .startDiscardEvents:
       try startOperation(command.decode(StartOperationCommand.init), command, &output)
     case .cancelOperation: try cancelOperation(command.request(), command, &output)
     case .operationStep: try stepOperation(command.decode(OperationStepCommand.init), &output)

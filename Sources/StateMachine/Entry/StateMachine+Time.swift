@@ -1,5 +1,12 @@
 public import Units
 
+/// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
+private enum TimerSource: CaseIterable {
+  case freezes, delays, deadlines, steps, keys, signIns, consumers
+
+  static let ordered = allCases
+}
+
 /// What becomes due by itself, and what ends an entry.
 extension StateMachine {
   /// The time between two entries that a leader writes only to continue work that is split over
@@ -9,35 +16,55 @@ extension StateMachine {
   /// Whether work that is split over several entries is unfinished.
   var hasUnfinishedSteps: Bool { !sweeps.isEmpty || !batches.isEmpty || !removals.isEmpty }
 
-  /// The soonest time at which something becomes due by itself: a delay, an attempt's end, a
-  /// schedule's due time, the end of a freeze or of keys. Nil if nothing waits for time. O(1).
+  /// The soonest time at which something becomes due by itself; nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {
-    var soonest = delays.soonest
-    let step = hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
-    let due = heldSince == nil ? schedules.due.soonest : nil
-    for time in [step, deadlines.soonest, due, freezes.soonestEnd, keyCleanupTime] {
-      if let time, time < soonest ?? .distantFuture { soonest = time }
-    }
-    return soonest
+    let soonest = min(nextTick, (heldSince == nil ? schedules.due.soonest : nil) ?? .distantFuture)
+    return soonest == .distantFuture ? nil : soonest
   }
 
   /// Whether a `tick` is due at `now`: something waits for its time, and no other command would
   /// advance the stamped time.
-  public func needsTick(at now: Instant) -> Bool {
-    hasUnfinishedSteps && now >= time + StateMachine.pauseBetweenSteps
-      || min(delays.soonest ?? .distantFuture, deadlines.soonest ?? .distantFuture) <= now
-      || (freezes.soonestEnd ?? .distantFuture) <= now
-      || (keyCleanupTime ?? .distantFuture) <= now
+  public func needsTick(at now: Instant) -> Bool { nextTick <= now }
+
+  private var nextTick: Instant {
+    TimerSource.ordered.reduce(.distantFuture) { min($0, soonest($1) ?? .distantFuture) }
+  }
+
+  private func soonest(_ source: TimerSource) -> Instant? {
+    switch source {
+    case .freezes: freezes.soonestEnd
+    case .delays: delays.soonest
+    case .deadlines: deadlines.soonest
+    case .steps: hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
+    case .keys: keyCleanupTime
+    // An ended sign-in is refused anyway, so its removal waits for the next entry.
+    case .signIns: nil
+    case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
+    }
+  }
+
+  /// Does what is due at the timestamp of an entry.
+  mutating func advanceTime(_ output: inout ApplyOutput) {
+    for source in TimerSource.ordered {
+      switch source {
+      case .freezes: endDueFreezes(&output)
+      case .delays: endDelays()
+      case .deadlines: enforceDeadlines(&output)
+      case .steps:
+        advanceSweeps(&output)
+        advanceBatches(&output)
+        advanceRemovals(&output)
+      case .keys: removeExpiredKeys(&output)
+      case .signIns: removeEndedSignIns(&output)
+      case .consumers: advanceConsumers(&output)
+      }
+    }
   }
 
   /// The most executions that one entry ends, or asks to end. The next entry continues.
   static let endsPerEntry = 1_000
 
-  /// Does what is due at the timestamp of an entry: freezes end, delayed executions become ready,
-  /// attempts exceed their timeout, executions that did not start in time expire, expired keys and
-  /// sign-ins are removed.
-  mutating func advanceTime(_ output: inout ApplyOutput) {
-    endDueFreezes(&output)
+  private mutating func endDelays() {
     while let item = delays.first, item.when <= time {
       delays.removeFirst()
       guard executions.isDelayed(item) else { continue }
@@ -49,6 +76,10 @@ extension StateMachine {
         ReadyQueue.Item(due: execution.due, id: execution.id, slot: item.slot),
         priority: execution.priority)
     }
+  }
+
+  /// Attempts exceed their timeout, and executions that did not start in time expire.
+  private mutating func enforceDeadlines(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
       guard let item = deadlines.first, item.when <= time, entry.room > 1_024 else { break }
       deadlines.removeFirst()
@@ -67,11 +98,6 @@ extension StateMachine {
           record(of: item.slot, .timeout, fault: .endNotReported), &output)
       }
     }
-    advanceSweeps(&output)
-    advanceBatches(&output)
-    advanceRemovals(&output)
-    removeExpiredKeys(&output)
-    removeEndedSignIns(&output)
   }
 
   /// Removes stale timers from the front, so that `soonestWakeUp` is exact.
@@ -91,6 +117,7 @@ extension StateMachine {
     }
     writeTouchedFreezes(&output)
     ledger.writeChanges(&output)
+    consumers.writeChanges(&output)
     if !entry.audit.isEmpty { writeAudit(&output) }
     guard events.next > entry.firstEvent else { return }
     var record = RecordWriter(capacity: 16)

@@ -5,6 +5,7 @@ enum RuntimeEvents {
   /// The last parts of the names that the runtime publishes, by their first part.
   private static let endings: [String: [String]] = [
     "cluster": ["recovered", "released", "restored"],
+    "consumer": ["created", "deleted", "moved", "paused", "resumed", "updated"],
     "execution": ["cancelled", "completed", "expired", "failed", "timeout"],
     "freeze": ["ended", "started"],
     "job": ["created", "deleted", "disabled", "enabled", "updated"],

@@ -70,6 +70,7 @@ extension StateMachine {
     output.notices.append(.changed(execution: before.id))
     output.notices.append(.finished(execution: before.id))
     announce(before, job: name, state, &output)
+    if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {
       removeJob(before.job, &output)

@@ -36,6 +36,12 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getEvent, listEvents, traceEvent
   /// An `EventRange`; answers a `ListEventsResponse` in ascending order.
   case eventRange
+  /// An `EventSeekRequest`; answers an offset for each of its times.
+  case eventOffsets
+  case getConsumer, listConsumers, listDeadEvents
+  /// A `FetchRequest` that names the consumer by id; answers a `DeliveryPlan`, or nothing if there is
+  /// nothing to propose.
+  case deliveryPlan
   case getModule, listModules
   /// A `RollbackModuleRequest`; answers the `ApplyModuleRequest` that carries it out.
   case rollback
@@ -60,7 +66,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   package var isList: Bool {
     switch self {
     case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
-      .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings:
+      .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listConsumers:
       true
     default: false
     }

@@ -80,6 +80,13 @@ extension StateMachine {
     // Subscribers share a range, and each checks the events before it sends them.
     case .eventRange: return try eventRange(query.body)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
+    case .eventOffsets: return eventOffsets(query.body)
+    case .getConsumer: return getConsumer(try GetConsumerRequest(decoding: query.body), visibility)
+    case .listConsumers:
+      return try listConsumers(ListConsumersRequest(decoding: query.body), visibility)
+    case .listDeadEvents:
+      return try listDeadEvents(ListDeadLettersRequest(decoding: query.body), visibility)
+    case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))
     case .getModule:
       let request = try GetModuleRequest(decoding: query.body)
       guard shows(module: request.module, to: visibility) else {

@@ -26,6 +26,11 @@ public import Units
 /// 27                          Ledger
 /// 28 module                   ModuleState
 /// 29 bundle hash              BundleState
+/// 2A type                     EventTypeState
+/// 2C consumer                 ConsumerDefinition
+/// 2D consumer                 ConsumerProgress
+/// 2E consumer serial          PendingEvent
+/// 2F consumer offset          DeadEvent
 /// 30 session                  SessionState
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
@@ -77,6 +82,11 @@ public enum Keys {
     case ledger = 0x27
     case module = 0x28
     case bundle = 0x29
+    case eventType = 0x2A
+    case consumer = 0x2C
+    case consumerProgress = 0x2D
+    case pendingEvent = 0x2E
+    case deadEvent = 0x2F
     case session = 0x30
     case live = 0x40
     case deadLetter = 0x41

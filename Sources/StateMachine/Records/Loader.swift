@@ -124,6 +124,8 @@ extension StateMachine {
       case .bundle:
         guard let hash = key.content(), let bundle = BundleState(hash, value) else { return false }
         machine.modules.bundles.append(bundle)
+      case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
+        return machine.consumers.load(kind, key, value)
       case .session:
         guard let id = key.number(), let session = SessionState(RecordID(id), value) else {
           return false

@@ -77,6 +77,7 @@ extension StateMachine {
       lines.append("label \(key) \(since)")
     }
     lines += ledger.memoryLines
+    lines += consumers.memoryLines
     for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
     if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
     lines.append("keys \(idempotency.records)")

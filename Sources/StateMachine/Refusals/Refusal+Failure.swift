@@ -24,11 +24,15 @@ extension Refusal {
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
       .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer,
-      .timeOutOfRange:
+      .timeOutOfRange, .needsSetting:
       (.invalidArgument, .fieldInvalid)
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
     case .tooLarge: (.invalidArgument, .payloadTooLarge)
+    case .badFilter: (.invalidArgument, .filterSyntax)
+    case .offsetOutOfRange(_, let offset, let first, _):
+      (.outOfRange, offset < first ? .offsetTrimmed : .fieldInvalid)
+    case .notDelivered, .consumerHasJob: (.failedPrecondition, .fieldInvalid)
     case .badName: (.invalidArgument, .nameInvalid)
     case .badID: (.invalidArgument, .idInvalid)
     case .emptyExpression: (.invalidArgument, .cronSyntax)
@@ -78,7 +82,9 @@ extension Refusal {
       .ambiguous(let field, _, _, _), .tooLarge(let field, _, _), .badName(let field, _, _),
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
-      .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _):
+      .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _),
+      .badFilter(let field), .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
+      .notDelivered(let field, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
@@ -108,6 +114,8 @@ extension Refusal {
     case .executionEnded(let id), .duplicateExecution(let id):
       [Failure.Entry("execution", id.text)]
     case .sessionExpired(let id): [Failure.Entry("session", id.text)]
+    case .offsetOutOfRange(_, _, let first, let last):
+      [Failure.Entry("first_offset", "\(first)"), Failure.Entry("last_offset", "\(last)")]
     case .logGap(let end, _): [Failure.Entry("next_offset", "\(end)")]
     case .chunkGap(_, _, let received), .bundleIncomplete(_, let received):
       [Failure.Entry("received", "\(received)")]
@@ -158,6 +166,8 @@ extension Refusal.ResourceKind {
     case .event: "event"
     case .operation: "operation"
     case .freeze: "freeze"
+    case .eventType: "event type"
+    case .consumer: "consumer"
     }
   }
 }

@@ -259,6 +259,24 @@ extension Refusal {
       record.shortText(field)
       record.time(after)
       record.time(latest)
+    case .badFilter(let field):
+      record.number(120)
+      record.shortText(field)
+    case .offsetOutOfRange(let field, let offset, let first, let last):
+      record.number(121)
+      record.shortText(field)
+      for number in [offset, first, last] { record.number(number) }
+    case .needsSetting(let field, let setting):
+      record.number(122)
+      record.shortText(field)
+      record.shortText(setting)
+    case .notDelivered(let field, let offset):
+      record.number(123)
+      record.shortText(field)
+      record.number(offset)
+    case .consumerHasJob(let name):
+      record.number(124)
+      record.shortText(name)
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -374,6 +392,13 @@ extension Refusal {
     case 113: self = .rightsLost(principal: record.text())
     case 114: self = .signIn(record.value())
     case 115: self = .timeOutOfRange(record.text(), after: record.time(), latest: record.time())
+    case 120: self = .badFilter(record.text())
+    case 121:
+      self = .offsetOutOfRange(
+        record.text(), offset: record.number(), first: record.number(), last: record.number())
+    case 122: self = .needsSetting(record.text(), setting: record.text())
+    case 123: self = .notDelivered(record.text(), offset: record.number())
+    case 124: self = .consumerHasJob(record.text())
     default: return nil
     }
   }

@@ -51,6 +51,11 @@ public enum Refusal: Error, Hashable, Sendable {
   case noTiming(String)
   /// The text is no JSON pointer.
   case badPointer(String, text: String)
+  /// `Services` says where a filter is wrong before the request is logged.
+  case badFilter(String)
+  case offsetOutOfRange(String, offset: UInt64, first: UInt64, last: UInt64)
+  /// The field of a consumer needs another setting, such as `mode = KEYED`.
+  case needsSetting(String, setting: String)
 
   // MARK: What the request names
   case notFound(ResourceKind, name: String)
@@ -101,6 +106,10 @@ public enum Refusal: Error, Hashable, Sendable {
   /// The due time has run or was left out already.
   case dueTimeDecided(Instant)
   case operationEnded(RecordID)
+  /// The consumer has made no such delivery.
+  case notDelivered(String, offset: UInt64)
+  /// Its events go to a job, and to no client.
+  case consumerHasJob(String)
 
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
@@ -190,5 +199,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case event = 15
     case operation = 16
     case freeze = 17
+    case eventType = 18
+    case consumer = 19
   }
 }

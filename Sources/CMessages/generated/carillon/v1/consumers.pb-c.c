@@ -276,7 +276,7 @@ const ProtobufCEnumDescriptor carillon__v1__consumer__mode__descriptor =
   carillon__v1__consumer__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[29] =
+static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[33] =
 {
   {
     "name",
@@ -626,12 +626,63 @@ static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "counting",
+    39,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, counting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "acknowledged",
+    40,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, acknowledged),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "coalesced",
+    41,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, coalesced),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "waiting",
+    42,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, waiting),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   7,   /* field[7] = acknowledge_timeout */
+  30,   /* field[30] = acknowledged */
   20,   /* field[20] = acknowledged_offset */
   8,   /* field[8] = backoff */
   12,   /* field[12] = coalesce */
+  31,   /* field[31] = coalesced */
+  29,   /* field[29] = counting */
   14,   /* field[14] = create_time */
   17,   /* field[17] = creator */
   26,   /* field[26] = cut_time */
@@ -657,13 +708,14 @@ static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   19,   /* field[19] = start_time */
   15,   /* field[15] = update_time */
   2,   /* field[2] = version */
+  32,   /* field[32] = waiting */
 };
 static const ProtobufCIntRange carillon__v1__consumer__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 16, 14 },
   { 30, 20 },
-  { 0, 29 }
+  { 0, 33 }
 };
 const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
 {
@@ -673,7 +725,7 @@ const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
   "Carillon__V1__Consumer",
   "carillon.v1",
   sizeof(Carillon__V1__Consumer),
-  29,
+  33,
   carillon__v1__consumer__field_descriptors,
   carillon__v1__consumer__field_indices_by_name,
   3,  carillon__v1__consumer__number_ranges,

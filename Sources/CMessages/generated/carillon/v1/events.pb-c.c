@@ -1057,7 +1057,7 @@ const ProtobufCMessageDescriptor carillon__v1__subscribe_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__subscribe_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__subscribe_response__gap__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__subscribe_response__gap__field_descriptors[4] =
 {
   {
     "first_offset",
@@ -1095,8 +1095,21 @@ static const ProtobufCFieldDescriptor carillon__v1__subscribe_response__gap__fie
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "count",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SubscribeResponse__Gap, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__subscribe_response__gap__field_indices_by_name[] = {
+  3,   /* field[3] = count */
   0,   /* field[0] = first_offset */
   1,   /* field[1] = last_offset */
   2,   /* field[2] = reason */
@@ -1104,7 +1117,7 @@ static const unsigned carillon__v1__subscribe_response__gap__field_indices_by_na
 static const ProtobufCIntRange carillon__v1__subscribe_response__gap__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__subscribe_response__gap__descriptor =
 {
@@ -1114,7 +1127,7 @@ const ProtobufCMessageDescriptor carillon__v1__subscribe_response__gap__descript
   "Carillon__V1__SubscribeResponse__Gap",
   "carillon.v1",
   sizeof(Carillon__V1__SubscribeResponse__Gap),
-  3,
+  4,
   carillon__v1__subscribe_response__gap__field_descriptors,
   carillon__v1__subscribe_response__gap__field_indices_by_name,
   1,  carillon__v1__subscribe_response__gap__number_ranges,
@@ -1827,7 +1840,7 @@ const ProtobufCMessageDescriptor carillon__v1__event_type__labels_entry__descrip
   (ProtobufCMessageInit) carillon__v1__event_type__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__event_type__field_descriptors[16] =
+static const ProtobufCFieldDescriptor carillon__v1__event_type__field_descriptors[22] =
 {
   {
     "name",
@@ -1938,6 +1951,18 @@ static const ProtobufCFieldDescriptor carillon__v1__event_type__field_descriptor
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "owner",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EventType, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -2021,31 +2046,97 @@ static const ProtobufCFieldDescriptor carillon__v1__event_type__field_descriptor
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "system",
+    33,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__EventType, system),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "emitters",
+    34,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__EventType, n_emitters),
+    offsetof(Carillon__V1__EventType, emitters),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "listeners",
+    35,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__EventType, n_listeners),
+    offsetof(Carillon__V1__EventType, listeners),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "consumers",
+    36,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__EventType, n_consumers),
+    offsetof(Carillon__V1__EventType, consumers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    37,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__EventType, n_warnings),
+    offsetof(Carillon__V1__EventType, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__event_type__field_indices_by_name[] = {
-  15,   /* field[15] = bytes */
+  16,   /* field[16] = bytes */
+  20,   /* field[20] = consumers */
   7,   /* field[7] = consumers_win */
-  14,   /* field[14] = count */
-  9,   /* field[9] = create_time */
-  12,   /* field[12] = creator */
+  15,   /* field[15] = count */
+  10,   /* field[10] = create_time */
+  13,   /* field[13] = creator */
   3,   /* field[3] = description */
-  13,   /* field[13] = first_offset */
+  18,   /* field[18] = emitters */
+  14,   /* field[14] = first_offset */
   6,   /* field[6] = hard_cap_bytes */
   1,   /* field[1] = id */
-  11,   /* field[11] = labels */
+  12,   /* field[12] = labels */
+  19,   /* field[19] = listeners */
   8,   /* field[8] = module */
   0,   /* field[0] = name */
+  9,   /* field[9] = owner */
   5,   /* field[5] = retention */
   4,   /* field[4] = schema */
-  10,   /* field[10] = update_time */
+  17,   /* field[17] = system */
+  11,   /* field[11] = update_time */
   2,   /* field[2] = version */
+  21,   /* field[21] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__event_type__number_ranges[3 + 1] =
 {
   { 1, 0 },
-  { 16, 9 },
-  { 30, 13 },
-  { 0, 16 }
+  { 16, 10 },
+  { 30, 14 },
+  { 0, 22 }
 };
 const ProtobufCMessageDescriptor carillon__v1__event_type__descriptor =
 {
@@ -2055,7 +2146,7 @@ const ProtobufCMessageDescriptor carillon__v1__event_type__descriptor =
   "Carillon__V1__EventType",
   "carillon.v1",
   sizeof(Carillon__V1__EventType),
-  16,
+  22,
   carillon__v1__event_type__field_descriptors,
   carillon__v1__event_type__field_indices_by_name,
   3,  carillon__v1__event_type__number_ranges,

@@ -169,6 +169,12 @@ void   carillon__v1__validate_manifest_response__init
   static const Carillon__V1__ValidateManifestResponse init_value = CARILLON__V1__VALIDATE_MANIFEST_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__call_hook_request__init
+                     (Carillon__V1__CallHookRequest         *message)
+{
+  static const Carillon__V1__CallHookRequest init_value = CARILLON__V1__CALL_HOOK_REQUEST__INIT;
+  *message = init_value;
+}
 static const ProtobufCFieldDescriptor carillon__v1__bundle__field_descriptors[5] =
 {
   {
@@ -2329,5 +2335,95 @@ const ProtobufCMessageDescriptor carillon__v1__validate_manifest_response__descr
   carillon__v1__validate_manifest_response__field_indices_by_name,
   1,  carillon__v1__validate_manifest_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__validate_manifest_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__call_hook_request__field_descriptors[5] =
+{
+  {
+    "module",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "route",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest, route),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "payload",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest, payload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "validate_only",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CallHookRequest, validate_only),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__call_hook_request__field_indices_by_name[] = {
+  3,   /* field[3] = key */
+  0,   /* field[0] = module */
+  2,   /* field[2] = payload */
+  1,   /* field[1] = route */
+  4,   /* field[4] = validate_only */
+};
+static const ProtobufCIntRange carillon__v1__call_hook_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__call_hook_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CallHookRequest",
+  "CallHookRequest",
+  "Carillon__V1__CallHookRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CallHookRequest),
+  5,
+  carillon__v1__call_hook_request__field_descriptors,
+  carillon__v1__call_hook_request__field_indices_by_name,
+  1,  carillon__v1__call_hook_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__call_hook_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

@@ -118,6 +118,10 @@ struct  Carillon__V1__Consumer
   Google__Protobuf__Timestamp *cut_time;
   uint64_t redeliveries;
   uint64_t lost;
+  protobuf_c_boolean counting;
+  uint64_t acknowledged;
+  uint64_t coalesced;
+  ProtobufCBinaryData waiting;
   Carillon__V1__Consumer__StartCase start_case;
   union {
     uint64_t start_offset;
@@ -126,7 +130,7 @@ struct  Carillon__V1__Consumer
 };
 #define CARILLON__V1__CONSUMER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__consumer__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, {0,NULL}, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
 
 
 struct  Carillon__V1__CreateConsumerRequest

@@ -221,10 +221,11 @@ struct  Carillon__V1__SubscribeResponse__Gap
   uint64_t first_offset;
   uint64_t last_offset;
   ProtobufCBinaryData reason;
+  uint64_t count;
 };
 #define CARILLON__V1__SUBSCRIBE_RESPONSE__GAP__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__subscribe_response__gap__descriptor) \
-    , 0, 0, {0,NULL} }
+    , 0, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__SubscribeResponse__Mark
@@ -390,6 +391,7 @@ struct  Carillon__V1__EventType
   uint64_t hard_cap_bytes;
   protobuf_c_boolean consumers_win;
   ProtobufCBinaryData module;
+  ProtobufCBinaryData owner;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -398,10 +400,19 @@ struct  Carillon__V1__EventType
   uint64_t first_offset;
   uint64_t count;
   uint64_t bytes;
+  protobuf_c_boolean system;
+  size_t n_emitters;
+  ProtobufCBinaryData *emitters;
+  size_t n_listeners;
+  ProtobufCBinaryData *listeners;
+  size_t n_consumers;
+  ProtobufCBinaryData *consumers;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
 };
 #define CARILLON__V1__EVENT_TYPE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__event_type__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, NULL, 0, 0, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, NULL, 0, 0, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, 0,NULL, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__CreateEventTypeRequest

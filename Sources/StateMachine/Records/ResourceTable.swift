@@ -1,0 +1,92 @@
+import Units
+
+/// A record that users create, name, update and delete.
+protocol StoredResource: Sendable {
+  static var keyKind: Keys.Kind { get }
+  static var kind: Refusal.ResourceKind { get }
+
+  /// Neither the id nor the name ever changes.
+  var id: RecordID { get }
+  var name: String { get }
+  /// Grows with every change by a user.
+  var version: UInt64 { get }
+
+  func encoded() -> Bytes
+  init?(_ id: RecordID, _ bytes: Bytes)
+}
+
+/// The resources of one kind, with the checks and the records that all kinds have in common.
+struct ResourceTable<Resource: StoredResource>: Sendable {
+  /// Sorted by id, as pages need them.
+  private(set) var all: [Resource] = []
+  private var ids: [String: RecordID] = [:]
+
+  /// Whoever changes what a resource encodes calls `write`.
+  subscript(index: Int) -> Resource {
+    _read { yield all[index] }
+    _modify { yield &all[index] }
+  }
+
+  func index(of id: RecordID) -> Int? {
+    let index = all.lowerBound(where: { $0.id < id })
+    return index < all.count && all[index].id == id ? index : nil
+  }
+
+  func index(named name: String) -> Int? { ids[name].flatMap(index(of:)) }
+
+  func index(nameOrID text: String) -> Int? {
+    index(named: text) ?? RecordID(text: text).flatMap(index(of:))
+  }
+
+  /// Finds what a request names.
+  ///
+  /// - Parameter version: 0 accepts any.
+  func find(_ text: String, field: String, expecting version: UInt64 = 0) throws(Refusal) -> Int {
+    guard !text.isEmpty else { throw .required(field) }
+    guard let index = index(nameOrID: text) else { throw .notFound(Resource.kind, name: text) }
+    guard version == 0 || version == all[index].version else {
+      throw .versionMismatch(
+        Resource.kind, name: all[index].name, has: all[index].version, expected: version)
+    }
+    return index
+  }
+
+  func checkNew(_ name: String, maxCount: Int) throws(Refusal) {
+    if let id = ids[name] { throw .exists(Resource.kind, name: name, id: id) }
+    guard all.count < maxCount else { throw .quota(Resource.kind, count: all.count) }
+  }
+
+  /// - Precondition: it has the highest id.
+  @discardableResult
+  mutating func insert(_ resource: Resource, _ output: inout ApplyOutput) -> Int {
+    append(resource)
+    write(all.count - 1, &output)
+    return all.count - 1
+  }
+
+  func write(_ index: Int, _ output: inout ApplyOutput) {
+    output.put(Keys.key(Resource.keyKind, all[index].id), all[index].encoded())
+  }
+
+  mutating func remove(at index: Int, _ output: inout ApplyOutput) {
+    let resource = all.remove(at: index)
+    ids[resource.name] = nil
+    output.delete(Keys.key(Resource.keyKind, resource.id))
+  }
+
+  /// Returns false if the record cannot be read.
+  mutating func load(_ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    guard let id = key.number(), let resource = Resource(RecordID(id), value) else { return false }
+    append(resource)
+    return true
+  }
+
+  var memoryLines: [String] {
+    all.map { "\(Resource.kind.name) \($0.name) \($0.id) \(Hash128(of: $0.encoded()))" }
+  }
+
+  private mutating func append(_ resource: Resource) {
+    all.append(resource)
+    ids[resource.name] = resource.id
+  }
+}
