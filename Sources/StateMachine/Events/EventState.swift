@@ -1,4 +1,4 @@
-public import Units
+import Units
 
 /// The offsets of the event log, and the listeners.
 struct EventState: Sendable {
@@ -90,19 +90,6 @@ struct EventState: Sendable {
     guard !(exact.isEmpty && patterns.isEmpty) else { return [] }
     let found = (exact[name] ?? []) + patterns.items(for: name)
     return found.count < 2 ? found : found.sorted { $0.job < $1.job }
-  }
-}
-
-/// A handler of a module that an event starts.
-public struct Listener: Sendable, Hashable {
-  /// `vm.created`, `vm.*` (one part) or `vm.**` (one or more).
-  public var pattern: String
-  /// The job that runs the handler. Its id identifies the listener in chains.
-  public var job: RecordID
-
-  public init(pattern: String, job: RecordID) {
-    self.pattern = pattern
-    self.job = job
   }
 }
 
