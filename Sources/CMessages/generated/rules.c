@@ -1131,6 +1131,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 21, 4, 0, 0},
   {65535, 0, 0, 1, 0},
   {65535, 0, 0, 1, 0},
+  {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 22, 4, 1, 0},
   {1, 0, 1, 0, 0},
@@ -1140,8 +1141,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 1, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
@@ -1156,6 +1160,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 170, 4, 1, 0},
   {65535, 0, 2, 0, 0},
@@ -1163,15 +1168,16 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 4, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 175, 4, 0, 0},
+  {65535, 176, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 170, 4, 2, 1},
-  {65535, 180, 4, 2, 1},
   {65535, 181, 4, 2, 1},
+  {65535, 182, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1185,14 +1191,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 184, 4, 1, 0},
+  {65535, 185, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 185, 4, 2, 1},
   {65535, 186, 4, 2, 1},
+  {65535, 187, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1211,7 +1217,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 5, 4, 0, 0},
-  {9, 175, 4, 0, 0},
+  {9, 176, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 9, 4, 0, 0},
@@ -1255,7 +1261,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 188, 4, 0, 0},
+  {9, 189, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1265,10 +1271,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 188, 4, 1, 0},
+  {65535, 189, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 188, 4, 0, 0},
+  {9, 189, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1281,7 +1287,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 27, 3, 0, 0},
-  {9, 175, 4, 0, 0},
+  {9, 176, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1320,7 +1326,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 195, 4, 0, 0},
+  {9, 196, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1330,10 +1336,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 195, 4, 1, 0},
+  {65535, 196, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 195, 4, 0, 0},
+  {9, 196, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1362,51 +1368,51 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 205, 4, 1, 0},
-  {65535, 180, 4, 0, 0},
+  {65535, 206, 4, 1, 0},
+  {65535, 181, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 210, 4, 2, 1},
   {65535, 211, 4, 2, 1},
   {65535, 212, 4, 2, 1},
   {65535, 213, 4, 2, 1},
+  {65535, 214, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 208, 4, 1, 0},
+  {65535, 209, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 208, 4, 1, 0},
+  {65535, 209, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 205, 4, 2, 1},
-  {65535, 215, 4, 2, 1},
-  {65535, 180, 4, 2, 1},
+  {65535, 206, 4, 2, 1},
+  {65535, 216, 4, 2, 1},
   {65535, 181, 4, 2, 1},
+  {65535, 182, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 23, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 208, 4, 1, 0},
+  {9, 209, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 208, 4, 1, 0},
+  {9, 209, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 208, 4, 1, 0},
+  {9, 209, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 208, 4, 1, 0},
+  {9, 209, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 170, 4, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1419,7 +1425,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 220, 4, 1, 0},
+  {65535, 221, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1463,7 +1469,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 19, 4, 0, 0},
   {1, 9, 3, 0, 0},
-  {6, 226, 4, 1, 0},
+  {6, 227, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1478,8 +1484,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 95, 4, 8, 0},
-  {6, 227, 4, 8, 0},
-  {6, 227, 4, 8, 0},
+  {6, 228, 4, 8, 0},
+  {6, 228, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
@@ -1489,7 +1495,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 225, 4, 0, 0},
+  {1, 226, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1500,12 +1506,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 225, 4, 1, 0},
+  {65535, 226, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 225, 4, 0, 0},
+  {1, 226, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1534,26 +1540,26 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 225, 4, 1, 0},
+  {1, 226, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 239, 4, 1, 0},
+  {1, 240, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 29, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 225, 4, 0, 0},
-  {1, 225, 4, 0, 0},
+  {1, 226, 4, 0, 0},
+  {1, 226, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 243, 4, 2, 1},
   {65535, 244, 4, 2, 1},
+  {65535, 245, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1565,7 +1571,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 242, 4, 1, 0},
+  {65535, 243, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1608,7 +1614,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 250, 4, 0, 0},
+  {1, 251, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1628,10 +1634,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 257, 4, 1, 0},
   {1, 258, 4, 1, 0},
   {1, 259, 4, 1, 0},
-  {65535, 260, 4, 1, 0},
+  {1, 260, 4, 1, 0},
+  {9, 261, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1639,9 +1645,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 261, 4, 1, 0},
+  {3, 262, 4, 1, 0},
   {3, 95, 4, 8, 0},
-  {3, 265, 4, 9, 0},
+  {3, 266, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1653,18 +1659,22 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 3, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 3, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {3, 0, 2, 0, 0},
   {3, 0, 2, 0, 0},
@@ -1677,12 +1687,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 263, 4, 0, 0},
+  {9, 264, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 256, 4, 0, 0},
-  {1, 265, 4, 1, 0},
+  {1, 257, 4, 0, 0},
+  {1, 266, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1701,7 +1711,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 256, 4, 1, 0},
+  {65535, 257, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -1724,8 +1734,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 275, 4, 1, 0},
-  {65535, 256, 4, 0, 0},
+  {65535, 276, 4, 1, 0},
+  {65535, 257, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1761,7 +1771,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 277, 4, 0, 0},
+  {65535, 278, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1769,10 +1779,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 277, 4, 1, 0},
+  {65535, 278, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 277, 4, 0, 0},
+  {65535, 278, 4, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1786,7 +1796,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 1, 0},
+  {65535, 286, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1835,7 +1845,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {1, 286, 4, 0, 0},
+  {1, 287, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1843,7 +1853,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 286, 4, 1, 0},
+  {65535, 287, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1858,19 +1868,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 292, 4, 1, 0},
+  {1, 293, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 294, 4, 0, 0},
+  {9, 295, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -1878,13 +1888,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {9, 294, 4, 0, 0},
+  {9, 295, 4, 0, 0},
   {9, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1918,7 +1928,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 297, 4, 1, 0},
+  {65535, 298, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1936,7 +1946,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 22, 4, 1, 0},
   {1, 65, 4, 1, 0},
-  {1, 301, 4, 0, 0},
+  {1, 302, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1947,11 +1957,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 300, 4, 2, 2},
+  {65535, 301, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 22, 4, 1, 0},
-  {1, 301, 4, 0, 0},
+  {1, 302, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 32, 3, 0, 0},
@@ -1988,31 +1998,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 298, 4, 2, 1},
   {1, 299, 4, 2, 1},
-  {1, 307, 4, 2, 1},
+  {1, 300, 4, 2, 1},
   {1, 308, 4, 2, 1},
-  {1, 302, 4, 2, 1},
-  {1, 305, 4, 2, 1},
-  {1, 304, 4, 2, 1},
-  {1, 293, 4, 2, 1},
   {1, 309, 4, 2, 1},
-  {9, 294, 4, 2, 1},
+  {1, 303, 4, 2, 1},
+  {1, 306, 4, 2, 1},
+  {1, 305, 4, 2, 1},
+  {1, 294, 4, 2, 1},
+  {1, 310, 4, 2, 1},
+  {9, 295, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 296, 4, 2, 1},
-  {1, 313, 4, 2, 1},
+  {1, 297, 4, 2, 1},
   {1, 314, 4, 2, 1},
-  {1, 311, 4, 2, 1},
-  {1, 295, 4, 2, 1},
   {1, 315, 4, 2, 1},
-  {65535, 316, 4, 2, 1},
+  {1, 312, 4, 2, 1},
+  {1, 296, 4, 2, 1},
+  {1, 316, 4, 2, 1},
+  {65535, 317, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2025,10 +2035,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 313, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 294, 4, 0, 0},
+  {9, 295, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -2037,64 +2047,64 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 293, 4, 0, 0},
+  {1, 294, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 295, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 291, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 311, 4, 1, 0},
-  {65535, 315, 4, 0, 0},
+  {1, 296, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 292, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 312, 4, 1, 0},
+  {65535, 316, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 291, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 292, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 296, 4, 1, 0},
-  {65535, 311, 4, 1, 0},
-  {65535, 315, 4, 0, 0},
+  {65535, 297, 4, 1, 0},
+  {65535, 312, 4, 1, 0},
+  {65535, 316, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 304, 4, 0, 0},
+  {1, 305, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {1, 0, 2, 0, 0},
-  {1, 0, 1, 0, 0},
-  {1, 298, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {1, 8, 3, 0, 0},
-  {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 299, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 8, 3, 0, 0},
+  {1, 0, 0, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {1, 0, 2, 0, 0},
+  {1, 0, 1, 0, 0},
+  {1, 300, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {1, 8, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 302, 4, 0, 0},
+  {1, 303, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 305, 4, 0, 0},
+  {1, 306, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 291, 4, 1, 0},
+  {1, 292, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2103,14 +2113,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 34, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
+  {1, 293, 4, 1, 0},
+  {1, 0, 1, 0, 0},
+  {1, 0, 1, 0, 0},
   {1, 292, 4, 1, 0},
-  {1, 0, 1, 0, 0},
-  {1, 0, 1, 0, 0},
-  {1, 291, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 315, 4, 32, 0},
+  {9, 316, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2120,14 +2130,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {9, 294, 4, 0, 0},
+  {9, 295, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 334, 4, 1, 0},
+  {65535, 335, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -3270,6 +3280,7 @@ const char *const carillon_field_names[] = {
   "trace",
   "stopped_listeners",
   "redacted",
+  "not_before_time",
   NULL,
   "events",
   "validate_only",
@@ -3279,6 +3290,9 @@ const char *const carillon_field_names[] = {
   "id",
   "offset",
   "executions",
+  "duplicate",
+  NULL,
+  "event",
   NULL,
   "event",
   NULL,
@@ -3295,6 +3309,7 @@ const char *const carillon_field_names[] = {
   "name",
   "omit_payloads",
   "source",
+  "delayed",
   NULL,
   "events",
   "next_page_token",
@@ -3302,6 +3317,7 @@ const char *const carillon_field_names[] = {
   "note",
   "first_offset",
   "last_offset",
+  "delayed_count",
   NULL,
   "offset",
   "start_time",
@@ -3804,6 +3820,10 @@ const char *const carillon_field_names[] = {
   "route",
   "event",
   "role",
+  "description",
+  "key_pointer",
+  "dedup_pointers",
+  "dedup_window",
   NULL,
   "version",
   "bundle",
@@ -4450,175 +4470,176 @@ const carillon_message_rule carillon_message_rules[] = {
   {1098, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
   {1102, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
   {1102, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1108, 21, 65535, 0, 0}, /* carillon.v1.Event */
-  {1129, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1132, 2, 1, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1134, 4, 1, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1138, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1140, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1146, 8, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1154, 7, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1161, 5, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1166, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1170, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1175, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1178, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1182, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1185, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1192, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1197, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1205, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1214, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1252, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1255, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1257, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1262, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1265, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1270, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1274, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1317, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1320, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1322, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1327, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1330, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1335, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1339, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1343, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1345, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1350, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1355, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1359, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1362, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1365, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1371, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1373, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1375, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1377, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1382, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1387, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1390, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1394, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1397, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1403, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1405, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1410, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1416, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1419, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1423, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1427, 53, 65535, 0, 0}, /* carillon.v1.Job */
-  {1480, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1483, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1486, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1489, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1491, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1497, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1502, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1507, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1512, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1515, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1519, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1531, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1536, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1538, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1544, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {1549, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {1552, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {1556, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {1570, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {1575, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {1577, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {1584, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {1588, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {1590, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {1593, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {1599, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {1605, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {1607, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {1609, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {1612, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {1617, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {1640, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {1648, 7, 65535, 0, 0}, /* carillon.v1.Module.Listener */
-  {1655, 4, 65535, 0, 0}, /* carillon.v1.Module.Emitter */
-  {1659, 4, 65535, 0, 0}, /* carillon.v1.Module.Route */
-  {1663, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {1668, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {1676, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {1678, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {1682, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {1691, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {1693, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {1698, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {1702, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {1705, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {1709, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {1714, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {1718, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {1721, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {1724, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {1731, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {1737, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1758, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1761, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1766, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1769, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1774, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1778, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1783, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1785, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1789, 43, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1832, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1832, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1837, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1840, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1843, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1847, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1852, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1869, 2, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1871, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1884, 37, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1921, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {1927, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {1935, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {1951, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {1955, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {1962, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {1972, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {1974, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {1978, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {1983, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {1996, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1998, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2000, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2003, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2011, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2017, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2022, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2024, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2027, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2030, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2034, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2036, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2038, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2042, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2046, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2052, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2056, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2060, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2062, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2066, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2069, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2073, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2076, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2080, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2083, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2087, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2089, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2094, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2119, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2124, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2129, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2131, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1108, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1130, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1133, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1135, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1140, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1142, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1144, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1150, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1159, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1167, 5, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1172, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1176, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1181, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1184, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1188, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1191, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1198, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1203, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1211, 9, 65535, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1220, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1258, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1261, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1263, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1268, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1271, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1276, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1280, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1323, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1326, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1328, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1333, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1336, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1341, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1345, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1349, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1351, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1356, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1361, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1365, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1368, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1371, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1377, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1379, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1381, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1383, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1388, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1393, 3, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1396, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1400, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1403, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1409, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1411, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1416, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1422, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1425, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1429, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1433, 53, 65535, 0, 0}, /* carillon.v1.Job */
+  {1486, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1489, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1492, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1495, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1497, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1503, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1508, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1513, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1518, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1521, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1525, 12, 65535, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1537, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1542, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1544, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1550, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {1555, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {1558, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {1562, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {1576, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {1581, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {1583, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {1590, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {1594, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {1596, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {1599, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {1605, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {1611, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {1613, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {1615, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {1618, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {1623, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {1646, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {1654, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {1661, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {1665, 8, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {1673, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {1678, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {1686, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {1688, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {1692, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {1701, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {1703, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {1708, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {1712, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {1715, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {1719, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {1724, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {1728, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {1731, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {1734, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {1741, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {1747, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1768, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1771, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1776, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1779, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1784, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1788, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {1793, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {1795, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {1799, 43, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1842, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1842, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {1847, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {1850, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1853, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1857, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1862, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {1879, 2, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1881, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1894, 37, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1931, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {1937, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {1945, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {1961, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {1965, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {1972, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {1982, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {1984, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {1988, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1993, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2006, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2008, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2010, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2013, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2021, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2027, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2032, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2034, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2037, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2040, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2044, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2046, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2048, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2052, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2056, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2062, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2066, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2070, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2072, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2076, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2079, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2083, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2086, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2090, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2093, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2097, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2099, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2104, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2129, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2134, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2139, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2141, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

@@ -249,6 +249,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__publish_events_response__item(void) { return &carillon__v1__publish_events_response__item__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__publish_events_response(void) { return &carillon__v1__publish_events_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_event_request(void) { return &carillon__v1__get_event_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cancel_event_request(void) { return &carillon__v1__cancel_event_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__event_filter(void) { return &carillon__v1__event_filter__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_events_request(void) { return &carillon__v1__list_events_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_events_response(void) { return &carillon__v1__list_events_response__descriptor; }

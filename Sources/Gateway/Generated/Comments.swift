@@ -273,6 +273,7 @@ enum Comments {
     carillon.v1.UpdateZonesRequest.bundle A bundle; empty is the leader's system's.
     carillon.v1.ZoneData.release `2026a`.
     carillon.v1.EventService.PublishEvents 1 to 1,000, all or nothing.
+    carillon.v1.EventService.CancelEvent Removes a delayed event that still waits for its time.
     carillon.v1.EventService.Subscribe From now, an offset or a time, then the live tail, without a gap between.
     carillon.v1.EventService.TraceEvent The chain up and down from an event or an execution.
     carillon.v1.EventService.ReplayEvents Gives stored events to a consumer or a job again. Nobody else sees them a second time.
@@ -281,13 +282,18 @@ enum Comments {
     carillon.v1.Event.replayed In a delivery that a replay has asked for.
     carillon.v1.Event.executions Executions that listeners made of it.
     carillon.v1.Event.stopped_listeners Listeners that were stopped from answering it, and why.
+    carillon.v1.Event.not_before_time Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.
     carillon.v1.PublishEventsResponse.Item.offset 0 where it is not visible yet.
+    carillon.v1.PublishEventsResponse.Item.duplicate The route took the call for a repeat, and this is the event of the first.
     carillon.v1.GetEventRequest.event Id, or `#` and the offset.
+    carillon.v1.CancelEventRequest.event Id.
     carillon.v1.EventFilter.names `vm.*`, `vm.**`; empty is all. Any of them.
     carillon.v1.EventFilter.predicate Over the payload: `payload.size > 10`.
     carillon.v1.EventFilter.include_system The runtime's own too.
     carillon.v1.ListEventsRequest.name An event's name, or a pattern.
     carillon.v1.ListEventsRequest.source Only the events of this source.
+    carillon.v1.ListEventsRequest.delayed The delayed events that still wait, instead of the published ones.
+    carillon.v1.ListEventsResponse.delayed_count How many delayed events wait in the cluster.
     carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
     carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
     carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
@@ -396,6 +402,12 @@ enum Comments {
     carillon.v1.Module.history What RollbackModule can go back to, newest first.
     carillon.v1.Module.disabled Who disabled it, and why.
     carillon.v1.Module.changes In the answer to a call that changes it: what became of its jobs, schedules and listeners.
+    carillon.v1.Module.Listener.predicate The manifest's `filter`.
+    carillon.v1.Module.Listener.coalesce At most one live execution for each key of the events.
+    carillon.v1.Module.Listener.reenter How often the same chain may come by here again.
+    carillon.v1.Module.Route.role What a caller needs.
+    carillon.v1.Module.Route.key_pointer Where the payload has the event's key, as a JSON pointer.
+    carillon.v1.Module.Route.dedup_pointers Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
     carillon.v1.ApplyModuleRequest.manifest JSON; comments and last commas are allowed.
     carillon.v1.ApplyModuleRequest.validate_only The answer says what would change; the bundle need not be there yet.
     carillon.v1.ApplyModuleRequest.enable Enable it in the same entry.

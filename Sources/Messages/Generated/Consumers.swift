@@ -556,7 +556,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 extension Consumer: @unsafe Carried {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
-  public static var rules: MessageRules { MessageRules(195) }
+  public static var rules: MessageRules { MessageRules(196) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consumer()
   }
@@ -749,7 +749,7 @@ extension Consumer: @unsafe Carried {
 extension CreateConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(196) }
+  public static var rules: MessageRules { MessageRules(197) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_consumer_request()
   }
@@ -793,7 +793,7 @@ extension CreateConsumerRequest: @unsafe Carried {
 extension GetConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(197) }
+  public static var rules: MessageRules { MessageRules(198) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_consumer_request()
   }
@@ -832,7 +832,7 @@ extension GetConsumerRequest: @unsafe Carried {
 extension ListConsumersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
-  public static var rules: MessageRules { MessageRules(198) }
+  public static var rules: MessageRules { MessageRules(199) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_request()
   }
@@ -884,7 +884,7 @@ extension ListConsumersRequest: @unsafe Carried {
 extension ListConsumersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
-  public static var rules: MessageRules { MessageRules(199) }
+  public static var rules: MessageRules { MessageRules(200) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_response()
   }
@@ -931,7 +931,7 @@ extension ListConsumersResponse: @unsafe Carried {
 extension UpdateConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(200) }
+  public static var rules: MessageRules { MessageRules(201) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_consumer_request()
   }
@@ -983,7 +983,7 @@ extension UpdateConsumerRequest: @unsafe Carried {
 extension DeleteConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(201) }
+  public static var rules: MessageRules { MessageRules(202) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_consumer_request()
   }
@@ -1028,7 +1028,7 @@ extension DeleteConsumerRequest: @unsafe Carried {
 extension PauseConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(202) }
+  public static var rules: MessageRules { MessageRules(203) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_consumer_request()
   }
@@ -1077,7 +1077,7 @@ extension PauseConsumerRequest: @unsafe Carried {
 extension ResumeConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(203) }
+  public static var rules: MessageRules { MessageRules(204) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_consumer_request()
   }
@@ -1116,7 +1116,7 @@ extension ResumeConsumerRequest: @unsafe Carried {
 extension SeekConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(204) }
+  public static var rules: MessageRules { MessageRules(205) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__seek_consumer_request()
   }
@@ -1181,7 +1181,7 @@ extension SeekConsumerRequest: @unsafe Carried {
 extension Delivery: @unsafe Carried {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
-  public static var rules: MessageRules { MessageRules(205) }
+  public static var rules: MessageRules { MessageRules(206) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery()
   }
@@ -1233,7 +1233,7 @@ extension Delivery: @unsafe Carried {
 extension FetchRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
-  public static var rules: MessageRules { MessageRules(206) }
+  public static var rules: MessageRules { MessageRules(207) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_request()
   }
@@ -1280,7 +1280,7 @@ extension FetchRequest: @unsafe Carried {
 extension FetchResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
-  public static var rules: MessageRules { MessageRules(207) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_response()
   }
@@ -1329,7 +1329,7 @@ extension FetchResponse: @unsafe Carried {
 extension DeliveryMark: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery_mark()
   }
@@ -1369,7 +1369,7 @@ extension DeliveryMark: @unsafe Carried {
 extension ConsumeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request()
   }
@@ -1443,7 +1443,7 @@ extension ConsumeRequest: @unsafe Carried {
 extension ConsumeRequest.Open: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__open()
   }
@@ -1482,7 +1482,7 @@ extension ConsumeRequest.Open: @unsafe Carried {
 extension ConsumeRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__credit()
   }
@@ -1519,7 +1519,7 @@ extension ConsumeRequest.Credit: @unsafe Carried {
 extension ConsumeRequest.Marks: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__marks()
   }
@@ -1561,7 +1561,7 @@ extension ConsumeRequest.Marks: @unsafe Carried {
 extension ConsumeRequest.Rejection: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__rejection()
   }
@@ -1616,7 +1616,7 @@ extension ConsumeRequest.Rejection: @unsafe Carried {
 extension ConsumeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response()
   }
@@ -1687,7 +1687,7 @@ extension ConsumeResponse: @unsafe Carried {
 extension ConsumeResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response__result()
   }
@@ -1731,7 +1731,7 @@ extension ConsumeResponse.Result: @unsafe Carried {
 extension AcknowledgeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_request()
   }
@@ -1781,7 +1781,7 @@ extension AcknowledgeRequest: @unsafe Carried {
 extension AcknowledgeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_response()
   }
@@ -1826,7 +1826,7 @@ extension AcknowledgeResponse: @unsafe Carried {
 extension RejectRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_request()
   }
@@ -1886,7 +1886,7 @@ extension RejectRequest: @unsafe Carried {
 extension RejectResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_response()
   }
@@ -1928,7 +1928,7 @@ extension RejectResponse: @unsafe Carried {
 extension DeadLetter: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -1982,7 +1982,7 @@ extension DeadLetter: @unsafe Carried {
 extension ListDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2039,7 +2039,7 @@ extension ListDeadLettersRequest: @unsafe Carried {
 extension ListDeadLettersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2086,7 +2086,7 @@ extension ListDeadLettersResponse: @unsafe Carried {
 extension RequeueDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2135,7 +2135,7 @@ extension RequeueDeadLettersRequest: @unsafe Carried {
 extension DiscardDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

@@ -28,8 +28,10 @@ public struct Event: WireMessage {
   /// Listeners that were stopped from answering it, and why.
   public var stoppedListeners: [String] = []
   public var redacted: [String] = []
+  /// Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.
+  public var notBeforeTime: Instant?
 
-  public init(id: String = "", offset: UInt64 = 0, name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", time: Instant? = nil, causation: String = "", correlation: String = "", system: Bool = false, replayed: Bool = false, creator: String = "", headers: [Label] = [], executions: [String] = [], trace: TraceContext? = nil, stoppedListeners: [String] = [], redacted: [String] = []) {
+  public init(id: String = "", offset: UInt64 = 0, name: String = "", payload: Bytes = [], contentType: String = "", source: String = "", key: String = "", time: Instant? = nil, causation: String = "", correlation: String = "", system: Bool = false, replayed: Bool = false, creator: String = "", headers: [Label] = [], executions: [String] = [], trace: TraceContext? = nil, stoppedListeners: [String] = [], redacted: [String] = [], notBeforeTime: Instant? = nil) {
     self.id = id
     self.offset = offset
     self.name = name
@@ -48,6 +50,7 @@ public struct Event: WireMessage {
     self.trace = trace
     self.stoppedListeners = stoppedListeners
     self.redacted = redacted
+    self.notBeforeTime = notBeforeTime
   }
 
   public init() {}
@@ -71,11 +74,14 @@ public struct PublishEventsResponse: WireMessage {
     /// 0 where it is not visible yet.
     public var offset: UInt64 = 0
     public var executions: [String] = []
+    /// The route took the call for a repeat, and this is the event of the first.
+    public var duplicate: Bool = false
 
-    public init(id: String = "", offset: UInt64 = 0, executions: [String] = []) {
+    public init(id: String = "", offset: UInt64 = 0, executions: [String] = [], duplicate: Bool = false) {
       self.id = id
       self.offset = offset
       self.executions = executions
+      self.duplicate = duplicate
     }
 
     public init() {}
@@ -92,6 +98,17 @@ public struct PublishEventsResponse: WireMessage {
 
 public struct GetEventRequest: WireMessage {
   /// Id, or `#` and the offset.
+  public var event: String = ""
+
+  public init(event: String = "") {
+    self.event = event
+  }
+
+  public init() {}
+}
+
+public struct CancelEventRequest: WireMessage {
+  /// Id.
   public var event: String = ""
 
   public init(event: String = "") {
@@ -132,8 +149,10 @@ public struct ListEventsRequest: WireMessage {
   public var omitPayloads: Bool = false
   /// Only the events of this source.
   public var source: String = ""
+  /// The delayed events that still wait, instead of the published ones.
+  public var delayed: Bool = false
 
-  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", name: String = "", omitPayloads: Bool = false, source: String = "") {
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "", orderBy: String = "", name: String = "", omitPayloads: Bool = false, source: String = "", delayed: Bool = false) {
     self.pageSize = pageSize
     self.pageToken = pageToken
     self.filter = filter
@@ -141,6 +160,7 @@ public struct ListEventsRequest: WireMessage {
     self.name = name
     self.omitPayloads = omitPayloads
     self.source = source
+    self.delayed = delayed
   }
 
   public init() {}
@@ -153,14 +173,17 @@ public struct ListEventsResponse: WireMessage {
   public var note: ListNote?
   public var firstOffset: UInt64 = 0
   public var lastOffset: UInt64 = 0
+  /// How many delayed events wait in the cluster.
+  public var delayedCount: UInt64 = 0
 
-  public init(events: [Event] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil, firstOffset: UInt64 = 0, lastOffset: UInt64 = 0) {
+  public init(events: [Event] = [], nextPageToken: String = "", counts: [Count] = [], note: ListNote? = nil, firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, delayedCount: UInt64 = 0) {
     self.events = events
     self.nextPageToken = nextPageToken
     self.counts = counts
     self.note = note
     self.firstOffset = firstOffset
     self.lastOffset = lastOffset
+    self.delayedCount = delayedCount
   }
 
   public init() {}
@@ -545,6 +568,7 @@ extension Event: @unsafe Carried {
     if unsafe c.pointee.n_redacted > 0 {
       self.redacted = try unsafe Reading.texts(c.pointee.n_redacted, c.pointee.redacted, "redacted")
     }
+    if unsafe c.pointee.not_before_time != nil { self.notBeforeTime = try unsafe Reading.instant(c.pointee.not_before_time, "not_before_time") }
   }
 
   @inline(never)
@@ -606,6 +630,9 @@ extension Event: @unsafe Carried {
       unsafe c.pointee.n_redacted = redacted.count
       unsafe c.pointee.redacted = Writing.all(redacted)
     }
+    if let notBeforeTime {
+      unsafe c.pointee.not_before_time = Writing.instant(notBeforeTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -628,6 +655,7 @@ extension Event: @unsafe Carried {
     writer.field("trace", trace)
     writer.field("stoppedListeners", stoppedListeners)
     writer.field("redacted", redacted)
+    writer.field("notBeforeTime", notBeforeTime)
     writer.endObject()
   }
 }
@@ -745,6 +773,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
     if unsafe c.pointee.n_executions > 0 {
       self.executions = try unsafe Reading.texts(c.pointee.n_executions, c.pointee.executions, "executions")
     }
+    self.duplicate = unsafe c.pointee.duplicate != 0
   }
 
   @inline(never)
@@ -758,6 +787,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
       unsafe c.pointee.n_executions = executions.count
       unsafe c.pointee.executions = Writing.all(executions)
     }
+    unsafe c.pointee.duplicate = duplicate ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -765,6 +795,7 @@ extension PublishEventsResponse.Item: @unsafe Carried {
     writer.field("id", id)
     writer.field("offset", offset)
     writer.field("executions", executions)
+    writer.field("duplicate", duplicate)
     writer.endObject()
   }
 }
@@ -808,10 +839,49 @@ extension GetEventRequest: @unsafe Carried {
   }
 }
 
+extension CancelEventRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CancelEventRequest
+  public static var typeName: String { "carillon.v1.CancelEventRequest" }
+  public static var rules: MessageRules { MessageRules(175) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__cancel_event_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__cancel_event_request__init(c)
+    if !event.isEmpty {
+      unsafe c.pointee.event = Writing.bytes(event)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("event", event)
+    writer.endObject()
+  }
+}
+
 extension EventFilter: @unsafe Carried {
   typealias Carrier = Carillon__V1__EventFilter
   public static var typeName: String { "carillon.v1.EventFilter" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_filter()
   }
@@ -871,7 +941,7 @@ extension EventFilter: @unsafe Carried {
 extension ListEventsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListEventsRequest
   public static var typeName: String { "carillon.v1.ListEventsRequest" }
-  public static var rules: MessageRules { MessageRules(176) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_request()
   }
@@ -896,6 +966,7 @@ extension ListEventsRequest: @unsafe Carried {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     self.omitPayloads = unsafe c.pointee.omit_payloads != 0
     if unsafe c.pointee.source.len > 0 { self.source = try unsafe Reading.text(c.pointee.source, "source") }
+    self.delayed = unsafe c.pointee.delayed != 0
   }
 
   @inline(never)
@@ -918,6 +989,7 @@ extension ListEventsRequest: @unsafe Carried {
     if !source.isEmpty {
       unsafe c.pointee.source = Writing.bytes(source)
     }
+    unsafe c.pointee.delayed = delayed ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -929,6 +1001,7 @@ extension ListEventsRequest: @unsafe Carried {
     writer.field("name", name)
     writer.field("omitPayloads", omitPayloads)
     writer.field("source", source)
+    writer.field("delayed", delayed)
     writer.endObject()
   }
 }
@@ -936,7 +1009,7 @@ extension ListEventsRequest: @unsafe Carried {
 extension ListEventsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListEventsResponse
   public static var typeName: String { "carillon.v1.ListEventsResponse" }
-  public static var rules: MessageRules { MessageRules(177) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_events_response()
   }
@@ -966,6 +1039,7 @@ extension ListEventsResponse: @unsafe Carried {
     }
     self.firstOffset = unsafe c.pointee.first_offset
     self.lastOffset = unsafe c.pointee.last_offset
+    self.delayedCount = unsafe c.pointee.delayed_count
   }
 
   @inline(never)
@@ -987,6 +1061,7 @@ extension ListEventsResponse: @unsafe Carried {
     }
     unsafe c.pointee.first_offset = firstOffset
     unsafe c.pointee.last_offset = lastOffset
+    unsafe c.pointee.delayed_count = delayedCount
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -997,6 +1072,7 @@ extension ListEventsResponse: @unsafe Carried {
     writer.field("note", note)
     writer.field("firstOffset", firstOffset)
     writer.field("lastOffset", lastOffset)
+    writer.field("delayedCount", delayedCount)
     writer.endObject()
   }
 }
@@ -1004,7 +1080,7 @@ extension ListEventsResponse: @unsafe Carried {
 extension SubscribeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SubscribeRequest
   public static var typeName: String { "carillon.v1.SubscribeRequest" }
-  public static var rules: MessageRules { MessageRules(178) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_request()
   }
@@ -1071,7 +1147,7 @@ extension SubscribeRequest: @unsafe Carried {
 extension SubscribeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__SubscribeResponse
   public static var typeName: String { "carillon.v1.SubscribeResponse" }
-  public static var rules: MessageRules { MessageRules(179) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response()
   }
@@ -1135,7 +1211,7 @@ extension SubscribeResponse: @unsafe Carried {
 extension SubscribeResponse.Gap: @unsafe Carried {
   typealias Carrier = Carillon__V1__SubscribeResponse__Gap
   public static var typeName: String { "carillon.v1.SubscribeResponse.Gap" }
-  public static var rules: MessageRules { MessageRules(180) }
+  public static var rules: MessageRules { MessageRules(181) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__gap()
   }
@@ -1183,7 +1259,7 @@ extension SubscribeResponse.Gap: @unsafe Carried {
 extension SubscribeResponse.Mark: @unsafe Carried {
   typealias Carrier = Carillon__V1__SubscribeResponse__Mark
   public static var typeName: String { "carillon.v1.SubscribeResponse.Mark" }
-  public static var rules: MessageRules { MessageRules(181) }
+  public static var rules: MessageRules { MessageRules(182) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__subscribe_response__mark()
   }
@@ -1223,7 +1299,7 @@ extension SubscribeResponse.Mark: @unsafe Carried {
 extension TraceEventRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceEventRequest
   public static var typeName: String { "carillon.v1.TraceEventRequest" }
-  public static var rules: MessageRules { MessageRules(182) }
+  public static var rules: MessageRules { MessageRules(183) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_request()
   }
@@ -1268,7 +1344,7 @@ extension TraceEventRequest: @unsafe Carried {
 extension TraceEventResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceEventResponse
   public static var typeName: String { "carillon.v1.TraceEventResponse" }
-  public static var rules: MessageRules { MessageRules(183) }
+  public static var rules: MessageRules { MessageRules(184) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response()
   }
@@ -1313,7 +1389,7 @@ extension TraceEventResponse: @unsafe Carried {
 extension TraceEventResponse.Node: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceEventResponse__Node
   public static var typeName: String { "carillon.v1.TraceEventResponse.Node" }
-  public static var rules: MessageRules { MessageRules(184) }
+  public static var rules: MessageRules { MessageRules(185) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__node()
   }
@@ -1390,7 +1466,7 @@ extension TraceEventResponse.Node: @unsafe Carried {
 extension TraceEventResponse.TracedEvent: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedEvent
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedEvent" }
-  public static var rules: MessageRules { MessageRules(185) }
+  public static var rules: MessageRules { MessageRules(186) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_event()
   }
@@ -1442,7 +1518,7 @@ extension TraceEventResponse.TracedEvent: @unsafe Carried {
 extension TraceEventResponse.TracedExecution: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceEventResponse__TracedExecution
   public static var typeName: String { "carillon.v1.TraceEventResponse.TracedExecution" }
-  public static var rules: MessageRules { MessageRules(186) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_event_response__traced_execution()
   }
@@ -1511,7 +1587,7 @@ extension TraceEventResponse.TracedExecution: @unsafe Carried {
 extension ReplayEventsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplayEventsRequest
   public static var typeName: String { "carillon.v1.ReplayEventsRequest" }
-  public static var rules: MessageRules { MessageRules(187) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replay_events_request()
   }
@@ -1598,7 +1674,7 @@ extension ReplayEventsRequest: @unsafe Carried {
 extension EventType: @unsafe Carried {
   typealias Carrier = Carillon__V1__EventType
   public static var typeName: String { "carillon.v1.EventType" }
-  public static var rules: MessageRules { MessageRules(188) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_type()
   }
@@ -1749,7 +1825,7 @@ extension EventType: @unsafe Carried {
 extension CreateEventTypeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateEventTypeRequest
   public static var typeName: String { "carillon.v1.CreateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(189) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_event_type_request()
   }
@@ -1793,7 +1869,7 @@ extension CreateEventTypeRequest: @unsafe Carried {
 extension GetEventTypeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetEventTypeRequest
   public static var typeName: String { "carillon.v1.GetEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(190) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_event_type_request()
   }
@@ -1832,7 +1908,7 @@ extension GetEventTypeRequest: @unsafe Carried {
 extension ListEventTypesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListEventTypesRequest
   public static var typeName: String { "carillon.v1.ListEventTypesRequest" }
-  public static var rules: MessageRules { MessageRules(191) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_request()
   }
@@ -1884,7 +1960,7 @@ extension ListEventTypesRequest: @unsafe Carried {
 extension ListEventTypesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListEventTypesResponse
   public static var typeName: String { "carillon.v1.ListEventTypesResponse" }
-  public static var rules: MessageRules { MessageRules(192) }
+  public static var rules: MessageRules { MessageRules(193) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_event_types_response()
   }
@@ -1931,7 +2007,7 @@ extension ListEventTypesResponse: @unsafe Carried {
 extension UpdateEventTypeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateEventTypeRequest
   public static var typeName: String { "carillon.v1.UpdateEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(193) }
+  public static var rules: MessageRules { MessageRules(194) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_event_type_request()
   }
@@ -1983,7 +2059,7 @@ extension UpdateEventTypeRequest: @unsafe Carried {
 extension DeleteEventTypeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteEventTypeRequest
   public static var typeName: String { "carillon.v1.DeleteEventTypeRequest" }
-  public static var rules: MessageRules { MessageRules(194) }
+  public static var rules: MessageRules { MessageRules(195) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_event_type_request()
   }

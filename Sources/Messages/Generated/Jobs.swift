@@ -458,7 +458,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe Carried {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -768,7 +768,7 @@ extension Job: @unsafe Carried {
 extension IndexedLabel: @unsafe Carried {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -812,7 +812,7 @@ extension IndexedLabel: @unsafe Carried {
 extension EndedExecution: @unsafe Carried {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -856,7 +856,7 @@ extension EndedExecution: @unsafe Carried {
 extension CreateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -900,7 +900,7 @@ extension CreateJobRequest: @unsafe Carried {
 extension GetJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -939,7 +939,7 @@ extension GetJobRequest: @unsafe Carried {
 extension ListJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -996,7 +996,7 @@ extension ListJobsRequest: @unsafe Carried {
 extension ListJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -1058,7 +1058,7 @@ extension ListJobsResponse: @unsafe Carried {
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -1110,7 +1110,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -1158,7 +1158,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -1200,7 +1200,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -1247,7 +1247,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(237) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -1339,7 +1339,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(238) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -1392,7 +1392,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -1434,7 +1434,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -519,52 +519,58 @@ public enum Methods {
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
-      since: nil, requestRules: MessageRules(176), responseRules: MessageRules(177))
+      since: nil, requestRules: MessageRules(177), responseRules: MessageRules(178))
+    /// Removes a delayed event that still waits for its time.
+    public static let cancelEvent = Method(
+      path: "/carillon.v1.EventService/CancelEvent", role: .operator,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
+      since: 9, requestRules: MessageRules(175), responseRules: MessageRules(0))
     /// From now, an offset or a time, then the live tail, without a gap between.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [HTTPRoute(.get, "/api/v1/events:subscribe", body: "")],
-      since: nil, requestRules: MessageRules(178), responseRules: MessageRules(179))
+      since: nil, requestRules: MessageRules(179), responseRules: MessageRules(180))
     /// The chain up and down from an event or an execution.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [HTTPRoute(.get, "/api/v1/events/-/{id}:trace", body: "")],
-      since: nil, requestRules: MessageRules(182), responseRules: MessageRules(183))
+      since: nil, requestRules: MessageRules(183), responseRules: MessageRules(184))
     /// Gives stored events to a consumer or a job again. Nobody else sees them a second time.
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
-      since: 9, requestRules: MessageRules(187), responseRules: MessageRules(53))
+      since: 9, requestRules: MessageRules(188), responseRules: MessageRules(53))
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
-      since: 9, requestRules: MessageRules(189), responseRules: MessageRules(188))
+      since: 9, requestRules: MessageRules(190), responseRules: MessageRules(189))
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.get, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: nil, requestRules: MessageRules(190), responseRules: MessageRules(188))
+      since: nil, requestRules: MessageRules(191), responseRules: MessageRules(189))
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [HTTPRoute(.get, "/api/v1/eventTypes", body: "")],
-      since: nil, requestRules: MessageRules(191), responseRules: MessageRules(192))
+      since: nil, requestRules: MessageRules(192), responseRules: MessageRules(193))
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
-      since: 9, requestRules: MessageRules(193), responseRules: MessageRules(188))
+      since: 9, requestRules: MessageRules(194), responseRules: MessageRules(189))
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: 9, requestRules: MessageRules(194), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(195), responseRules: MessageRules(0))
 
-    public static let all: [Method] = [publishEvents, getEvent, listEvents, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
+    public static let all: [Method] = [publishEvents, getEvent, listEvents, cancelEvent, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
 
   /// `carillon.v1.ConsumerService`
@@ -575,80 +581,80 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
-      since: 9, requestRules: MessageRules(196), responseRules: MessageRules(195))
+      since: 9, requestRules: MessageRules(197), responseRules: MessageRules(196))
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}", body: "")],
-      since: nil, requestRules: MessageRules(197), responseRules: MessageRules(195))
+      since: nil, requestRules: MessageRules(198), responseRules: MessageRules(196))
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers", body: "")],
-      since: nil, requestRules: MessageRules(198), responseRules: MessageRules(199))
+      since: nil, requestRules: MessageRules(199), responseRules: MessageRules(200))
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
-      since: 9, requestRules: MessageRules(200), responseRules: MessageRules(195))
+      since: 9, requestRules: MessageRules(201), responseRules: MessageRules(196))
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
-      since: 9, requestRules: MessageRules(201), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(202), responseRules: MessageRules(0))
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
-      since: 9, requestRules: MessageRules(202), responseRules: MessageRules(195))
+      since: 9, requestRules: MessageRules(203), responseRules: MessageRules(196))
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
-      since: 9, requestRules: MessageRules(203), responseRules: MessageRules(195))
+      since: 9, requestRules: MessageRules(204), responseRules: MessageRules(196))
     /// Forgets what is pending, and continues at an offset or a time. Dead letters stay.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
-      since: 9, requestRules: MessageRules(204), responseRules: MessageRules(195))
+      since: 9, requestRules: MessageRules(205), responseRules: MessageRules(196))
     /// Answers as soon as there is something to deliver, or empty after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:fetch", body: "*")],
-      since: nil, requestRules: MessageRules(206), responseRules: MessageRules(207))
+      since: nil, requestRules: MessageRules(207), responseRules: MessageRules(208))
     /// The first message is `open`. Each delivery uses up one credit.
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers:consume", body: "*")],
-      since: nil, requestRules: MessageRules(209), responseRules: MessageRules(214))
+      since: nil, requestRules: MessageRules(210), responseRules: MessageRules(215))
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
-      since: 9, requestRules: MessageRules(216), responseRules: MessageRules(217))
+      since: 9, requestRules: MessageRules(217), responseRules: MessageRules(218))
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
-      since: 9, requestRules: MessageRules(218), responseRules: MessageRules(219))
+      since: 9, requestRules: MessageRules(219), responseRules: MessageRules(220))
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}/deadLetters", body: "")],
-      since: nil, requestRules: MessageRules(221), responseRules: MessageRules(222))
+      since: nil, requestRules: MessageRules(222), responseRules: MessageRules(223))
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
-      since: 9, requestRules: MessageRules(223), responseRules: MessageRules(53))
+      since: 9, requestRules: MessageRules(224), responseRules: MessageRules(53))
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:discard", body: "*")],
-      since: 9, requestRules: MessageRules(224), responseRules: MessageRules(53))
+      since: 9, requestRules: MessageRules(225), responseRules: MessageRules(53))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -661,49 +667,49 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(228), responseRules: MessageRules(225))
+      since: 1, requestRules: MessageRules(229), responseRules: MessageRules(226))
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
-      since: nil, requestRules: MessageRules(229), responseRules: MessageRules(225))
+      since: nil, requestRules: MessageRules(230), responseRules: MessageRules(226))
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
-      since: nil, requestRules: MessageRules(230), responseRules: MessageRules(231))
+      since: nil, requestRules: MessageRules(231), responseRules: MessageRules(232))
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(232), responseRules: MessageRules(225))
+      since: 1, requestRules: MessageRules(233), responseRules: MessageRules(226))
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(233), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(234), responseRules: MessageRules(0))
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(234), responseRules: MessageRules(225))
+      since: 1, requestRules: MessageRules(235), responseRules: MessageRules(226))
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(235), responseRules: MessageRules(225))
+      since: 1, requestRules: MessageRules(236), responseRules: MessageRules(226))
     /// The manual trigger.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(236), responseRules: MessageRules(59))
+      since: 1, requestRules: MessageRules(237), responseRules: MessageRules(59))
     /// Many definitions in one entry; `validate_only` makes it a diff.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(237), responseRules: MessageRules(238))
+      since: 1, requestRules: MessageRules(238), responseRules: MessageRules(239))
 
     public static let all: [Method] = [createJob, getJob, listJobs, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs]
   }
@@ -718,22 +724,22 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(240), responseRules: MessageRules(241))
+      since: nil, requestRules: MessageRules(241), responseRules: MessageRules(242))
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(245), responseRules: MessageRules(246))
+      since: nil, requestRules: MessageRules(246), responseRules: MessageRules(247))
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(247), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(248), responseRules: MessageRules(0))
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(248), responseRules: MessageRules(249))
+      since: nil, requestRules: MessageRules(249), responseRules: MessageRules(250))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -746,65 +752,65 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(251), responseRules: MessageRules(252))
+      since: 1, requestRules: MessageRules(252), responseRules: MessageRules(253))
     /// How much of an upload is here, to go on after.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(253), responseRules: MessageRules(250))
+      since: nil, requestRules: MessageRules(254), responseRules: MessageRules(251))
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(254), responseRules: MessageRules(255))
+      since: nil, requestRules: MessageRules(255), responseRules: MessageRules(256))
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(262), responseRules: MessageRules(264))
+      since: 1, requestRules: MessageRules(263), responseRules: MessageRules(265))
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(266), responseRules: MessageRules(256))
+      since: nil, requestRules: MessageRules(267), responseRules: MessageRules(257))
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(267), responseRules: MessageRules(268))
+      since: nil, requestRules: MessageRules(268), responseRules: MessageRules(269))
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(269), responseRules: MessageRules(256))
+      since: 1, requestRules: MessageRules(270), responseRules: MessageRules(257))
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(270), responseRules: MessageRules(256))
+      since: 1, requestRules: MessageRules(271), responseRules: MessageRules(257))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(271), responseRules: MessageRules(256))
+      since: 3, requestRules: MessageRules(272), responseRules: MessageRules(257))
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(272), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(273), responseRules: MessageRules(0))
     /// Publishes the event of a module's route, with the body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(276), responseRules: MessageRules(172))
+      since: 9, requestRules: MessageRules(277), responseRules: MessageRules(172))
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(273), responseRules: MessageRules(274))
+      since: nil, requestRules: MessageRules(274), responseRules: MessageRules(275))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -817,28 +823,28 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: nil, requestRules: MessageRules(278), responseRules: MessageRules(277))
+      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(278))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(279), responseRules: MessageRules(280))
+      since: nil, requestRules: MessageRules(280), responseRules: MessageRules(281))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name}", body: "secret")],
-      since: nil, requestRules: MessageRules(281), responseRules: MessageRules(277))
+      since: nil, requestRules: MessageRules(282), responseRules: MessageRules(278))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret}", body: "")],
-      since: nil, requestRules: MessageRules(282), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(283), responseRules: MessageRules(0))
     /// For a held lease.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: nil, requestRules: MessageRules(283), responseRules: MessageRules(284))
+      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(285))
 
     public static let all: [Method] = [createSecret, listSecrets, updateSecret, deleteSecret, resolveSecrets]
   }
@@ -851,17 +857,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(286))
+      since: nil, requestRules: MessageRules(288), responseRules: MessageRules(287))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(288), responseRules: MessageRules(286))
+      since: 1, requestRules: MessageRules(289), responseRules: MessageRules(287))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(289), responseRules: MessageRules(290))
+      since: nil, requestRules: MessageRules(290), responseRules: MessageRules(291))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -874,68 +880,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(306), responseRules: MessageRules(310))
+      since: 1, requestRules: MessageRules(307), responseRules: MessageRules(311))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(317), responseRules: MessageRules(318))
+      since: 1, requestRules: MessageRules(318), responseRules: MessageRules(319))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(319), responseRules: MessageRules(320))
+      since: nil, requestRules: MessageRules(320), responseRules: MessageRules(321))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(321), responseRules: MessageRules(322))
+      since: nil, requestRules: MessageRules(322), responseRules: MessageRules(323))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(323), responseRules: MessageRules(324))
+      since: 1, requestRules: MessageRules(324), responseRules: MessageRules(325))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(325), responseRules: MessageRules(326))
+      since: 1, requestRules: MessageRules(326), responseRules: MessageRules(327))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(328))
+      since: 1, requestRules: MessageRules(328), responseRules: MessageRules(329))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(329), responseRules: MessageRules(330))
+      since: 1, requestRules: MessageRules(330), responseRules: MessageRules(331))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(331), responseRules: MessageRules(332))
+      since: 1, requestRules: MessageRules(332), responseRules: MessageRules(333))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(333), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(334), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(335), responseRules: MessageRules(336))
+      since: nil, requestRules: MessageRules(336), responseRules: MessageRules(337))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(337), responseRules: MessageRules(334))
+      since: nil, requestRules: MessageRules(338), responseRules: MessageRules(335))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(338), responseRules: MessageRules(334))
+      since: 1, requestRules: MessageRules(339), responseRules: MessageRules(335))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }

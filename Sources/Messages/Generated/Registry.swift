@@ -67,6 +67,7 @@ public enum Registry {
     BundleFunctions.self,
     Calendar.self,
     CallHookRequest.self,
+    CancelEventRequest.self,
     CancelExecutionRequest.self,
     CancelExecutionsRequest.self,
     CancelOperationRequest.self,

@@ -1067,7 +1067,7 @@ public struct DrainWorkerRequest: WireMessage {
 extension HeldLease: @unsafe Carried {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1112,7 +1112,7 @@ extension HeldLease: @unsafe Carried {
 extension HandlerName: @unsafe Carried {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1166,7 +1166,7 @@ extension HandlerName: @unsafe Carried {
 extension Hello: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1296,7 +1296,7 @@ extension Hello: @unsafe Carried {
 extension Capabilities: @unsafe Carried {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
-  public static var rules: MessageRules { MessageRules(294) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__capabilities()
   }
@@ -1338,7 +1338,7 @@ extension Capabilities: @unsafe Carried {
 extension Welcome: @unsafe Carried {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -1432,7 +1432,7 @@ extension Welcome: @unsafe Carried {
 extension Lease: @unsafe Carried {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -1653,7 +1653,7 @@ extension Lease: @unsafe Carried {
 extension ChildResult: @unsafe Carried {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -1708,7 +1708,7 @@ extension ChildResult: @unsafe Carried {
 extension Complete: @unsafe Carried {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -1784,7 +1784,7 @@ extension Complete: @unsafe Carried {
 extension Fail: @unsafe Carried {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -1912,7 +1912,7 @@ extension Fail: @unsafe Carried {
 extension Hold: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -1959,7 +1959,7 @@ extension Hold: @unsafe Carried {
 extension AttemptReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -2020,7 +2020,7 @@ extension AttemptReport: @unsafe Carried {
 extension LogChunk: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -2085,7 +2085,7 @@ extension LogChunk: @unsafe Carried {
 extension LogLines: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2127,7 +2127,7 @@ extension LogLines: @unsafe Carried {
 extension Extend: @unsafe Carried {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -2174,7 +2174,7 @@ extension Extend: @unsafe Carried {
 extension ProgressReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -2224,7 +2224,7 @@ extension ProgressReport: @unsafe Carried {
 extension WorkRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -2344,7 +2344,7 @@ extension WorkRequest: @unsafe Carried {
 extension WorkRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(307) }
+  public static var rules: MessageRules { MessageRules(308) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -2381,7 +2381,7 @@ extension WorkRequest.Credit: @unsafe Carried {
 extension WorkRequest.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(308) }
+  public static var rules: MessageRules { MessageRules(309) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -2423,7 +2423,7 @@ extension WorkRequest.Beat: @unsafe Carried {
 extension WorkRequest.Goodbye: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(309) }
+  public static var rules: MessageRules { MessageRules(310) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -2470,7 +2470,7 @@ extension WorkRequest.Goodbye: @unsafe Carried {
 extension WorkResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(310) }
+  public static var rules: MessageRules { MessageRules(311) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -2562,7 +2562,7 @@ extension WorkResponse: @unsafe Carried {
 extension WorkResponse.Cancel: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(311) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -2617,7 +2617,7 @@ extension WorkResponse.Cancel: @unsafe Carried {
 extension WorkResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(312) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -2672,7 +2672,7 @@ extension WorkResponse.Result: @unsafe Carried {
 extension WorkResponse.Results: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(313) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -2714,7 +2714,7 @@ extension WorkResponse.Results: @unsafe Carried {
 extension WorkResponse.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(314) }
+  public static var rules: MessageRules { MessageRules(315) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -2758,7 +2758,7 @@ extension WorkResponse.Beat: @unsafe Carried {
 extension WorkResponse.Drain: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(315) }
+  public static var rules: MessageRules { MessageRules(316) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -2802,7 +2802,7 @@ extension WorkResponse.Drain: @unsafe Carried {
 extension WorkResponse.Redirect: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(316) }
+  public static var rules: MessageRules { MessageRules(317) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -2851,7 +2851,7 @@ extension WorkResponse.Redirect: @unsafe Carried {
 extension OpenSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(317) }
+  public static var rules: MessageRules { MessageRules(318) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -2892,7 +2892,7 @@ extension OpenSessionRequest: @unsafe Carried {
 extension OpenSessionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(318) }
+  public static var rules: MessageRules { MessageRules(319) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -2933,7 +2933,7 @@ extension OpenSessionResponse: @unsafe Carried {
 extension KeepAliveRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(319) }
+  public static var rules: MessageRules { MessageRules(320) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -2983,7 +2983,7 @@ extension KeepAliveRequest: @unsafe Carried {
 extension KeepAliveResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(320) }
+  public static var rules: MessageRules { MessageRules(321) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3037,7 +3037,7 @@ extension KeepAliveResponse: @unsafe Carried {
 extension LeaseExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(321) }
+  public static var rules: MessageRules { MessageRules(322) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3095,7 +3095,7 @@ extension LeaseExecutionsRequest: @unsafe Carried {
 extension LeaseExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(322) }
+  public static var rules: MessageRules { MessageRules(323) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3152,7 +3152,7 @@ extension LeaseExecutionsResponse: @unsafe Carried {
 extension ExtendLeaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(323) }
+  public static var rules: MessageRules { MessageRules(324) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3201,7 +3201,7 @@ extension ExtendLeaseRequest: @unsafe Carried {
 extension ExtendLeaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(324) }
+  public static var rules: MessageRules { MessageRules(325) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -3240,7 +3240,7 @@ extension ExtendLeaseResponse: @unsafe Carried {
 extension CompleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(325) }
+  public static var rules: MessageRules { MessageRules(326) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -3290,7 +3290,7 @@ extension CompleteExecutionRequest: @unsafe Carried {
 extension CompleteExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -3335,7 +3335,7 @@ extension CompleteExecutionResponse: @unsafe Carried {
 extension FailExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -3384,7 +3384,7 @@ extension FailExecutionRequest: @unsafe Carried {
 extension FailExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -3426,7 +3426,7 @@ extension FailExecutionResponse: @unsafe Carried {
 extension AppendLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -3475,7 +3475,7 @@ extension AppendLogsRequest: @unsafe Carried {
 extension AppendLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -3515,7 +3515,7 @@ extension AppendLogsResponse: @unsafe Carried {
 extension ReportProgressRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -3564,7 +3564,7 @@ extension ReportProgressRequest: @unsafe Carried {
 extension ReportProgressResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -3601,7 +3601,7 @@ extension ReportProgressResponse: @unsafe Carried {
 extension CloseSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -3656,7 +3656,7 @@ extension CloseSessionRequest: @unsafe Carried {
 extension Worker: @unsafe Carried {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -3819,7 +3819,7 @@ extension Worker: @unsafe Carried {
 extension ListWorkersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -3871,7 +3871,7 @@ extension ListWorkersRequest: @unsafe Carried {
 extension ListWorkersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -3933,7 +3933,7 @@ extension ListWorkersResponse: @unsafe Carried {
 extension GetWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -3972,7 +3972,7 @@ extension GetWorkerRequest: @unsafe Carried {
 extension DrainWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

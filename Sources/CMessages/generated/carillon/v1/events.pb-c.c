@@ -43,6 +43,12 @@ void   carillon__v1__get_event_request__init
   static const Carillon__V1__GetEventRequest init_value = CARILLON__V1__GET_EVENT_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__cancel_event_request__init
+                     (Carillon__V1__CancelEventRequest         *message)
+{
+  static const Carillon__V1__CancelEventRequest init_value = CARILLON__V1__CANCEL_EVENT_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__event_filter__init
                      (Carillon__V1__EventFilter         *message)
 {
@@ -220,7 +226,7 @@ const ProtobufCMessageDescriptor carillon__v1__event__headers_entry__descriptor 
   (ProtobufCMessageInit) carillon__v1__event__headers_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[18] =
+static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[19] =
 {
   {
     "id",
@@ -438,6 +444,18 @@ static const ProtobufCFieldDescriptor carillon__v1__event__field_descriptors[18]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "not_before_time",
+    21,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Event, not_before_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__event__field_indices_by_name[] = {
   8,   /* field[8] = causation */
@@ -449,6 +467,7 @@ static const unsigned carillon__v1__event__field_indices_by_name[] = {
   0,   /* field[0] = id */
   6,   /* field[6] = key */
   2,   /* field[2] = name */
+  18,   /* field[18] = not_before_time */
   1,   /* field[1] = offset */
   3,   /* field[3] = payload */
   17,   /* field[17] = redacted */
@@ -463,7 +482,7 @@ static const ProtobufCIntRange carillon__v1__event__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 16, 13 },
-  { 0, 18 }
+  { 0, 19 }
 };
 const ProtobufCMessageDescriptor carillon__v1__event__descriptor =
 {
@@ -473,7 +492,7 @@ const ProtobufCMessageDescriptor carillon__v1__event__descriptor =
   "Carillon__V1__Event",
   "carillon.v1",
   sizeof(Carillon__V1__Event),
-  18,
+  19,
   carillon__v1__event__field_descriptors,
   carillon__v1__event__field_indices_by_name,
   2,  carillon__v1__event__number_ranges,
@@ -531,7 +550,7 @@ const ProtobufCMessageDescriptor carillon__v1__publish_events_request__descripto
   (ProtobufCMessageInit) carillon__v1__publish_events_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__item__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__item__field_descriptors[4] =
 {
   {
     "id",
@@ -569,8 +588,21 @@ static const ProtobufCFieldDescriptor carillon__v1__publish_events_response__ite
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "duplicate",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__PublishEventsResponse__Item, duplicate),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__publish_events_response__item__field_indices_by_name[] = {
+  3,   /* field[3] = duplicate */
   2,   /* field[2] = executions */
   0,   /* field[0] = id */
   1,   /* field[1] = offset */
@@ -578,7 +610,7 @@ static const unsigned carillon__v1__publish_events_response__item__field_indices
 static const ProtobufCIntRange carillon__v1__publish_events_response__item__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__publish_events_response__item__descriptor =
 {
@@ -588,7 +620,7 @@ const ProtobufCMessageDescriptor carillon__v1__publish_events_response__item__de
   "Carillon__V1__PublishEventsResponse__Item",
   "carillon.v1",
   sizeof(Carillon__V1__PublishEventsResponse__Item),
-  3,
+  4,
   carillon__v1__publish_events_response__item__field_descriptors,
   carillon__v1__publish_events_response__item__field_indices_by_name,
   1,  carillon__v1__publish_events_response__item__number_ranges,
@@ -669,6 +701,44 @@ const ProtobufCMessageDescriptor carillon__v1__get_event_request__descriptor =
   carillon__v1__get_event_request__field_indices_by_name,
   1,  carillon__v1__get_event_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__get_event_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__cancel_event_request__field_descriptors[1] =
+{
+  {
+    "event",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CancelEventRequest, event),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__cancel_event_request__field_indices_by_name[] = {
+  0,   /* field[0] = event */
+};
+static const ProtobufCIntRange carillon__v1__cancel_event_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__cancel_event_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CancelEventRequest",
+  "CancelEventRequest",
+  "Carillon__V1__CancelEventRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__CancelEventRequest),
+  1,
+  carillon__v1__cancel_event_request__field_descriptors,
+  carillon__v1__cancel_event_request__field_indices_by_name,
+  1,  carillon__v1__cancel_event_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__cancel_event_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__event_filter__field_descriptors[5] =
@@ -761,7 +831,7 @@ const ProtobufCMessageDescriptor carillon__v1__event_filter__descriptor =
   (ProtobufCMessageInit) carillon__v1__event_filter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_descriptors[8] =
 {
   {
     "page_size",
@@ -847,8 +917,21 @@ static const ProtobufCFieldDescriptor carillon__v1__list_events_request__field_d
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "delayed",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListEventsRequest, delayed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_events_request__field_indices_by_name[] = {
+  7,   /* field[7] = delayed */
   2,   /* field[2] = filter */
   4,   /* field[4] = name */
   5,   /* field[5] = omit_payloads */
@@ -860,7 +943,7 @@ static const unsigned carillon__v1__list_events_request__field_indices_by_name[]
 static const ProtobufCIntRange carillon__v1__list_events_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 8 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_events_request__descriptor =
 {
@@ -870,14 +953,14 @@ const ProtobufCMessageDescriptor carillon__v1__list_events_request__descriptor =
   "Carillon__V1__ListEventsRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ListEventsRequest),
-  7,
+  8,
   carillon__v1__list_events_request__field_descriptors,
   carillon__v1__list_events_request__field_indices_by_name,
   1,  carillon__v1__list_events_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_events_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__list_events_response__field_descriptors[6] =
+static const ProtobufCFieldDescriptor carillon__v1__list_events_response__field_descriptors[7] =
 {
   {
     "events",
@@ -951,9 +1034,22 @@ static const ProtobufCFieldDescriptor carillon__v1__list_events_response__field_
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "delayed_count",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListEventsResponse, delayed_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__list_events_response__field_indices_by_name[] = {
   2,   /* field[2] = counts */
+  6,   /* field[6] = delayed_count */
   0,   /* field[0] = events */
   4,   /* field[4] = first_offset */
   5,   /* field[5] = last_offset */
@@ -963,7 +1059,7 @@ static const unsigned carillon__v1__list_events_response__field_indices_by_name[
 static const ProtobufCIntRange carillon__v1__list_events_response__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 6 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__list_events_response__descriptor =
 {
@@ -973,7 +1069,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_events_response__descriptor 
   "Carillon__V1__ListEventsResponse",
   "carillon.v1",
   sizeof(Carillon__V1__ListEventsResponse),
-  6,
+  7,
   carillon__v1__list_events_response__field_descriptors,
   carillon__v1__list_events_response__field_indices_by_name,
   1,  carillon__v1__list_events_response__number_ranges,

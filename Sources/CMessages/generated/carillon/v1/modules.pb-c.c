@@ -842,7 +842,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__emitter__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__emitter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[7] =
 {
   {
     "route",
@@ -880,16 +880,68 @@ static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "description",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, description),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key_pointer",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, key_pointer),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dedup_pointers",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Module__Route, n_dedup_pointers),
+    offsetof(Carillon__V1__Module__Route, dedup_pointers),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dedup_window",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, dedup_window),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__module__route__field_indices_by_name[] = {
+  5,   /* field[5] = dedup_pointers */
+  6,   /* field[6] = dedup_window */
+  3,   /* field[3] = description */
   1,   /* field[1] = event */
+  4,   /* field[4] = key_pointer */
   2,   /* field[2] = role */
   0,   /* field[0] = route */
 };
 static const ProtobufCIntRange carillon__v1__module__route__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
 {
@@ -899,7 +951,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
   "Carillon__V1__Module__Route",
   "carillon.v1",
   sizeof(Carillon__V1__Module__Route),
-  3,
+  7,
   carillon__v1__module__route__field_descriptors,
   carillon__v1__module__route__field_indices_by_name,
   1,  carillon__v1__module__route__number_ranges,

@@ -28,6 +28,7 @@ typedef struct Carillon__V1__PublishEventsRequest Carillon__V1__PublishEventsReq
 typedef struct Carillon__V1__PublishEventsResponse Carillon__V1__PublishEventsResponse;
 typedef struct Carillon__V1__PublishEventsResponse__Item Carillon__V1__PublishEventsResponse__Item;
 typedef struct Carillon__V1__GetEventRequest Carillon__V1__GetEventRequest;
+typedef struct Carillon__V1__CancelEventRequest Carillon__V1__CancelEventRequest;
 typedef struct Carillon__V1__EventFilter Carillon__V1__EventFilter;
 typedef struct Carillon__V1__ListEventsRequest Carillon__V1__ListEventsRequest;
 typedef struct Carillon__V1__ListEventsResponse Carillon__V1__ListEventsResponse;
@@ -92,10 +93,11 @@ struct  Carillon__V1__Event
   ProtobufCBinaryData *stopped_listeners;
   size_t n_redacted;
   ProtobufCBinaryData *redacted;
+  Google__Protobuf__Timestamp *not_before_time;
 };
 #define CARILLON__V1__EVENT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__event__descriptor) \
-    , {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL }
+    , {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, 0,NULL, 0,NULL, NULL }
 
 
 struct  Carillon__V1__PublishEventsRequest
@@ -117,10 +119,11 @@ struct  Carillon__V1__PublishEventsResponse__Item
   uint64_t offset;
   size_t n_executions;
   ProtobufCBinaryData *executions;
+  protobuf_c_boolean duplicate;
 };
 #define CARILLON__V1__PUBLISH_EVENTS_RESPONSE__ITEM__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__publish_events_response__item__descriptor) \
-    , {0,NULL}, 0, 0,NULL }
+    , {0,NULL}, 0, 0,NULL, 0 }
 
 
 struct  Carillon__V1__PublishEventsResponse
@@ -141,6 +144,16 @@ struct  Carillon__V1__GetEventRequest
 };
 #define CARILLON__V1__GET_EVENT_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_event_request__descriptor) \
+    , {0,NULL} }
+
+
+struct  Carillon__V1__CancelEventRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData event;
+};
+#define CARILLON__V1__CANCEL_EVENT_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cancel_event_request__descriptor) \
     , {0,NULL} }
 
 
@@ -169,10 +182,11 @@ struct  Carillon__V1__ListEventsRequest
   ProtobufCBinaryData name;
   protobuf_c_boolean omit_payloads;
   ProtobufCBinaryData source;
+  protobuf_c_boolean delayed;
 };
 #define CARILLON__V1__LIST_EVENTS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_events_request__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL} }
+    , 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__ListEventsResponse
@@ -186,10 +200,11 @@ struct  Carillon__V1__ListEventsResponse
   Carillon__V1__ListNote *note;
   uint64_t first_offset;
   uint64_t last_offset;
+  uint64_t delayed_count;
 };
 #define CARILLON__V1__LIST_EVENTS_RESPONSE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_events_response__descriptor) \
-    , 0,NULL, {0,NULL}, 0,NULL, NULL, 0, 0 }
+    , 0,NULL, {0,NULL}, 0,NULL, NULL, 0, 0, 0 }
 
 
 typedef enum {
@@ -504,6 +519,9 @@ void   carillon__v1__publish_events_response__init
 /* Carillon__V1__GetEventRequest methods */
 void   carillon__v1__get_event_request__init
                      (Carillon__V1__GetEventRequest         *message);
+/* Carillon__V1__CancelEventRequest methods */
+void   carillon__v1__cancel_event_request__init
+                     (Carillon__V1__CancelEventRequest         *message);
 /* Carillon__V1__EventFilter methods */
 void   carillon__v1__event_filter__init
                      (Carillon__V1__EventFilter         *message);
@@ -587,6 +605,9 @@ typedef void (*Carillon__V1__PublishEventsResponse_Closure)
 typedef void (*Carillon__V1__GetEventRequest_Closure)
                  (const Carillon__V1__GetEventRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__CancelEventRequest_Closure)
+                 (const Carillon__V1__CancelEventRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__EventFilter_Closure)
                  (const Carillon__V1__EventFilter *message,
                   void *closure_data);
@@ -662,6 +683,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__publish_events_request__de
 extern const ProtobufCMessageDescriptor carillon__v1__publish_events_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__publish_events_response__item__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_event_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__cancel_event_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__event_filter__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_events_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_events_response__descriptor;

@@ -193,10 +193,15 @@ struct  Carillon__V1__Module__Route
   ProtobufCBinaryData route;
   ProtobufCBinaryData event;
   Carillon__V1__Access__Role role;
+  ProtobufCBinaryData description;
+  ProtobufCBinaryData key_pointer;
+  size_t n_dedup_pointers;
+  ProtobufCBinaryData *dedup_pointers;
+  Google__Protobuf__Duration *dedup_window;
 };
 #define CARILLON__V1__MODULE__ROUTE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__route__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL }
 
 
 struct  Carillon__V1__Module__Version
