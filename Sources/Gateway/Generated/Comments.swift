@@ -320,7 +320,7 @@ enum Comments {
     carillon.v1.ConsumerService.Consume The first message is `open`. Each delivery uses up one credit.
     carillon.v1.Consumer.max_in_flight In flight at once; 0 is 1,000.
     carillon.v1.Consumer.max_deliveries Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
-    carillon.v1.Consumer.acknowledge_timeout To acknowledge in; 30 s where it is absent.
+    carillon.v1.Consumer.acknowledge_timeout To acknowledge in; 30 s where it is absent, and at least 100 ms.
     carillon.v1.Consumer.backoff After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
     carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
     carillon.v1.Consumer.coalesce Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
@@ -341,8 +341,10 @@ enum Comments {
     carillon.v1.FetchRequest.count At most 1,000; 0 is 100.
     carillon.v1.FetchRequest.wait At most 5 min. Without it the call answers with what there is.
     carillon.v1.FetchResponse.gap Offsets that the consumer lost to retention.
+    carillon.v1.ConsumeRequest.sequence Comes back in a result. A message without it gets a result only if something is wrong.
     carillon.v1.ConsumeRequest.Rejection.final To the dead letters at once.
     carillon.v1.ConsumeResponse.Result.error Absent is success.
+    carillon.v1.ConsumeResponse.Result.unknown Marks that are not outstanding any more. The others have counted.
     carillon.v1.AcknowledgeRequest.up_to_offset All up to and including this offset; STRICT only.
     carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
     carillon.v1.RequeueDeadLettersRequest.selection Its ids are those of events, or their offsets.

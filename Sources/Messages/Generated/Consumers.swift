@@ -63,7 +63,7 @@ public struct Consumer: WireMessage {
   public var maxInFlight: UInt32 = 0
   /// Deliveries before the dead letters; 0 is 10, or 1 with a job, which has retries of its own.
   public var maxDeliveries: UInt32 = 0
-  /// To acknowledge in; 30 s where it is absent.
+  /// To acknowledge in; 30 s where it is absent, and at least 100 ms.
   public var acknowledgeTimeout: Timeout?
   /// After a rejection: from 1 s, doubled each time, up to 5 min, where it is absent.
   public var backoff: RetryPolicy?
@@ -379,6 +379,7 @@ public struct ConsumeRequest: WireMessage {
     public init() {}
   }
 
+  /// Comes back in a result. A message without it gets a result only if something is wrong.
   public var sequence: UInt64 = 0
   public var message: Message?
 
@@ -402,10 +403,13 @@ public struct ConsumeResponse: WireMessage {
     public var sequence: UInt64 = 0
     /// Absent is success.
     public var error: ItemError?
+    /// Marks that are not outstanding any more. The others have counted.
+    public var unknown: [DeliveryMark] = []
 
-    public init(sequence: UInt64 = 0, error: ItemError? = nil) {
+    public init(sequence: UInt64 = 0, error: ItemError? = nil, unknown: [DeliveryMark] = []) {
       self.sequence = sequence
       self.error = error
+      self.unknown = unknown
     }
 
     public init() {}
@@ -1709,6 +1713,9 @@ extension ConsumeResponse.Result: @unsafe Carried {
     if unsafe c.pointee.error != nil {
       self.error = try unsafe Reading.message(c.pointee.error, "error")
     }
+    if unsafe c.pointee.n_unknown > 0 {
+      self.unknown = try unsafe Reading.messages(c.pointee.n_unknown, c.pointee.unknown, "unknown")
+    }
   }
 
   @inline(never)
@@ -1718,12 +1725,17 @@ extension ConsumeResponse.Result: @unsafe Carried {
     if let error {
       unsafe c.pointee.error = Writing.message(error)
     }
+    if !unknown.isEmpty {
+      unsafe c.pointee.n_unknown = unknown.count
+      unsafe c.pointee.unknown = Writing.messages(unknown)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("sequence", sequence)
     writer.field("error", error)
+    writer.field("unknown", unknown)
     writer.endObject()
   }
 }

@@ -33,7 +33,10 @@ final class ServedMethod {
   ) {
     self.definition = definition
     permission = Permission(definition)
-    let polls = [Methods.WorkerService.leaseExecutions, Methods.ExecutionService.awaitExecution]
+    let polls = [
+      Methods.WorkerService.leaseExecutions, Methods.ExecutionService.awaitExecution,
+      Methods.ConsumerService.fetch,
+    ]
     isExecuteJob = definition.path == Methods.JobService.executeJob.path
     renewsSession = [Methods.WorkerService.work, Methods.WorkerService.keepAlive]
       .contains { $0.path == definition.path }

@@ -10,7 +10,8 @@ final class CallTrace {
   /// Workers make these all the time, whether or not anything happens.
   private static let untraced: Set<String> = [
     Methods.WorkerService.work.path, Methods.WorkerService.keepAlive.path,
-    Methods.WorkerService.leaseExecutions.path,
+    Methods.WorkerService.leaseExecutions.path, Methods.ConsumerService.fetch.path,
+    Methods.ConsumerService.consume.path,
   ]
   /// The codes that OpenTelemetry's conventions for gRPC count as the server's errors.
   private static let errors: Set<Status.Code> = [

@@ -28,6 +28,7 @@ struct LeaderTasks: OptionSet, Sendable {
   /// The machine version.
   static let version = LeaderTasks(rawValue: 32)
   static let operation = LeaderTasks(rawValue: 64)
+  static let consumers = LeaderTasks(rawValue: 128)
 }
 
 /// An entry that this node proposed and has not applied yet.

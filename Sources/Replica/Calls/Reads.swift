@@ -35,6 +35,7 @@ enum ReadPurpose: Sendable {
   case retention(term: Term, QueryRun)
   /// The next step of an operation.
   case operation(term: Term, QueryRun)
+  case consumers(term: Term, CommandKind, QueryRun)
 }
 
 /// Reads of overlay and store for one purpose.
@@ -91,7 +92,9 @@ struct StoreRun: Sendable {
       return nil
     }
     return switch purpose {
-    case .query(_, let query, _, _), .retention(_, let query), .operation(_, let query): query
+    case .query(_, let query, _, _), .retention(_, let query), .operation(_, let query),
+      .consumers(_, _, let query):
+      query
     case .deferred, .lease, .leases: nil
     }
   }

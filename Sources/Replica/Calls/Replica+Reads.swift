@@ -252,6 +252,7 @@ extension Replica {
       continueQuery(step, of: call, at: place, records: records + run.count)
     case .retention(let term, _): continueRetention(step, of: term)
     case .operation(let term, _): continueStep(step, of: term)
+    case .consumers(let term, let kind, _): continueConsumerStep(step, kind, of: term)
     case .deferred, .lease, .leases:
       preconditionFailure("only queries are evaluated elsewhere")
     }
@@ -269,6 +270,8 @@ extension Replica {
     case .retention(let term, let query):
       continueRetention(query.resume(run.results), of: term)
     case .operation(let term, let query): continueStep(query.resume(run.results), of: term)
+    case .consumers(let term, let kind, let query):
+      continueConsumerStep(query.resume(run.results), kind, of: term)
     case .deferred(let call, let outcome, let place):
       finish(outcome, for: call, at: place, run.results)
     case .lease(let term, let number): finishPush(number, of: term, run.results)
@@ -285,7 +288,7 @@ extension Replica {
         Failure(
           .unavailable, .notReady, "this node has just taken over a snapshot: ask again",
           retryAfter: .milliseconds(50)))
-    case .lease, .leases, .retention, .operation: break
+    case .lease, .leases, .retention, .operation, .consumers: break
     }
   }
 }

@@ -44,6 +44,11 @@ struct Leadership: Sendable {
   var isStepBeingRead = false
   /// The operation that had the last step.
   var lastOperation = RecordID.none
+  var consumers = ConsumerPlanner()
+  /// Nil while no step is expected.
+  var nextConsumerStepAt: Monotonic?
+  var consumerPauseEnd = Monotonic.zero
+  var isConsumerStepBeingRead = false
 
   /// Used only by an injected bug (`ReplicaMutations.skipsMissed`).
   var hasSkipped = false
@@ -158,6 +163,7 @@ struct Leadership: Sendable {
     if !isStepBeingRead, !tasksInProgress.contains(.operation), let nextStepAt {
       next = min(next, nextStepAt)
     }
+    if let nextConsumerStepAt { next = min(next, nextConsumerStepAt) }
     if !sessions.isConfirming, !tasksInProgress.contains(.sessionExpiry) {
       next = min(next, sessions.nextExpiry)
     }

@@ -93,6 +93,7 @@ extension Replica {
       runScheduler()
       retain()
       continueOperations()
+      continueConsumers()
       grant()
     } else {
       answerHeld(all: true)

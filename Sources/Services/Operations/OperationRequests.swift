@@ -28,6 +28,20 @@ enum OperationRequests {
     return (spec, request.validateOnly)
   }
 
+  static func replay(_ request: ReplayEventsRequest) throws(Failure) -> Reading {
+    (try OperationSpec(replay: request), request.validateOnly)
+  }
+
+  static func requeueEvents(_ request: RequeueDeadLettersRequest) throws(Failure) -> Reading {
+    let spec = try OperationSpec(.requeueEvents, consumer: request.consumer, request.selection)
+    return (spec, request.validateOnly)
+  }
+
+  static func discardEvents(_ request: DiscardDeadLettersRequest) throws(Failure) -> Reading {
+    let spec = try OperationSpec(.discardEvents, consumer: request.consumer, request.selection)
+    return (spec, request.validateOnly)
+  }
+
   static func purge(_ request: PurgeQueueRequest) throws(Failure) -> Reading {
     (try spec(.purge, queue: request.queue, request.filter), request.validateOnly)
   }
@@ -142,12 +156,7 @@ enum OperationRequests {
     case .skip: backfill.overlap = .skip
     default: throw .field("overlap", .fieldInvalid, "a backfill takes BUFFER_ALL, ALLOW or SKIP")
     }
-    guard let rate = request.rate else { return backfill }
-    let period = rate.period ?? .seconds(1)
-    guard rate.permits > 0, period > .zero, period <= .hours(24) else {
-      throw .field("rate", .fieldInvalid, "a rate has at least 1 permit, in a period of up to 24h")
-    }
-    backfill.spacing = .microseconds(period.microseconds / Int64(rate.permits))
+    backfill.spacing = try OperationSpec.spacing(of: request.rate)
     return backfill
   }
 }

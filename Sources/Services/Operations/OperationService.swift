@@ -46,6 +46,9 @@ struct OperationService {
     start(&router, Methods.ExecutionService.discardExecutions, OperationRequests.discard)
     start(&router, Methods.QueueService.purgeQueue, OperationRequests.purge)
     start(&router, Methods.QueueService.reprioritizeQueue, OperationRequests.reprioritize)
+    start(&router, Methods.EventService.replayEvents, OperationRequests.replay)
+    start(&router, Methods.ConsumerService.requeueDeadLetters, OperationRequests.requeueEvents)
+    start(&router, Methods.ConsumerService.discardDeadLetters, OperationRequests.discardEvents)
     write(&router, Methods.ScheduleService.backfillSchedule) { call, method throws(Failure) in
       let request = try BackfillScheduleRequest(decoding: call.request)
       try OperationStart(.backfill, call, method, context).backfill(request)

@@ -39,6 +39,11 @@ extension Operation {
     }
     switch kind {
     case .cancel: return "cancel \(which("execution"))"
+    case .replay: return "replay events into \(subject)\(filter)"
+    case .discard where !subject.isEmpty:
+      return "discard consumer \(subject)'s \(which("dead letter"))"
+    case .requeue where !subject.isEmpty:
+      return "requeue consumer \(subject)'s \(which("dead letter"))"
     case .discard: return "discard \(which("dead letter"))"
     case .requeue: return "requeue \(which("execution"))"
     case .purge: return "cancel what waits in queue \(subject)\(filter)"

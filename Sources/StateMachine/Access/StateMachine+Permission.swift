@@ -40,6 +40,18 @@ extension StateMachine {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
     let scope = try scope(of: command)
+    try check(scope, for: principal, method)
+    guard let subject = scope.subject else { return nil }
+    var record = AuditRecord(
+      principal: principal, origin: command.origin, method: method.name, subject: subject)
+    record.note = try auditNote(of: command)
+    return record
+  }
+
+  func check(
+    _ scope: CommandScope, for principal: String, _ method: (name: String, role: Access.Role)
+  ) throws(Refusal) {
+    let rights = access.rights(of: principal)
     for item in scope.items {
       let role = item.role ?? method.role
       if rights.has(role, over: item.target) { continue }
@@ -50,11 +62,6 @@ extension StateMachine {
         Denial(
           principal, rights, method: method.name, needs: role, for: item.kind, named: item.name))
     }
-    guard let subject = scope.subject else { return nil }
-    var record = AuditRecord(
-      principal: principal, origin: command.origin, method: method.name, subject: subject)
-    record.note = try auditNote(of: command)
-    return record
   }
 
   /// The grant that gives a role over one record, for `CheckAccess`.

@@ -34,6 +34,7 @@ extension StateMachine {
       case .disableModule: try (command.request() as DisableModuleRequest).note
       case .pauseSchedule: try (command.request() as PauseScheduleRequest).note
       case .pauseQueue: try (command.request() as PauseQueueRequest).note
+      case .pauseConsumer: try (command.request() as PauseConsumerRequest).note
       case .freeze: try (command.request() as FreezeRequest).note
       default: ""
       }

@@ -10,6 +10,12 @@ public struct OperationSpec: Hashable, Sendable {
     case purge = 4
     case reprioritize = 5
     case backfill = 6
+    case replay = 7
+    /// These two are about a consumer's dead letters.
+    case requeueEvents = 8
+    case discardEvents = 9
+
+    var isAboutEvents: Bool { self == .replay || self == .requeueEvents || self == .discardEvents }
 
     /// The command that starts it. Each has its own, because rights and audit go by the kind.
     public var command: CommandKind {
@@ -20,6 +26,9 @@ public struct OperationSpec: Hashable, Sendable {
       case .purge: .startPurge
       case .reprioritize: .startReprioritize
       case .backfill: .startBackfill
+      case .replay: .startReplay
+      case .requeueEvents: .startRequeueEvents
+      case .discardEvents: .startDiscardEvents
       }
     }
   }
@@ -28,7 +37,7 @@ public struct OperationSpec: Hashable, Sendable {
   public var filter = ""
   /// Instead of a filter, for cancel and discard. They are handled at once.
   public var ids: [RecordID] = []
-  /// The queue, or the schedule as `job/name`.
+  /// The queue, the consumer, the job, or the schedule as `job/name`.
   public var subject = ""
   /// Why, in the caller's words.
   public var reason = ""
@@ -36,6 +45,8 @@ public struct OperationSpec: Hashable, Sendable {
   public var failedOnly = false
   public var keepsDefinition = false
   public var backfill = Backfill()
+  /// Set for the kinds that are about events.
+  var events: EventSelection?
 
   public struct Backfill: Hashable, Sendable {
     public var schedule = RecordID.none
@@ -54,7 +65,10 @@ public struct OperationSpec: Hashable, Sendable {
   public init(_ kind: Kind) { self.kind = kind }
 
   /// Whether it makes the state larger, which a nearly full disk does not allow.
-  public var grows: Bool { kind == .requeue || kind == .backfill }
+  public var grows: Bool { kind == .requeue || kind == .backfill || kind == .replay }
+
+  /// The time from one item to the next.
+  var spacing: Timeout { events?.spacing ?? backfill.spacing }
 
   /// Refuses a filter that cannot be read.
   public func checkFilter() throws(Failure) { _ = try selection(.all) }
@@ -73,7 +87,7 @@ public struct OperationSpec: Hashable, Sendable {
       selection.keepStates { failedOnly ? $0.isFailure : $0.isTerminal }
       // The same filter, given again, must not run the same work again.
       selection.excludesRequeued = true
-    case .backfill: selection.keepStates { _ in false }
+    case .backfill, .replay, .requeueEvents, .discardEvents: selection.keepStates { _ in false }
     }
     return selection
   }
@@ -92,6 +106,7 @@ public struct OperationSpec: Hashable, Sendable {
     record.time(backfill.end)
     record.byte(backfill.overlap.rawValue)
     record.span(backfill.spacing)
+    events?.write(to: &record)
   }
 
   init(from record: inout RecordReader) {
@@ -108,6 +123,7 @@ public struct OperationSpec: Hashable, Sendable {
     backfill.end = record.time()
     backfill.overlap = record.value()
     backfill.spacing = record.span()
+    if kind.isAboutEvents { events = EventSelection(from: &record) }
   }
 }
 

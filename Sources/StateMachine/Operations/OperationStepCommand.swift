@@ -13,6 +13,9 @@ public struct OperationStepCommand: Hashable, Sendable {
   var liveStates: UInt8 = 0
   /// Instead of `executions`, for a requeue.
   var requeues: [Requeue] = []
+  /// Instead of `executions`: events for a job, or for a consumer.
+  var events: [EventRecord] = []
+  var stubs: [EventStub] = []
   /// The step covers the executions up to this one, whether they match or not.
   var last = RecordID.none
   public var dueTimes: [Instant] = []
@@ -54,6 +57,11 @@ public struct OperationStepCommand: Hashable, Sendable {
     for due in dueTimes { record.time(due) }
     record.number(scheduleVersion)
     record.flag(isFinal)
+    if !events.isEmpty || !stubs.isEmpty {
+      record.events(events)
+      record.number(stubs.count)
+      for stub in stubs { stub.write(to: &record) }
+    }
     return record.bytes
   }
 
@@ -75,6 +83,10 @@ public struct OperationStepCommand: Hashable, Sendable {
     dueTimes = (0..<record.items()).map { _ in record.time() }
     scheduleVersion = record.number()
     isFinal = record.flag()
+    if !record.isAtEnd {
+      events = record.events()
+      stubs = (0..<record.items()).map { _ in EventStub(from: &record) }
+    }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -2,15 +2,18 @@ public import Messages
 import Units
 
 extension OperationSpec.Kind {
+  static let names = allCases.filter { $0 == .replay || !$0.isAboutEvents }.map(\.name)
+
   /// As in `carillon.v1`.
   var name: String {
     switch self {
     case .cancel: "CANCEL"
-    case .discard: "DISCARD"
-    case .requeue: "REQUEUE"
+    case .discard, .discardEvents: "DISCARD"
+    case .requeue, .requeueEvents: "REQUEUE"
     case .purge: "PURGE"
     case .reprioritize: "REPRIORITIZE"
     case .backfill: "BACKFILL"
+    case .replay: "REPLAY"
     }
   }
 }
@@ -33,11 +36,12 @@ extension Rendering {
     let kind: Operation.Kind =
       switch spec.kind {
       case .cancel: .cancel
-      case .discard: .discard
-      case .requeue: .requeue
+      case .discard, .discardEvents: .discard
+      case .requeue, .requeueEvents: .requeue
       case .purge: .purge
       case .reprioritize: .reprioritize
       case .backfill: .backfill
+      case .replay: .replay
       }
     var message = Operation(kind: kind, state: .dryRun, total: tally.count)
     message.counting = !tally.isComplete
@@ -45,6 +49,15 @@ extension Rendering {
     message.priority = UInt32(spec.priority)
     if spec.kind == .backfill {
       message.range = TimeRange(startTime: spec.backfill.start, endTime: spec.backfill.end)
+    } else if let events = spec.events, spec.kind == .replay {
+      message.selection = Selection(
+        filter: "offset >= \(events.first) AND offset <= \(events.last)")
+      if events.start != .epoch {
+        message.range = TimeRange(
+          startTime: events.start, endTime: events.end == .epoch ? nil : events.end)
+      }
+    } else if let events = spec.events {
+      message.selection = Selection(filter: spec.filter, ids: events.offsets.map { "\($0)" })
     } else {
       message.selection = Selection(filter: spec.filter, ids: spec.ids.map(\.text))
     }
@@ -78,7 +91,7 @@ extension Rendering {
     } else if record.handled > 0 {
       let each = (record.updated - record.created).microseconds / Int64(clamping: record.handled)
       message.estimate =
-        max(.microseconds(each), record.spec.backfill.spacing)
+        max(.microseconds(each), record.spec.spacing)
         * Int64(clamping: message.total - record.handled)
     }
     return message
@@ -113,7 +126,7 @@ extension StateMachine {
     let page = try Page(
       request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
-        .init("kind", .oneOf(OperationSpec.Kind.allCases.map(\.name))),
+        .init("kind", .oneOf(OperationSpec.Kind.names)),
         .init("state", .oneOf(OperationRecord.State.allCases.map(\.name))), "creator", "subject",
         .init("create_time", .time),
       ], path: "operations")

@@ -23,6 +23,7 @@ extension StateMachine {
     // A restored cluster must not repeat what was done after its backup, until somebody has looked.
     guard heldSince == nil, operation.notBefore <= now else { return nil }
     if operation.spec.kind == .backfill { return backfillWork(operation.spec.backfill) }
+    if let selection = operation.spec.events { return eventWork(of: operation, selection) }
     // A large batch has its ids before its executions exist.
     if let batch = batches.first, batch.first < operation.tally.end { return nil }
     do throws(Failure) {
@@ -47,12 +48,14 @@ extension StateMachine {
     var most = min(
       StateMachine.mostPerStep,
       1 + StateMachine.bytesPerStep / max(1, schedules[place].payload.count))
-    if backfill.spacing > .zero {
-      // Steps cannot follow each other much faster than this.
-      most = min(most, max(1, Int(20_000 / backfill.spacing.microseconds)))
-    }
+    most = min(most, StateMachine.maxPerStep(spacedBy: backfill.spacing))
     if backfill.overlap != .skip { most = min(most, room(for: backfill, place)) }
     return most == 0 ? nil : .dueTimes(schedules[place], most: most)
+  }
+
+  /// What a rate allows in 20 ms, since steps cannot follow each other much faster.
+  static func maxPerStep(spacedBy spacing: Timeout) -> Int {
+    spacing > .zero ? max(1, Int(20_000 / spacing.microseconds)) : .max
   }
 
   // MARK: Counting
@@ -61,6 +64,13 @@ extension StateMachine {
   func countOperation(_ body: Bytes, principal: String?) throws(Failure) -> QueryStep {
     guard let start = StartOperationCommand(body[...]) else { return .refused(.unreadable("")) }
     let spec = start.spec
+    if let selection = spec.events {
+      do throws(Refusal) {
+        return try countEvents(start, selection, principal: principal)
+      } catch {
+        return .refused(error)
+      }
+    }
     let visibility = visibility(for: principal, as: .operator)
     if spec.kind == .purge || spec.kind == .reprioritize,
       !self.visibility(for: principal).shows(queue: spec.subject)

@@ -13,7 +13,8 @@ extension StateMachine {
     guard var operation = operations[step.operation], operation.state == .running,
       operation.version == step.version
     else { return .success([]) }
-    let items = step.executions.count + step.requeues.count + step.dueTimes.count
+    let items =
+      step.executions.count + step.requeues.count + step.dueTimes.count + step.events.count
     guard entry.room >= (items + 1) * StateMachine.margin else { throw .entryFull }
     operation.version += 1
     operation.updated = time
@@ -27,6 +28,7 @@ extension StateMachine {
         switch operation.spec.kind {
         case .backfill: backfill(step, for: &operation, &output)
         case .requeue: requeue(step, for: &operation, &output)
+        case .replay, .requeueEvents, .discardEvents: handleEvents(step, for: &operation, &output)
         case .cancel, .discard, .purge, .reprioritize: touch(step, for: &operation, &output)
         }
       if isWhole { operation.lastExecution = step.last }
@@ -41,6 +43,13 @@ extension StateMachine {
     do throws(Refusal) { try check(operation.spec) } catch { return error }
     let job = schedules.place(of: operation.spec.backfill.schedule).map { schedules[$0].job }
     let rights = access.rights(of: operation.creator)
+    if access.isOn, let target = operation.spec.events?.target,
+      !scope(of: target, named: "").items.allSatisfy({
+        rights.has($0.role ?? .operator, over: $0.target)
+      })
+    {
+      return .rightsLost(principal: operation.creator)
+    }
     let isPermitted = job.map { mayChange(job: $0, operation) } ?? rights.has(.operator)
     return isPermitted ? nil : .rightsLost(principal: operation.creator)
   }
@@ -130,7 +139,7 @@ extension StateMachine {
     return true
   }
 
-  private func wait(_ operation: inout OperationRecord, because refusal: Refusal) -> Bool {
+  func wait(_ operation: inout OperationRecord, because refusal: Refusal) -> Bool {
     operation.error = refusal
     operation.notBefore = time + StateMachine.pauseForRoom
     return false

@@ -1793,7 +1793,7 @@ const ProtobufCMessageDescriptor carillon__v1__consume_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__consume_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__consume_response__result__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__consume_response__result__field_descriptors[3] =
 {
   {
     "sequence",
@@ -1819,15 +1819,28 @@ static const ProtobufCFieldDescriptor carillon__v1__consume_response__result__fi
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "unknown",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ConsumeResponse__Result, n_unknown),
+    offsetof(Carillon__V1__ConsumeResponse__Result, unknown),
+    &carillon__v1__delivery_mark__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__consume_response__result__field_indices_by_name[] = {
   1,   /* field[1] = error */
   0,   /* field[0] = sequence */
+  2,   /* field[2] = unknown */
 };
 static const ProtobufCIntRange carillon__v1__consume_response__result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__consume_response__result__descriptor =
 {
@@ -1837,7 +1850,7 @@ const ProtobufCMessageDescriptor carillon__v1__consume_response__result__descrip
   "Carillon__V1__ConsumeResponse__Result",
   "carillon.v1",
   sizeof(Carillon__V1__ConsumeResponse__Result),
-  2,
+  3,
   carillon__v1__consume_response__result__field_descriptors,
   carillon__v1__consume_response__result__field_indices_by_name,
   1,  carillon__v1__consume_response__result__number_ranges,

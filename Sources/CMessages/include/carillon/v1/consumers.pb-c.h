@@ -373,10 +373,12 @@ struct  Carillon__V1__ConsumeResponse__Result
   ProtobufCMessage base;
   uint64_t sequence;
   Carillon__V1__ItemError *error;
+  size_t n_unknown;
+  Carillon__V1__DeliveryMark **unknown;
 };
 #define CARILLON__V1__CONSUME_RESPONSE__RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__consume_response__result__descriptor) \
-    , 0, NULL }
+    , 0, NULL, 0,NULL }
 
 
 typedef enum {

@@ -1,0 +1,160 @@
+import Messages
+import Units
+
+/// What users have set on a consumer. The message is stored, with its defaults filled in.
+struct ConsumerDefinition: Sendable {
+  var message: Consumer
+  /// By id, so that another job that gets the name does not get the events.
+  var job = RecordID.none
+  let matcher: EventMatcher
+
+  static let maxInFlight: UInt32 = 10_000
+  static let maxSpan = Timeout.hours(24)
+
+  var isPaused: Bool { message.pause != nil }
+
+  var backoff: Backoff {
+    var backoff = Backoff()
+    backoff.kind = message.backoff?.backoff == .fixed ? .fixed : .exponential
+    backoff.initial = message.backoff?.delay ?? .zero
+    backoff.cap = message.backoff?.maxDelay ?? .zero
+    backoff.jitterPercent = .init(clamping: message.backoff?.jitterPercent ?? 0)
+    return backoff
+  }
+
+  /// Checks the fields that users set.
+  init(validating given: Consumer) throws(Refusal) {
+    matcher = try EventMatcher(given.filter, field: "consumer.filter")
+    message = given
+    try Bounds.check(text: given.description, "consumer.description")
+    try Bounds.check(labels: given.labels, "consumer.labels")
+    if case .unrecognized(let value) = given.mode {
+      throw .unknownValue("consumer.mode", value: value)
+    }
+    for (field, value, max) in [
+      ("max_in_flight", given.maxInFlight, ConsumerDefinition.maxInFlight),
+      ("max_deliveries", given.maxDeliveries, 1_000_000), ("reenter", given.reenter, 1_000),
+      ("backoff.jitter_percent", given.backoff?.jitterPercent ?? 0, 100),
+    ] where value > max {
+      throw .outOfRange("consumer.\(field)", value: Int64(value), least: 0, most: Int64(max))
+    }
+    for (field, span) in [
+      ("acknowledge_timeout", given.acknowledgeTimeout), ("backoff.delay", given.backoff?.delay),
+      ("backoff.max_delay", given.backoff?.maxDelay),
+    ] {
+      _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxSpan)
+    }
+    fillDefaults()
+    try refuseIdleFields()
+  }
+
+  private mutating func fillDefaults() {
+    if message.mode == .unspecified { message.mode = .keyed }
+    if message.maxInFlight == 0 { message.maxInFlight = 1_000 }
+    if message.maxDeliveries == 0 { message.maxDeliveries = message.job.isEmpty ? 10 : 1 }
+    if message.job.isEmpty {
+      let timeout = message.acknowledgeTimeout ?? .zero
+      message.acknowledgeTimeout =
+        timeout == .zero ? .seconds(30) : max(timeout, .milliseconds(100))
+    }
+    var backoff = message.backoff ?? RetryPolicy()
+    let delay = backoff.delay ?? .seconds(1)
+    if backoff.backoff == .unspecified { backoff.backoff = .exponential }
+    backoff.delay = delay
+    backoff.maxDelay = backoff.maxDelay ?? max(delay, .seconds(300))
+    message.backoff = backoff
+  }
+
+  private func refuseIdleFields() throws(Refusal) {
+    if message.backoff?.retries != nil {
+      throw .unsupportedHere("consumer.backoff.retries", instead: ["max_deliveries"])
+    }
+    if message.backoff?.onLost != .unspecified { throw .meaningless("consumer.backoff.on_lost") }
+    if message.coalesce, message.mode != .keyed {
+      throw .needsSetting("consumer.coalesce", setting: "mode = KEYED")
+    }
+    if message.job.isEmpty, message.reenter > 0 {
+      throw .needsSetting("consumer.reenter", setting: "job")
+    }
+    if !message.job.isEmpty, message.acknowledgeTimeout != nil {
+      throw .exclusive("consumer.acknowledge_timeout", other: "consumer.job")
+    }
+  }
+
+  // MARK: Updates
+
+  private static let writableFields = [
+    "mode", "filter", "max_in_flight", "max_deliveries", "acknowledge_timeout", "backoff",
+    "description", "job", "coalesce", "reenter", "labels",
+  ]
+
+  /// Copies the fields that the mask names, or all that users can set.
+  static func merge(_ new: Consumer, into old: Consumer, mask: [String]) throws(Refusal) -> Consumer
+  {
+    var merged = old
+    var (filter, backoff) = (old.filter ?? EventFilter(), old.backoff ?? RetryPolicy())
+    let (newFilter, newBackoff) = (new.filter ?? EventFilter(), new.backoff ?? RetryPolicy())
+    for path in mask.isEmpty ? writableFields : mask {
+      switch path {
+      case "mode": merged.mode = new.mode
+      case "filter": filter = newFilter
+      case "filter.names": filter.names = newFilter.names
+      case "filter.source": filter.source = newFilter.source
+      case "filter.key": filter.key = newFilter.key
+      case "filter.predicate": filter.predicate = newFilter.predicate
+      case "filter.include_system": filter.includeSystem = newFilter.includeSystem
+      case "max_in_flight": merged.maxInFlight = new.maxInFlight
+      case "max_deliveries": merged.maxDeliveries = new.maxDeliveries
+      case "acknowledge_timeout": merged.acknowledgeTimeout = new.acknowledgeTimeout
+      case "backoff": backoff = newBackoff
+      case "backoff.backoff": backoff.backoff = newBackoff.backoff
+      case "backoff.delay": backoff.delay = newBackoff.delay
+      case "backoff.max_delay": backoff.maxDelay = newBackoff.maxDelay
+      case "backoff.jitter_percent": backoff.jitterPercent = newBackoff.jitterPercent
+      case "description": merged.description = new.description
+      case "job": merged.job = new.job
+      case "coalesce": merged.coalesce = new.coalesce
+      case "reenter": merged.reenter = new.reenter
+      case "labels": merged.labels = new.labels
+      default: throw .notUpdatable(.consumer, path: path)
+      }
+    }
+    (merged.filter, merged.backoff) = (filter, backoff)
+    return merged
+  }
+
+  // MARK: Record
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.id(job)
+    record.blob(message.encoded())
+    return record.bytes
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    job = record.id()
+    guard let message = try? Consumer(decoding: record.blob()), !record.isDamaged,
+      let matcher = try? EventMatcher(message.filter, field: "")
+    else { return nil }
+    self.message = message
+    self.matcher = matcher
+  }
+
+  // MARK: Selection
+
+  /// Whether an event is the consumer's. A job does not get the notes about stopped listeners, since
+  /// it could be stopped for each in turn, without end.
+  var test: EventScan.Test {
+    { [matcher, hasJob = job != .none] event, work in
+      !(hasJob && event.isStopNote) && matcher.matches(event, work: &work)
+    }
+  }
+}
+
+extension EventRecord {
+  var isStopNote: Bool { source == StateMachine.systemSource && name == "listener.stopped" }
+}

@@ -1,0 +1,116 @@
+import Messages
+import Units
+
+/// How far a consumer is. Apart from its definition, because most entries that concern it change this.
+struct ConsumerProgress: Hashable, Sendable {
+  /// The cursor. Each earlier event of the consumer is pending, settled, or counted as lost.
+  var next: UInt64 = 1
+  /// `backlog` of the events in `next..<counted` are the consumer's.
+  var counted: UInt64 = 1
+  var backlog: UInt64 = 0
+  /// No event of the backlog is older.
+  var backlogTime = Instant.epoch
+  /// Grows when what the leader has read for the consumer becomes invalid.
+  var revision: UInt64 = 1
+  var lastToken: UInt64 = 0
+  /// The highest offset that was ever delivered.
+  var delivered: UInt64 = 0
+  var acknowledged: UInt64 = 0
+  var redeliveries: UInt64 = 0
+  var coalesced: UInt64 = 0
+  var lost: UInt64 = 0
+  /// What the next client is told.
+  var gap = ConsumerGap()
+
+  init() {}
+
+  mutating func restart(at offset: UInt64) {
+    (next, counted, backlog) = (offset, offset, 0)
+    revision += 1
+  }
+
+  /// Removes an event at or after the cursor from the backlog.
+  mutating func uncount(_ offset: UInt64) {
+    if offset < counted, backlog > 0 { backlog -= 1 }
+  }
+
+  /// - Parameter unused: the offsets that restores have left out.
+  mutating func advance(to offset: UInt64, over unused: [ClosedRange<UInt64>]) {
+    guard offset > next else { return }
+    for range in unused where next <= range.lowerBound && range.lowerBound < offset {
+      gap.add(range, count: 0)
+    }
+    next = offset
+    if counted <= next { (counted, backlog) = (next, 0) }
+  }
+
+  mutating func lose(_ offset: UInt64) {
+    lost += 1
+    gap.add(offset...offset, count: 1)
+  }
+
+  /// Tokens start from the log index, so that a later consumer of the same name repeats none.
+  mutating func nextToken(at index: LogIndex) -> UInt64 {
+    lastToken = max(lastToken, RecordID(index: index, position: 0).rawValue) + 1
+    return lastToken
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    for number in [
+      next, counted, backlog, revision, lastToken, delivered, acknowledged, redeliveries, coalesced,
+      lost,
+    ] {
+      record.number(number)
+    }
+    record.time(backlogTime)
+    gap.write(to: &record)
+    return record.bytes
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    (next, counted, backlog) = (record.number(), record.number(), record.number())
+    (revision, lastToken, delivered) = (record.number(), record.number(), record.number())
+    (acknowledged, redeliveries) = (record.number(), record.number())
+    (coalesced, lost) = (record.number(), record.number())
+    backlogTime = record.time()
+    gap = ConsumerGap(from: &record)
+    if record.isDamaged { return nil }
+  }
+}
+
+/// The offsets among which a consumer has missed events since a client was last told.
+struct ConsumerGap: Hashable, Sendable {
+  private var first: UInt64 = 0
+  private var last: UInt64 = 0
+  /// 0 for the gap of a restore, where nobody knows.
+  private var count: UInt64 = 0
+
+  init() {}
+
+  var isEmpty: Bool { first == 0 }
+
+  mutating func add(_ range: ClosedRange<UInt64>, count: UInt64) {
+    first = isEmpty ? range.lowerBound : min(first, range.lowerBound)
+    last = max(last, range.upperBound)
+    self.count += count
+  }
+
+  var message: SubscribeResponse.Gap? {
+    if isEmpty { return nil }
+    let reason =
+      count > 0 ? "trimmed by retention" : "the log went on here after a restore or a recovery"
+    return SubscribeResponse.Gap(firstOffset: first, lastOffset: last, reason: reason, count: count)
+  }
+
+  func write(to record: inout RecordWriter) {
+    for number in [first, last, count] { record.number(number) }
+  }
+
+  init(from record: inout RecordReader) {
+    (first, last, count) = (record.number(), record.number(), record.number())
+  }
+}

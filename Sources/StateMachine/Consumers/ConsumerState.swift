@@ -1,0 +1,132 @@
+import Messages
+import Units
+
+/// A consumer: a cursor in the event log, the events before it that are not settled, and dead letters.
+/// What lies after the cursor takes no memory.
+struct ConsumerState: StoredResource {
+  static let keyKind = Keys.Kind.consumer
+  static let kind = Refusal.ResourceKind.consumer
+
+  /// Pending events besides `max_in_flight`: those that wait for their key or their backoff.
+  static let maxWaiting = 10_000
+  static let maxDeadLetters = 10_000
+
+  let id: RecordID
+  var definition: ConsumerDefinition {
+    didSet {
+      if definition.message.mode != window.mode {
+        window = DeliveryWindow(definition.message.mode, window.all)
+      }
+    }
+  }
+  var progress = ConsumerProgress()
+  private(set) var window: DeliveryWindow
+  private(set) var deadLetters: [UInt64: DeadEvent] = [:]
+  private(set) var deadOffsets = SortedDeque<UInt64>()
+
+  init(_ id: RecordID, _ definition: ConsumerDefinition) {
+    self.id = id
+    self.definition = definition
+    window = DeliveryWindow(definition.message.mode)
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    guard let definition = ConsumerDefinition(bytes) else { return nil }
+    self.init(id, definition)
+  }
+
+  func encoded() -> Bytes { definition.encoded() }
+
+  var name: String { definition.message.name }
+  var version: UInt64 { definition.message.version }
+  var acknowledgedOffset: UInt64 { (window.inOrder.first ?? progress.next) - 1 }
+  var lag: UInt64 { UInt64(window.count) + progress.backlog }
+  /// The events that it has in memory.
+  var size: Int { window.count + deadLetters.count }
+
+  /// How many more may be in flight.
+  var credit: Int {
+    max(0, (window.mode == .strict ? 1 : Int(definition.message.maxInFlight)) - window.inFlight)
+  }
+
+  var soonestTimer: Instant? {
+    guard let end = definition.message.pause?.untilTime else { return window.timers.first?.when }
+    return min(end, window.timers.first?.when ?? end)
+  }
+
+  // MARK: Pending events
+
+  /// - Precondition: the event is not pending.
+  mutating func admit(
+    _ event: EventStub, from origin: PendingEvent.Origin, at index: LogIndex,
+    _ output: inout ApplyOutput
+  ) {
+    if definition.message.coalesce, origin == .cursor, let older = window.predecessor(of: event),
+      older.deliveries == 0, older.origin == .cursor
+    {
+      remove(older, &output)
+      progress.coalesced += 1
+    }
+    let item = PendingEvent(event, origin, serial: progress.nextToken(at: index))
+    window[item.offset] = item
+    output.insert(key(of: item), item.encoded())
+  }
+
+  mutating func put(_ item: PendingEvent, _ output: inout ApplyOutput) {
+    window[item.offset] = item
+    output.put(key(of: item), item.encoded())
+  }
+
+  mutating func remove(_ item: PendingEvent, _ output: inout ApplyOutput) {
+    window[item.offset] = nil
+    output.delete(key(of: item))
+  }
+
+  mutating func beginDelivery(
+    of item: inout PendingEvent, at index: LogIndex, _ output: inout ApplyOutput
+  ) {
+    if item.deliveries > 0 { progress.redeliveries += 1 }
+    item.deliveries = min(item.deliveries, .max - 1) + 1
+    item.phase = .inFlight
+    item.token = progress.nextToken(at: index)
+    progress.delivered = max(progress.delivered, item.offset)
+    put(item, &output)
+  }
+
+  /// A dead letter that a seek or a replay has delivered again is done too.
+  mutating func acknowledge(_ item: PendingEvent, _ output: inout ApplyOutput) {
+    remove(item, &output)
+    removeDeadLetter(item.offset, &output)
+    progress.acknowledged += 1
+  }
+
+  private func key(of item: PendingEvent) -> Bytes {
+    Keys.key(.pendingEvent, id.rawValue, item.serial)
+  }
+
+  // MARK: Dead letters
+
+  mutating func add(_ letter: DeadEvent, _ output: inout ApplyOutput) {
+    load(letter)
+    output.put(Keys.key(.deadEvent, id.rawValue, letter.event.offset), letter.encoded())
+  }
+
+  @discardableResult
+  mutating func removeDeadLetter(_ offset: UInt64, _ output: inout ApplyOutput) -> DeadEvent? {
+    guard !deadLetters.isEmpty, let letter = deadLetters.removeValue(forKey: offset) else {
+      return nil
+    }
+    deadOffsets.remove(offset)
+    output.delete(Keys.key(.deadEvent, id.rawValue, offset))
+    return letter
+  }
+
+  // MARK: Loading
+
+  mutating func load(_ item: PendingEvent) { window[item.offset] = item }
+
+  mutating func load(_ letter: DeadEvent) {
+    deadLetters[letter.event.offset] = letter
+    deadOffsets.insert(letter.event.offset)
+  }
+}

@@ -1,0 +1,146 @@
+import Messages
+public import Units
+
+/// What metrics say about a consumer.
+public struct ConsumerFigures: Hashable, Sendable {
+  public var name = ""
+  public var lag: UInt64 = 0
+  public var inFlight: UInt64 = 0
+  public var deadLetters: UInt64 = 0
+  public var acknowledged: UInt64 = 0
+  public var redeliveries: UInt64 = 0
+  public var lost: UInt64 = 0
+  public var isPaused = false
+  public var oldestPending: Instant?
+  public var cutTime: Instant?
+
+  public init() {}
+}
+
+extension Rendering {
+  static func consumer(_ machine: borrowing StateMachine, _ state: ConsumerState) -> Consumer {
+    let figures = machine.figures(of: state)
+    var message = state.definition.message
+    message.id = text(state.id)
+    message.acknowledgedOffset = state.acknowledgedOffset
+    message.deliveredOffset = min(state.progress.delivered, state.progress.next - 1)
+    message.lag = figures.lag
+    message.counting = machine.isCounting(state)
+    message.inFlight = UInt32(figures.inFlight)
+    message.deadLetters = figures.deadLetters
+    message.oldestPendingTime = figures.oldestPending
+    message.cutTime = figures.cutTime
+    message.acknowledged = figures.acknowledged
+    message.redeliveries = figures.redeliveries
+    message.coalesced = state.progress.coalesced
+    message.lost = figures.lost
+    message.waiting = machine.waiting(state)?.rawValue ?? ""
+    return message
+  }
+}
+
+extension StateMachine {
+  public func consumerFigures() -> [ConsumerFigures] { consumers.resources.all.map(figures) }
+
+  /// The newest offset, if a plan that delivers nothing means that the consumer has read all events.
+  public func liveOffset(ofConsumer id: RecordID) -> UInt64? {
+    guard let index = consumers.resources.index(of: id), obstacle(of: consumers[index]) == nil,
+      readAhead(index, lacking: consumers[index].credit) > 0
+    else { return nil }
+    return events.next - 1
+  }
+
+  fileprivate func isCounting(_ consumer: ConsumerState) -> Bool {
+    consumer.progress.counted < events.next
+  }
+
+  fileprivate func figures(of consumer: ConsumerState) -> ConsumerFigures {
+    let (window, progress) = (consumer.window, consumer.progress)
+    var figures = ConsumerFigures()
+    figures.name = consumer.name
+    figures.lag = consumer.lag
+    figures.inFlight = UInt64(window.inFlight)
+    figures.deadLetters = UInt64(consumer.deadLetters.count)
+    figures.acknowledged = progress.acknowledged
+    figures.redeliveries = progress.redeliveries
+    figures.lost = progress.lost
+    figures.isPaused = consumer.definition.isPaused
+    // Replayed events are old by their nature, and would raise an alarm at once.
+    figures.oldestPending =
+      window.inOrder.first.flatMap { window[$0]?.event.time }
+      ?? (progress.backlog > 0 ? progress.backlogTime : nil)
+    if let oldest = figures.oldestPending, let age = eventAge(of: consumer.definition.matcher) {
+      figures.cutTime = oldest + age
+    }
+    return figures
+  }
+
+  fileprivate func waiting(_ consumer: ConsumerState) -> ConsumerObstacle? {
+    if let obstacle = obstacle(of: consumer) { return obstacle }
+    guard let index = consumers.resources.index(of: consumer.id) else { return nil }
+    if !consumers.acceptsDeadLetter(index) { return .deadLettersFull }
+    if consumer.credit == 0 { return .inFlightLimit }
+    return consumers.capacity(index) == 0 && consumer.window.ready.isEmpty ? .windowFull : nil
+  }
+
+  // MARK: Queries
+
+  func shownConsumer(_ text: String, _ visibility: Visibility) -> Int? {
+    consumers.resources.index(nameOrID: text).flatMap {
+      visibility.shows(name: consumers[$0].name) ? $0 : nil
+    }
+  }
+
+  /// Also counts the events since the leader's last count.
+  func getConsumer(_ request: GetConsumerRequest, _ visibility: Visibility) -> QueryStep {
+    guard let index = shownConsumer(request.consumer, visibility) else {
+      return .refused(.notFound(.consumer, name: request.consumer))
+    }
+    let counted = Rendering.consumer(self, consumers[index])
+    let age = eventAge(of: consumers[index].definition.matcher)
+    let scan = EventScan(
+      consumers[index].progress.counted..<events.next, maxMatches: .max, maxBytes: .max,
+      where: consumers[index].definition.test)
+    return scan.run { scan in
+      var message = counted
+      message.lag += UInt64(scan.matches.count)
+      message.counting = !scan.rest.isEmpty
+      if message.oldestPendingTime == nil, let oldest = scan.matches.first?.time {
+        (message.oldestPendingTime, message.cutTime) = (oldest, age.map { oldest + $0 })
+      }
+      return .answer(message.encoded())
+    }
+  }
+
+  func listConsumers(_ request: ListConsumersRequest, _ visibility: Visibility) throws(Failure)
+    -> QueryStep
+  {
+    let page = try Page(
+      of: "consumers", request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: [
+        "name", .init("mode", .oneOf(["STRICT", "KEYED", "FREE"])), "job", .init("paused", .flag),
+        .init("lag", .number), .init("dead_letters", .number), .init("lost", .number), "creator",
+        .init("create_time", .time), "labels.",
+      ])
+    let selected = page.select(
+      consumers.resources.all, key: { $0.id.rawValue },
+      isShown: { visibility.shows(name: $0.name) },
+      { Rendering.consumer(self, $0) },
+      { consumer, field in
+        switch field {
+        case "name": .text(consumer.name)
+        case "mode": .text(consumer.window.mode.protoName ?? "")
+        case "job": .text(consumer.definition.message.job)
+        case "paused": .flag(consumer.definition.isPaused)
+        case "lag": .number(consumer.lag)
+        case "dead_letters": .number(UInt64(consumer.deadLetters.count))
+        case "lost": .number(consumer.progress.lost)
+        case "creator": .text(consumer.definition.message.creator)
+        case "create_time": .time(consumer.definition.message.createTime ?? .epoch)
+        default: label(field, consumer.definition.message.labels)
+        }
+      })
+    return .answer(
+      ListConsumersResponse(consumers: selected.messages, nextPageToken: selected.token).encoded())
+  }
+}

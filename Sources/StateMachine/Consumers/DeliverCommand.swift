@@ -1,0 +1,129 @@
+public import Messages
+public import Units
+
+/// Moves a consumer's cursor over events that the leader has read, and delivers what the order allows.
+/// Apply checks everything again, so commands that were planned at the same time do no harm.
+struct DeliverCommand: Hashable, Sendable {
+  let consumer: RecordID
+  let revision: UInt64
+  /// The most deliveries.
+  let count: Int
+  /// The consumer's events from its cursor up to `end`.
+  var found: [EventStub] = []
+  var end: UInt64 = 0
+  /// No event from `end` on is older.
+  var endTime = Instant.epoch
+  /// Pending events that are not in the store.
+  var missing: [UInt64] = []
+  /// The events that the leader has at hand for clients.
+  var offered: [UInt64] = []
+  /// Instead of `offered` for a job, whose executions need the payloads.
+  var events: [EventRecord] = []
+
+  init(_ consumer: borrowing ConsumerState, count: Int) {
+    self.consumer = consumer.id
+    revision = consumer.progress.revision
+    self.count = count
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 64 + 48 * found.count)
+    record.byte(1)
+    record.id(consumer)
+    record.number(revision)
+    record.number(count)
+    record.number(found.count)
+    for event in found { event.write(to: &record) }
+    record.number(end)
+    record.time(endTime)
+    record.numbers(missing)
+    record.numbers(offered)
+    record.events(events)
+    return record.bytes
+  }
+
+  /// Nil if the bytes are not such a command.
+  init?(_ bytes: ArraySlice<UInt8>) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    (consumer, revision, count) = (record.id(), record.number(), record.count())
+    found = (0..<record.items()).map { _ in EventStub(from: &record) }
+    (end, endTime) = (record.number(), record.time())
+    (missing, offered, events) = (record.numbers(), record.numbers(), record.events())
+    if record.isDamaged || !record.isAtEnd { return nil }
+  }
+}
+
+/// The answer to `QueryKind.deliveryPlan`: a command, and the events that it offers. These stay at the
+/// leader, so that no payload is replicated a second time.
+public struct DeliveryPlan: Sendable {
+  /// The body of `CommandKind.deliver`.
+  public let command: Bytes
+  private let events: [EventRecord]
+
+  public static let maxCount = 1_000
+
+  static func encode(_ command: DeliverCommand, _ events: [EventRecord]) -> Bytes {
+    var record = RecordWriter()
+    record.blob(command.encoded())
+    record.events(events)
+    return record.bytes
+  }
+
+  /// Nil for the empty answer, which means that there is nothing to propose.
+  public init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    (command, events) = (record.blob(), record.events())
+    if record.isDamaged { return nil }
+  }
+
+  /// The answer to the command.
+  static func receipt(_ delivered: [PendingEvent], _ gap: ConsumerGap) -> Bytes {
+    var record = RecordWriter(capacity: 32 + 24 * delivered.count)
+    gap.write(to: &record)
+    record.number(delivered.count)
+    for item in delivered {
+      record.number(item.offset)
+      record.flag(item.origin == .replay)
+      record.number(item.token)
+      record.number(UInt64(item.deliveries))
+      record.time(item.due ?? .epoch)
+    }
+    return record.bytes
+  }
+
+  /// Adds the events to the command's answer.
+  public func response(to receipt: Bytes) -> FetchResponse {
+    var record = RecordReader(receipt)
+    var response = FetchResponse(gap: ConsumerGap(from: &record).message)
+    for _ in 0..<record.items() {
+      let offset = record.number()
+      var event = Rendering.event(events[events.lowerBound(where: { $0.offset < offset })])
+      event.replayed = record.flag()
+      response.deliveries.append(
+        Delivery(
+          event: event, token: record.number(), count: UInt32(clamping: record.number()),
+          deadlineTime: record.time()))
+    }
+    return response
+  }
+}
+
+extension RecordWriter {
+  mutating func events(_ events: [EventRecord]) {
+    number(events.count)
+    for event in events {
+      number(event.offset)
+      blob(event.encoded())
+    }
+  }
+}
+
+extension RecordReader {
+  mutating func events() -> [EventRecord] {
+    let count = items()
+    let events = (0..<count).compactMap { _ in EventRecord(offset: number(), blob()) }
+    if events.count < count { fail() }
+    return events
+  }
+}

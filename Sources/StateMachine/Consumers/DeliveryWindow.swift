@@ -1,0 +1,85 @@
+import Messages
+import Units
+
+/// When something about an event or a consumer is due.
+struct DueItem<Subject: Comparable & Sendable>: Comparable, Sendable {
+  let when: Instant
+  let subject: Subject
+
+  static func < (left: DueItem, right: DueItem) -> Bool {
+    (left.when, left.subject) < (right.when, right.subject)
+  }
+}
+
+/// A consumer's pending events, and which of them its mode allows to deliver.
+///
+/// Events that keep their order share a lane: all of them if the mode is STRICT, those of a key if it is
+/// KEYED. Only a lane's lowest offset can be ready, and only while nothing of the lane is in flight.
+/// So events that are held back are never scanned.
+struct DeliveryWindow: Sendable {
+  private struct Lane: Sendable {
+    var offsets = SortedDeque<UInt64>()
+    /// More than one only after a change of the mode.
+    var inFlight = 0
+  }
+
+  let mode: Consumer.Mode
+  private var items: [UInt64: PendingEvent] = [:]
+  private var lanes: [Hash128: Lane] = [:]
+  /// Of the events that came by the cursor.
+  private(set) var inOrder = SortedDeque<UInt64>()
+  /// Of the events that were replayed or requeued.
+  private(set) var repeated = SortedDeque<UInt64>()
+  private(set) var ready = SortedDeque<UInt64>()
+  private(set) var timers = SortedDeque<DueItem<UInt64>>()
+  private(set) var inFlight = 0
+
+  init(_ mode: Consumer.Mode, _ events: [PendingEvent] = []) {
+    self.mode = mode
+    for event in events { self[event.offset] = event }
+  }
+
+  var count: Int { items.count }
+
+  /// In an order that is the same on every node.
+  var all: [PendingEvent] { (Array(repeated) + inOrder).compactMap { items[$0] } }
+
+  subscript(offset: UInt64) -> PendingEvent? {
+    get { items[offset] }
+    set {
+      let old = items[offset]
+      guard let item = newValue ?? old else { return }
+      items[offset] = newValue
+      if let due = old?.due { timers.remove(DueItem(when: due, subject: offset)) }
+      if let due = newValue?.due { timers.insert(DueItem(when: due, subject: offset)) }
+      let started = (newValue?.phase == .inFlight ? 1 : 0) - (old?.phase == .inFlight ? 1 : 0)
+      inFlight += started
+
+      func update(_ offsets: inout SortedDeque<UInt64>) {
+        if old == nil { offsets.insert(offset) } else if newValue == nil { offsets.remove(offset) }
+      }
+      if item.origin == .cursor { update(&inOrder) } else { update(&repeated) }
+      guard let key = lane(of: item.event) else {
+        if newValue?.phase == .waiting { ready.insert(offset) } else { ready.remove(offset) }
+        return
+      }
+      var lane = lanes.removeValue(forKey: key) ?? Lane()
+      if let head = lane.offsets.first { ready.remove(head) }
+      update(&lane.offsets)
+      lane.inFlight += started
+      guard let head = lane.offsets.first else { return }
+      if lane.inFlight == 0, items[head]?.phase == .waiting { ready.insert(head) }
+      lanes[key] = lane
+    }
+  }
+
+  /// The newest pending event that a new one would have to wait for.
+  func predecessor(of event: EventStub) -> PendingEvent? {
+    lane(of: event).flatMap { lanes[$0]?.offsets.last }.flatMap { items[$0] }
+  }
+
+  private func lane(of event: EventStub) -> Hash128? {
+    if mode == .strict { return .zero }
+    return mode == .keyed && event.keyHash != .zero ? event.keyHash : nil
+  }
+}

@@ -1,0 +1,129 @@
+import Messages
+import Units
+
+/// What a consumer keeps of an event. The rest is read from the store for each delivery.
+struct EventStub: Hashable, Sendable {
+  let offset: UInt64
+  let id: RecordID
+  let time: Instant
+  /// Zero without a key.
+  let keyHash: Hash128
+  /// About how many bytes a delivery takes.
+  let size: Int
+
+  init(_ event: EventRecord) {
+    (offset, id, time) = (event.offset, event.id, event.time)
+    keyHash = event.key.isEmpty ? .zero : Hash128(of: Bytes(event.key.utf8))
+    size = event.headers.reduce(256 + event.key.utf8.count + event.payload.count) {
+      $0 + $1.key.utf8.count + $1.value.utf8.count
+    }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.number(offset)
+    record.id(id)
+    record.time(time)
+    record.hash(keyHash)
+    record.number(size)
+  }
+
+  init(from record: inout RecordReader) {
+    (offset, id, time) = (record.number(), record.id(), record.time())
+    (keyHash, size) = (record.hash(), record.count())
+  }
+}
+
+/// An event that a consumer's cursor has passed, and that is neither acknowledged nor a dead letter.
+struct PendingEvent: Hashable, Sendable {
+  enum Phase: UInt8, Hashable, Sendable, CaseIterable {
+    case waiting = 1
+    /// Until `due`, or until its execution ends.
+    case inFlight = 2
+    /// Until `due`.
+    case backingOff = 3
+  }
+
+  enum Origin: UInt8, Hashable, Sendable, CaseIterable {
+    case cursor = 1
+    case replay = 2
+    case deadLetter = 3
+  }
+
+  let event: EventStub
+  let origin: Origin
+  /// Names its record. It never repeats, so a record that is soon deleted never reaches the disk.
+  let serial: UInt64
+  var phase = Phase.waiting
+  /// Of its last delivery; `serial` before the first.
+  var token: UInt64
+  var deliveries: UInt32 = 0
+  var due: Instant?
+  var execution = RecordID.none
+
+  init(_ event: EventStub, _ origin: Origin, serial: UInt64) {
+    self.event = event
+    self.origin = origin
+    self.serial = serial
+    token = serial
+  }
+
+  var offset: UInt64 { event.offset }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 72)
+    record.byte(1)
+    event.write(to: &record)
+    record.byte(origin.rawValue)
+    record.byte(phase.rawValue)
+    record.number(token)
+    record.number(UInt64(deliveries))
+    record.time(due ?? .epoch)
+    record.id(execution)
+    return record.bytes
+  }
+
+  init?(serial: UInt64, _ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.init(EventStub(from: &record), record.value(), serial: serial)
+    phase = record.value()
+    token = record.number()
+    deliveries = UInt32(truncatingIfNeeded: record.number())
+    let time = record.time()
+    due = time == .epoch ? nil : time
+    execution = record.id()
+    if record.isDamaged { return nil }
+  }
+}
+
+/// A dead letter of a consumer.
+struct DeadEvent: Hashable, Sendable {
+  let event: EventStub
+  let deliveries: UInt32
+  /// A client's words, or a code.
+  let reason: String
+  let time: Instant
+
+  static let maxReasonBytes = 512
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    event.write(to: &record)
+    record.number(UInt64(deliveries))
+    record.text(reason)
+    record.time(time)
+    return record.bytes
+  }
+}
+
+extension DeadEvent {
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.init(
+      event: EventStub(from: &record), deliveries: UInt32(truncatingIfNeeded: record.number()),
+      reason: record.text(), time: record.time())
+    if record.isDamaged { return nil }
+  }
+}

@@ -1,0 +1,152 @@
+import Messages
+import Units
+
+/// Ends deliveries: by a client's answer, by the end of an execution, or by their deadline.
+extension StateMachine {
+  mutating func acknowledge(
+    _ request: AcknowledgeRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try consumerOfClients(request.consumer)
+    var marks = request.marks
+    if request.upToOffset == 0 || !marks.isEmpty { try check(marks, of: index) }
+    if request.upToOffset > 0 { marks += try self.marks(upTo: request.upToOffset, of: index) }
+    var response = AcknowledgeResponse()
+    consumers.change(index) { consumer in
+      for mark in marks {
+        if let item = consumer.window[mark.offset], item.token == mark.token {
+          consumer.acknowledge(item, &output)
+        } else {
+          response.unknown.append(mark)
+        }
+      }
+      response.acknowledgedOffset = consumer.acknowledgedOffset
+    }
+    return answer(output) { response.encoded() }
+  }
+
+  mutating func reject(
+    _ request: RejectRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try consumerOfClients(request.consumer)
+    try check(request.marks, of: index)
+    let delay = try Bounds.check(span: request.delay, "delay", ConsumerDefinition.maxSpan)
+    if request.final, delay != nil { throw .exclusive("delay", other: "final") }
+    // Clients send stack traces here, and a refusal would only cost them the rejection.
+    let reason =
+      request.reason.isEmpty ? "REJECTED" : request.reason.prefix(bytes: DeadEvent.maxReasonBytes)
+    var response = RejectResponse()
+    for mark in request.marks {
+      if let item = consumers[index].window[mark.offset], item.token == mark.token {
+        fail(item, of: index, reason: reason, delay: delay, isFinal: request.final, &output)
+      } else {
+        response.unknown.append(mark)
+      }
+    }
+    return answer(output) { response.encoded() }
+  }
+
+  func consumerOfClients(_ text: String) throws(Refusal) -> Int {
+    let index = try consumers.resources.find(text, field: "consumer")
+    guard consumers[index].definition.job == .none else {
+      throw .consumerHasJob(consumers[index].name)
+    }
+    return index
+  }
+
+  /// Refuses marks that no delivery can have had. An outdated one is no fault of its sender.
+  private func check(_ marks: [DeliveryMark], of index: Int) throws(Refusal) {
+    guard !marks.isEmpty else { throw .required("marks") }
+    guard marks.count <= DeliveryPlan.maxCount else {
+      throw .tooMany("marks", count: marks.count, most: DeliveryPlan.maxCount)
+    }
+    let progress = consumers[index].progress
+    let oldest = RecordID(index: consumers[index].id.index, position: 1).rawValue
+    for (position, mark) in marks.enumerated() {
+      let item = consumers[index].window[mark.offset]
+      let newest = item.map { $0.deliveries > 0 ? $0.token : $0.token - 1 } ?? progress.lastToken
+      guard 0 < mark.offset, mark.offset <= progress.delivered, oldest <= mark.token,
+        mark.token <= newest
+      else { throw .notDelivered("marks[\(position)]", offset: mark.offset) }
+    }
+  }
+
+  private func marks(upTo offset: UInt64, of index: Int) throws(Refusal) -> [DeliveryMark] {
+    let window = consumers[index].window
+    guard window.mode == .strict else {
+      throw .needsSetting("up_to_offset", setting: "mode = STRICT")
+    }
+    // A replayed event counts only at its own offset, or a late repeat of a call would settle it.
+    let offsets =
+      window.inOrder.prefix { $0 <= offset } + (window.repeated.contains(offset) ? [offset] : [])
+    let items = offsets.compactMap { window[$0] }
+    let progress = consumers[index].progress
+    guard offset <= progress.delivered, offset < progress.next,
+      items.allSatisfy({ $0.deliveries > 0 })
+    else { throw .notDelivered("up_to_offset", offset: offset) }
+    return items.map { DeliveryMark(offset: $0.offset, token: $0.token) }
+  }
+
+  /// Settles the event that an execution was started for, if a consumer has started it.
+  mutating func endDelivery(
+    by execution: RecordID, _ state: ExecutionState, _ output: inout ApplyOutput
+  ) {
+    guard !consumers.deliveries.isEmpty,
+      let delivery = consumers.deliveries.removeValue(forKey: execution),
+      let index = consumers.resources.index(of: delivery.consumer),
+      let item = consumers[index].window[delivery.offset]
+    else { return }
+    if state == .completed { return consumers.change(index) { $0.acknowledge(item, &output) } }
+    let reason = "\(state.name) \(execution.text)"
+    fail(item, of: index, reason: reason, delay: nil, isFinal: state == .cancelled, &output)
+  }
+
+  /// Ends the deliveries, backoffs and pauses whose time has come.
+  mutating func advanceConsumers(_ output: inout ApplyOutput) {
+    guard heldSince == nil else { return }
+    for _ in 0..<StateMachine.endsPerEntry {
+      guard let timer = consumers.timers.first, timer.when <= time, entry.room > 1_024,
+        let index = consumers.resources.index(of: timer.subject)
+      else { return }
+      guard let due = consumers[index].window.timers.first, due.when == timer.when,
+        var item = consumers[index].window[due.subject]
+      else {
+        resume(consumer: index, "", &output)
+        continue
+      }
+      if item.phase == .inFlight {
+        fail(item, of: index, reason: "NOT_ACKNOWLEDGED", delay: .zero, isFinal: false, &output)
+      } else {
+        (item.phase, item.due) = (.waiting, nil)
+        consumers.change(index) { $0.put(item, &output) }
+      }
+    }
+  }
+
+  /// Makes a dead letter of an event, or lets it wait for its next delivery. Without room among the
+  /// dead letters it stays pending, since it must not be lost.
+  ///
+  /// - Parameter delay: nil for the consumer's backoff.
+  private mutating func fail(
+    _ item: PendingEvent, of index: Int, reason: String, delay: Timeout?, isFinal: Bool,
+    _ output: inout ApplyOutput
+  ) {
+    if isFinal || item.deliveries >= consumers[index].definition.message.maxDeliveries,
+      consumers.acceptsDeadLetter(index)
+    {
+      let letter = DeadEvent(
+        event: item.event, deliveries: item.deliveries, reason: reason, time: time)
+      return consumers.change(index) {
+        $0.remove(item, &output)
+        $0.add(letter, &output)
+      }
+    }
+    var generator = entry.generator()
+    let wait =
+      delay
+      ?? consumers[index].definition.backoff.delay(afterAttempt: Int(item.deliveries), &generator)
+    var item = item
+    item.execution = .none
+    (item.phase, item.due) = wait > .zero ? (.backingOff, time + wait) : (.waiting, nil)
+    consumers.change(index) { $0.put(item, &output) }
+  }
+}

@@ -1,0 +1,80 @@
+import Messages
+public import Units
+
+/// Who may do what with a consumer. Its events are not filtered by the rights of whoever asks, since
+/// they would be skipped for the whole group. Instead, one needs the right to see all that it can select.
+extension StateMachine {
+  private typealias Item = CommandScope.Item
+
+  func scope(creating consumer: Consumer) -> CommandScope {
+    CommandScope(items(of: consumer, named: consumer.name, exists: false), subject: consumer.name)
+  }
+
+  func scope(updating request: UpdateConsumerRequest) -> CommandScope {
+    let new = request.consumer ?? Consumer()
+    var scope = scope(consumer: new.reference)
+    if let index = consumers.resources.index(nameOrID: new.reference),
+      let merged = try? ConsumerDefinition.merge(
+        new, into: consumers[index].definition.message, mask: request.updateMask)
+    {
+      scope.items += items(of: merged, named: new.reference, exists: true)
+    }
+    return scope
+  }
+
+  func scope(consumer text: String) -> CommandScope {
+    guard let index = consumers.resources.index(nameOrID: text) else {
+      return CommandScope([Item(kind: .consumer, name: text, target: .cluster)])
+    }
+    var message = consumers[index].definition.message
+    // Its owner must be able to delete a consumer whose job is gone.
+    if jobs.slot(of: consumers[index].definition.job) == nil { message.job = "" }
+    return CommandScope(items(of: message, named: text, exists: true), subject: message.name)
+  }
+
+  /// Like the reports of workers, acknowledgements are not audited.
+  func scope(receiving text: String) -> CommandScope {
+    CommandScope(scope(consumer: text).items, subject: nil)
+  }
+
+  func scope(of target: EventSelection.Target, named name: String) -> CommandScope {
+    guard target.isJob else { return scope(consumer: target.id == .none ? name : target.id.text) }
+    let job = self.target(ofJob: target.id == .none ? name : target.id.text)
+    return CommandScope([Item(kind: .job, name: name, target: job)])
+  }
+
+  private func items(of consumer: Consumer, named text: String, exists: Bool) -> [Item] {
+    var items = [
+      Item(
+        kind: .consumer, name: text, target: AccessTarget(name: consumer.name), isLookedUp: exists)
+    ]
+    if !consumer.job.isEmpty {
+      items.append(Item(kind: .job, name: consumer.job, target: target(ofJob: consumer.job)))
+    }
+    let names = consumer.filter?.names ?? []
+    let selectsRuntime = !names.isEmpty || consumer.filter?.includeSystem == true
+    for pattern in names.isEmpty ? ["**"] : names {
+      // A binding's pattern covers this one as a text only if it covers every name that this one does.
+      var item = Item(
+        kind: .event, name: pattern, target: AccessTarget(name: pattern), isLookedUp: false,
+        role: .viewer)
+      for name in RuntimeEvents.names where selectsRuntime && EventPattern.matches(pattern, name) {
+        item.target = .cluster
+        // These name sessions, which viewers do not see.
+        if name.utf8.starts(with: "worker.".utf8) { item.role = .operator }
+      }
+      items.append(item)
+    }
+    return items
+  }
+
+  /// The consumer whose events a principal asks for, or why it may not have them.
+  public func consumer(_ text: String, for principal: String, method: String)
+    -> Result<RecordID, Refusal>
+  {
+    Result { () throws(Refusal) in
+      if access.isOn { try check(scope(consumer: text), for: principal, (method, .operator)) }
+      return consumers[try consumerOfClients(text)].id
+    }
+  }
+}

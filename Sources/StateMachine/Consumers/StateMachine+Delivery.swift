@@ -1,0 +1,109 @@
+import Messages
+import Units
+
+/// Why a consumer does not advance, as `Consumer.waiting` names it.
+enum ConsumerObstacle: String {
+  case paused = "PAUSED"
+  case held = "HELD"
+  case jobMissing = "JOB_MISSING"
+  case queueFull = "QUEUE_FULL"
+  case deadLettersFull = "DEAD_LETTERS_FULL"
+  case inFlightLimit = "IN_FLIGHT_LIMIT"
+  case windowFull = "WINDOW_FULL"
+}
+
+/// Begins deliveries.
+extension StateMachine {
+  /// What forbids every delivery.
+  func obstacle(of consumer: borrowing ConsumerState) -> ConsumerObstacle? {
+    if consumer.definition.isPaused { return .paused }
+    if heldSince != nil { return .held }
+    if consumer.definition.job == .none { return nil }
+    guard let job = jobs.slot(of: consumer.definition.job), !jobs[job: job].isDeleting else {
+      return .jobMissing
+    }
+    if case .queueFull = checkCapacity(job) { return .queueFull }
+    return nil
+  }
+
+  mutating func deliver(_ command: DeliverCommand, _ output: inout ApplyOutput) -> CommandOutcome {
+    guard let index = consumers.resources.index(of: command.consumer),
+      consumers[index].progress.revision == command.revision, obstacle(of: consumers[index]) == nil
+    else { return .success([]) }
+    moveCursor(index, command, &output)
+    if consumers[index].definition.job != .none {
+      for event in command.events { startJob(of: index, for: event, &output) }
+      return .success([])
+    }
+    var delivered: [PendingEvent] = []
+    var gap = ConsumerGap()
+    consumers.change(index) { [time, logIndex = entry.index] consumer in
+      let deadline = time + (consumer.definition.message.acknowledgeTimeout ?? .zero)
+      let count = min(command.count, consumer.credit)
+      for offset in command.offered where delivered.count < count {
+        guard consumer.window.ready.contains(offset), var item = consumer.window[offset] else {
+          continue
+        }
+        item.due = deadline
+        consumer.beginDelivery(of: &item, at: logIndex, &output)
+        delivered.append(item)
+      }
+      swap(&gap, &consumer.progress.gap)
+    }
+    return answer(output) { DeliveryPlan.receipt(delivered, gap) }
+  }
+
+  /// Under one revision the cursor only moves forward, so the leader's scan began at or before it.
+  private mutating func moveCursor(
+    _ index: Int, _ command: DeliverCommand, _ output: inout ApplyOutput
+  ) {
+    let (capacity, next) = (consumers.capacity(index), consumers[index].progress.next)
+    let found = command.found.drop { $0.offset < next }
+    let leftOver = found.dropFirst(capacity).first
+    consumers.change(index) { [gaps = events.gaps, logIndex = entry.index] consumer in
+      for offset in command.missing {
+        guard let item = consumer.window[offset], item.phase != .inFlight else { continue }
+        consumer.remove(item, &output)
+        consumer.progress.lose(offset)
+      }
+      guard command.end > next else { return }
+      for event in found.prefix(capacity) {
+        consumer.progress.uncount(event.offset)
+        consumer.admit(event, from: .cursor, at: logIndex, &output)
+      }
+      consumer.progress.advance(to: leftOver?.offset ?? command.end, over: gaps)
+      consumer.progress.backlogTime = max(
+        consumer.progress.backlogTime, leftOver?.time ?? command.endTime)
+    }
+  }
+
+  private mutating func startJob(of index: Int, for event: EventRecord, _ output: inout ApplyOutput)
+  {
+    guard entry.room >= StateMachine.margin, obstacle(of: consumers[index]) == nil,
+      consumers[index].credit > 0, consumers[index].window.ready.contains(event.offset),
+      var item = consumers[index].window[event.offset]
+    else { return }
+    var listener = Listener(
+      job: consumers[index].definition.job, selecting: event,
+      by: consumers[index].definition.matcher.filter.names)
+    listener.reenter = consumers[index].definition.message.reenter
+    guard let execution = start(listener, for: event, isReplay: item.origin == .replay, &output)
+    else {
+      // Its chain of causes forbids it, and `listener.stopped` has recorded that.
+      return consumers.change(index) { $0.remove(item, &output) }
+    }
+    item.execution = execution
+    consumers.deliveries[execution] = (consumers[index].id, item.offset)
+    consumers.change(index) { [logIndex = entry.index] in
+      $0.beginDelivery(of: &item, at: logIndex, &output)
+    }
+  }
+}
+
+extension Listener {
+  /// Lets a job that is no listener start under the rules of listeners.
+  init(job: RecordID, selecting event: EventRecord, by patterns: [String]) {
+    let pattern = patterns.first { EventPattern.matches($0, event.name) }
+    self.init(pattern: pattern ?? "**", job: job)
+  }
+}

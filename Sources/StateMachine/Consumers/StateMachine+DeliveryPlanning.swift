@@ -1,0 +1,80 @@
+import Messages
+import Units
+
+/// Reads the events for a `DeliverCommand`. Nothing here is part of apply.
+extension StateMachine {
+  /// The event that exceeds it is the last, so an answer stays below the 4 MiB of stock clients.
+  private static let bytesPerDelivery = 1 << 20
+  /// A client that fetches one event at a time should not cause a scan for each.
+  private static let minReadAhead = 32
+  /// Fewer foreign events are read again, which is cheaper than a log entry that skips them.
+  private static let minSkip: UInt64 = 256
+
+  /// `QueryKind.deliveryPlan`.
+  func planDelivery(_ request: FetchRequest) -> QueryStep {
+    guard let index = consumers.resources.index(nameOrID: request.consumer) else {
+      return .refused(.notFound(.consumer, name: request.consumer))
+    }
+    return planDelivery(index, count: min(Int(request.count), DeliveryPlan.maxCount))
+  }
+
+  /// Answers a `DeliveryPlan`, or for a job the command itself; nothing if it would change nothing.
+  func planDelivery(_ index: Int, count wanted: Int) -> QueryStep {
+    guard obstacle(of: consumers[index]) == nil else { return .answer([]) }
+    let hasJob = consumers[index].definition.job != .none
+    let hasGap = !hasJob && !consumers[index].progress.gap.isEmpty
+    let empty = DeliverCommand(consumers[index], count: min(wanted, consumers[index].credit))
+    var bytes = StateMachine.bytesPerDelivery / (hasJob ? 4 : 1)
+    var ready: [UInt64] = []
+    for offset in consumers[index].window.ready.prefix(empty.count) where bytes > 0 {
+      ready.append(offset)
+      bytes -= consumers[index].window[offset]?.event.size ?? 0
+    }
+    let start = consumers[index].progress.next
+    let ahead = readAhead(index, lacking: empty.count - ready.count)
+    let scan = EventScan(
+      start..<events.next, maxMatches: ahead,
+      maxBytes: bytes, where: consumers[index].definition.test)
+
+    return EventReads.events(at: ready) { [ready] stored in
+      scan.run { scan in
+        var command = empty
+        command.missing = zip(ready, stored).filter { $0.1 == nil }.map(\.0)
+        command.found = scan.matches.map(EventStub.init)
+        (command.end, command.endTime) = (scan.rest.lowerBound, scan.time)
+        let skips = ahead > 0 && !scan.rest.isEmpty || command.end - start >= StateMachine.minSkip
+        guard hasGap || skips || !ready.isEmpty || !scan.matches.isEmpty else { return .answer([]) }
+        let events = stored.compactMap(\.self) + scan.matches
+        if hasJob {
+          command.events = Array(events.prefix(command.count))
+          return .answer(command.encoded())
+        }
+        command.offered = events.map(\.offset)
+        return .answer(DeliveryPlan.encode(command, events))
+      }
+    }
+  }
+
+  /// How many events to move the cursor over, if the ready ones are `lacking` too few.
+  func readAhead(_ index: Int, lacking: Int) -> Int {
+    let waiting = consumers[index].window.count - consumers[index].window.inFlight
+    let limit = min(consumers.capacity(index), DeliveryPlan.maxCount)
+    // A later event may replace one that is ready.
+    if consumers[index].definition.message.coalesce { return limit }
+    if lacking == 0 || consumers[index].window.mode == .strict && waiting > 0 { return 0 }
+    // The more events wait for their key, the further away the next free one is likely to be.
+    return min(limit, max(lacking, waiting, StateMachine.minReadAhead))
+  }
+}
+
+extension EventReads {
+  /// Continues with an event for each offset; nil for one that is not stored.
+  static func events(
+    at offsets: [UInt64], then: @escaping @Sendable ([EventRecord?]) -> QueryStep
+  ) -> QueryStep {
+    if offsets.isEmpty { return then([]) }
+    return .read(
+      offsets.map { .get(Keys.key(.event, $0)) },
+      QueryRun { found in then(found.map { $0.first.flatMap(event) }) })
+  }
+}

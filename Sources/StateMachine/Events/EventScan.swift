@@ -1,0 +1,68 @@
+import Units
+
+/// One bounded look for matching events in a range of offsets.
+struct EventScan: Sendable {
+  typealias Test = @Sendable (EventRecord, _ work: inout Int) -> Bool
+
+  private(set) var matches: [EventRecord] = []
+  /// The offsets that were not looked at.
+  private(set) var rest: Range<UInt64>
+  /// No event in `rest` is older.
+  private(set) var time = Instant.epoch
+  private let maxMatches: Int
+  private var bytesLeft: Int
+  private let test: Test
+  private var work = 0
+
+  static let pageSize = 1_000
+  private static let maxPages = 4
+
+  /// - Parameter maxBytes: the match that exceeds it is the last.
+  init(_ range: Range<UInt64>, maxMatches: Int, maxBytes: Int = 1 << 20, where test: @escaping Test)
+  {
+    rest = range
+    self.maxMatches = maxMatches
+    bytesLeft = maxBytes
+    self.test = test
+  }
+
+  static func read(_ range: Range<UInt64>, limit: Int = pageSize) -> StoreRead {
+    .scan(
+      Keys.Range(
+        lower: Keys.key(.event, range.lowerBound), upper: Keys.key(.event, range.upperBound)),
+      reversed: false, limit: limit, bytes: 1 << 20)
+  }
+
+  func run(page: Int = 0, then: @escaping @Sendable (EventScan) -> QueryStep) -> QueryStep {
+    guard !rest.isEmpty, !isFull, page < EventScan.maxPages else { return then(self) }
+    // Often all events match, so the first page is hardly larger than what is wanted.
+    let limit = page == 0 ? min(maxMatches, EventScan.pageSize) + 1 : EventScan.pageSize
+    return .read(
+      [EventScan.read(rest, limit: limit)],
+      QueryRun { found in
+        var scan = self
+        scan.examine(found[0])
+        return scan.run(page: page + 1, then: then)
+      })
+  }
+
+  private var isFull: Bool {
+    matches.count >= maxMatches || bytesLeft <= 0 || work >= Filter.mostWorkElsewhere
+  }
+
+  private mutating func examine(_ records: [StoreRecord]) {
+    if records.isEmpty { rest = rest.upperBound..<rest.upperBound }
+    for record in records {
+      guard let offset = Keys.number(record.key) else { continue }
+      if let event = EventRecord(offset: offset, record.value) {
+        time = event.time
+        if isFull { return }
+        if test(event, &work) {
+          matches.append(event)
+          bytesLeft -= record.value.count
+        }
+      }
+      rest = offset + 1..<rest.upperBound
+    }
+  }
+}

@@ -1,0 +1,119 @@
+public import Messages
+public import Units
+
+/// What an operation on events is about: a replay, or a consumer's dead letters.
+struct EventSelection: Hashable, Sendable {
+  struct Target: Hashable, Sendable {
+    var isJob = false
+    /// `none` until the first count has looked up the operation's subject.
+    var id = RecordID.none
+  }
+
+  var target = Target()
+  /// Of a replay: an encoded `EventFilter`.
+  var filter: Bytes = []
+  /// Of a replay. The first count finds those that the request leaves open.
+  var first: UInt64 = 0
+  var last: UInt64 = 0
+  /// Of a replay by time. Dead letters from `end` on are left alone: a requeue may have caused them.
+  var start = Instant.epoch
+  var end = Instant.epoch
+  /// The time from one replayed event to the next.
+  var spacing = Timeout.zero
+  /// Dead letters as the request names them, and their offsets in ascending order.
+  var named: [String] = []
+  var offsets: [UInt64] = []
+
+  init() {}
+
+  var eventFilter: EventFilter { (try? EventFilter(decoding: filter)) ?? EventFilter() }
+
+  func write(to record: inout RecordWriter) {
+    record.flag(target.isJob)
+    record.id(target.id)
+    record.blob(filter)
+    record.number(first)
+    record.number(last)
+    record.time(start)
+    record.time(end)
+    record.span(spacing)
+    record.texts(named)
+    record.numbers(offsets)
+  }
+
+  init(from record: inout RecordReader) {
+    target = Target(isJob: record.flag(), id: record.id())
+    filter = record.blob()
+    (first, last) = (record.number(), record.number())
+    (start, end, spacing) = (record.time(), record.time(), record.span())
+    (named, offsets) = (record.texts(), record.numbers())
+  }
+}
+
+/// Reads the requests, and refuses what is wrong whatever the state is. This is not part of apply.
+extension OperationSpec {
+  public init(replay request: ReplayEventsRequest) throws(Failure) {
+    self.init(.replay)
+    var events = EventSelection()
+    switch request.into {
+    case .consumer(let name): subject = name
+    case .job(let name): (subject, events.target.isJob) = (name, true)
+    case nil: throw .field("consumer", .fieldInvalid, "name the consumer or the job to replay into")
+    }
+    try EventMatcher.check(request.filter, field: "filter")
+    events.filter = request.filter?.encoded() ?? []
+    (events.first, events.last) = (request.firstOffset, request.lastOffset)
+    events.spacing = try OperationSpec.spacing(of: request.rate)
+    if let range = request.range, range.startTime != nil || range.endTime != nil {
+      guard events.first == 0, events.last == 0 else {
+        throw .field("range", .fieldInvalid, "give offsets or a range of time, not both")
+      }
+      guard let start = range.startTime else {
+        throw .field("range.start_time", .fieldInvalid, "it is required")
+      }
+      // The epoch stands for no time.
+      events.start = max(start, .epoch + .microseconds(1))
+      events.end = range.endTime ?? .epoch
+      guard range.endTime == nil || events.start < events.end else {
+        throw .field("range.end_time", .fieldInvalid, "it has to be after range.start_time")
+      }
+    } else if events.first == 0 {
+      // An unset variable in a script must not replay everything.
+      throw .field(
+        "first_offset", .fieldInvalid, "give it or range.start_time; 1 is the oldest stored event")
+    } else if events.last > 0, events.last < events.first {
+      throw .field("last_offset", .fieldInvalid, "it is before first_offset, \(events.first)")
+    }
+    self.events = events
+  }
+
+  /// - Parameter kind: `requeueEvents` or `discardEvents`.
+  public init(_ kind: Kind, consumer: String, _ selection: Selection?) throws(Failure) {
+    self.init(kind)
+    var events = EventSelection()
+    (subject, filter, events.named) = (consumer, selection?.filter ?? "", selection?.ids ?? [])
+    let parsed: Filter
+    do throws(Failure) {
+      parsed = try Filter(parsing: filter, fields: DeadEventSearch.fields)
+    } catch {
+      throw .field("selection.filter", error.reason, error.violations.first?.description ?? "")
+    }
+    guard parsed.isEmpty != events.named.isEmpty, events.named.count <= OperationSpec.mostIDs else {
+      throw .field(
+        "selection.ids", .fieldInvalid,
+        "give either up to \(OperationSpec.mostIDs) ids or a filter; 'reason:*' selects all dead letters"
+      )
+    }
+    self.events = events
+  }
+
+  /// The time between two items at a rate; zero without one.
+  public static func spacing(of rate: RateLimit?) throws(Failure) -> Timeout {
+    guard let rate else { return .zero }
+    let period = rate.period ?? .seconds(1)
+    guard rate.permits > 0, period > .zero, period <= .hours(24) else {
+      throw .field("rate", .fieldInvalid, "a rate has at least 1 permit, in a period of up to 24h")
+    }
+    return .microseconds(period.microseconds / Int64(rate.permits))
+  }
+}
