@@ -30,6 +30,8 @@ import Units
       (.module, "The module"), (.handler, "A job: an item of `capabilities.jobs.handlers`"),
       (.listener, "A listener: an item of `capabilities.events.listeners`"),
       (.emitter, "An event that it publishes: an item of `capabilities.events.emitters`"),
+      (.route, "A route: an item of `capabilities.routes`"),
+      (.dedup, "Repeats: `dedup` of a route"),
       (.schedule, "A schedule: an item of `schedules`"),
       (.retry, "Waits between attempts: `retry` of a job or a listener"),
       (.retention, "History: `retention` of a job or a listener"),
@@ -58,6 +60,7 @@ import Units
     case .time: "a time: `2027-03-01T08:00:00+01:00`"
     case .interval: "a number with `s`, `m`, `h`, `d`, `w`, `mo` or `y`"
     case .labels: "an object of texts"
+    case .pointers(let max): "a list of up to \(max) JSON pointers"
     case .object: "an object"
     case .list: "a list"
     }

@@ -6,11 +6,7 @@ enum NodeFacts {
   /// The methods that the API declares and that this release answers with 501.
   private static let notServed: Set<Substring> = [
     "CreateCalendar", "ListCalendars", "GetCalendar", "UpdateCalendar", "DeleteCalendar",
-    "CreateConsumer", "ListConsumers", "GetConsumer", "UpdateConsumer", "DeleteConsumer",
-    "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject",
-    "ListDeadLetters", "DiscardDeadLetters", "RequeueDeadLetters",
-    "CreateEventType", "ListEventTypes", "GetEventType", "UpdateEventType", "DeleteEventType",
-    "ReplayEvents", "GetFlow", "ApproveExecution", "RefuseExecution",
+    "GetFlow", "ApproveExecution", "RefuseExecution",
     "CreatePool", "ListPools", "GetPool", "UpdatePool", "DeletePool",
     "CreateSecret", "ListSecrets", "UpdateSecret", "DeleteSecret", "ResolveSecrets",
     "ListSettingsHistory", "Compact",
@@ -35,7 +31,7 @@ enum NodeFacts {
   /// By method, the fields of its resource that it needs and other methods do not.
   private static let requiredInResource: [Substring: [String]] = [
     "CreateJob": ["name", "handler"], "CreateSchedule": ["job"],
-    "CreateBinding": ["principal", "role"],
+    "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
   ]
 
   static func isServed(_ route: Route) -> Bool {

@@ -118,6 +118,9 @@ struct OpenAPIDocument {
     if route.transfer == .upload {
       return .of(["required": .bool(true), "content": SharedParts.bytes])
     }
+    if route.jsonBody != nil {
+      return .of(["content": SharedParts.content("application/json", .of([:]))])
+    }
     switch route.body {
     case .none: return nil
     case .whole:

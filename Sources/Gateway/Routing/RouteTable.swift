@@ -35,6 +35,11 @@ final class Route: Sendable {
   let version: Field?
   let nextPageToken: Field?
 
+  /// The field that takes the body as it is, whatever JSON that is.
+  var jsonBody: Field? {
+    if case .field(let field) = body, field.kind == .json { field } else { nil }
+  }
+
   init(_ route: HTTPRoute, of method: Method, in schema: Schema) throws(RouteTable.Mistake) {
     func mistake(_ what: String) -> RouteTable.Mistake {
       RouteTable.Mistake(description: "\(method.path), \(route.pattern): \(what)")

@@ -31,6 +31,11 @@ struct RequestBuilder {
     guard !body.isEmpty else { return }
     let object: JSONSlice
     do { object = try JSONSlice(validating: body) } catch { throw error.failure(field: "body") }
+    if let field = route.jsonBody {
+      var bytes = Bytes()
+      bytes.appendField(field.number, content: body)
+      return try draft.set(field, to: bytes, at: place)
+    }
     guard object.kind == .object else {
       throw place.failure("expected an object, found \(object.kind.rawValue)")
     }

@@ -62,7 +62,8 @@ extension Node {
   private static func records(madeBy kind: CommandKind, _ answer: Bytes) -> [String] {
     switch kind {
     case .complete: (try? CompleteExecutionResponse(decoding: answer))?.created ?? []
-    case .publishEvents: (try? PublishEventsResponse(decoding: answer))?.items.map(\.id) ?? []
+    case .publishEvents, .callHook:
+      (try? PublishEventsResponse(decoding: answer))?.items.filter { !$0.duplicate }.map(\.id) ?? []
     case .triggerSchedule: [(try? TriggerScheduleResponse(decoding: answer))?.execution ?? ""]
     default: []
     }

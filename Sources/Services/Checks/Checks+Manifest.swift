@@ -37,7 +37,10 @@ extension Checks {
     guard response.problems.isEmpty else { return response }
     let check = ManifestCheck(manifest, at: version)
     for refusal in check.refusals {
-      add(ManifestCheck.pointer(refusal), refusal.reason, refusal.sentence)
+      let pointer = ManifestCheck.pointer(refusal)
+      let worded =
+        refusal.reason == .filterSyntax ? Checks.filterFailure(at: pointer, in: tree) : nil
+      add(pointer, refusal.reason, worded?.violations.first?.description ?? refusal.sentence)
     }
     if case .array(let handlers) = tree["capabilities"]?["jobs"]?["handlers"] {
       for (place, handler) in handlers.prefix(ManifestCheck.most).enumerated() {
@@ -52,6 +55,20 @@ extension Checks {
     }
     if response.problems.isEmpty { response.module = check.module }
     return response
+  }
+
+  /// What is wrong with a listener's filter. Apply refuses it too, but does not say why.
+  static func filterFailure(at pointer: String, in manifest: JSON) -> Failure? {
+    guard let text = manifest.value(at: pointer)?.text else { return nil }
+    do throws(Failure) {
+      try EventMatcher.check(EventFilter(predicate: text), field: "filter")
+      return nil
+    } catch {
+      var failure = Failure.field(
+        "manifest\(pointer)", error.reason, error.violations.first?.description ?? error.message)
+      failure.metadata = error.metadata
+      return failure
+    }
   }
 
   /// What is wrong with the expressions and zones of a manifest's job, which apply cannot read.

@@ -33,6 +33,7 @@ struct ModuleService {
     context.registerWrite(&router, Method.disableModule, .disableModule)
     context.registerWrite(&router, Method.deleteModule, .deleteModule)
     rollback(&router, Method.rollbackModule, deploys)
+    callHook(&router, Method.callHook)
     node.serve(into: &router, Method.validateManifest, .read) { call in
       do throws(Failure) {
         let request = try ValidateManifestRequest(decoding: call.request)
@@ -88,6 +89,22 @@ struct ModuleService {
     }
   }
 
+  /// Only the state knows the route's event, and so the schema of the payload.
+  private func callHook(_ router: inout Router, _ method: Messages.Method) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      context.handle(call, method, .callHook) { command in
+        let request = (try? CallHookRequest(decoding: command.body)) ?? CallHookRequest()
+        let payloads = context.node.readMachine { $0.eventName(of: request) }.map {
+          Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))
+        }
+        context.submit(command, call, payloads)
+      } _: { (body, _) throws(Failure) in
+        try Checks.json(CallHookRequest(decoding: body).payload, "", at: "payload")
+        return nil
+      }
+    }
+  }
+
   /// The module from an answer to ApplyModule, with the changes of its jobs.
   private static func module(of answer: NodeAnswer) -> NodeAnswer {
     guard case .success(let bytes) = answer.result,
@@ -115,6 +132,14 @@ extension Checks {
     }
     if case .object = manifest, manifest["name"] == nil {
       throw Failure.field("manifest/name", .nameInvalid, Checks.missingName)
+    }
+    if version >= .functions,
+      case .array(let listeners) = manifest["capabilities"]?["events"]?["listeners"]
+    {
+      for place in listeners.indices.prefix(ManifestCheck.maxItems) {
+        let pointer = "/capabilities/events/listeners/\(place)/filter"
+        if let failure = Checks.filterFailure(at: pointer, in: manifest) { throw failure }
+      }
     }
     guard let list = manifest["capabilities"]?["jobs"]?["handlers"],
       case .array(let handlers) = list

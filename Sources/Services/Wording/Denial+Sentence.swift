@@ -24,6 +24,7 @@ extension Denial {
     case "ApplyJobs" where role == .admin: "pruning"
     case "ExecuteJob", "Enqueue", "EnqueueBatch", "TriggerSchedule": "running"
     case "PublishEvents": "publishing"
+    case "CallHook": "calling this hook"
     case "Work": "working"
     default: role == .viewer ? "reading" : method
     }

@@ -23,7 +23,8 @@ extension Refusal {
     case .badSecretHash(let bytes):
       "it has \(bytes) bytes: draw a secret, and send the 32 bytes of its SHA-256"
     case .publisherScope:
-      "published events have no module and no queue: narrow a publisher by names, as 'deploy.*'"
+      "events have no queue, and only those of hooks have a module: narrow a publisher by names, "
+        + "as 'deploy.*'"
     case .signIn(let rule): rule.sentence
 
     // A field of the request.
@@ -76,7 +77,8 @@ extension Refusal {
     case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
       "#\(offset) is outside the log: "
-        + (first > last ? "it is empty, and the next event is #\(first)" : "it has #\(first) to #\(last)")
+        + (first > last
+          ? "it is empty, and the next event is #\(first)" : "it has #\(first) to #\(last)")
     case .needsSetting(_, let setting): "it acts only on a consumer with \(setting)"
     case .notDelivered(_, let offset):
       "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
@@ -133,6 +135,8 @@ extension Refusal {
     case .jobOfExecutionDeleted(let id): "the job of the execution \(id) is deleted"
     case .duplicateExecution(let id): "the execution \(id) lives under this dedup key"
     case .moduleEnabled(let name): "the module \(quoted(name)) is enabled: disable it first"
+    case .routeDisabled(let module):
+      "the module \(quoted(module)) is disabled, and so are its hooks: enable it first"
     case .sessionExpired(let id): "the session \(id) is not open any more: say hello anew"
     case .logGap(let end, let offset):
       "the log of this attempt ends at \(end), the chunk begins at \(offset)"
@@ -174,6 +178,15 @@ extension Refusal {
       "this idempotency key came before with another body: take a new key for a new request"
     case .tooManyListeners(let event, let count):
       "\(count) listeners match \(quoted(event)), more than one event may start"
+    case .filtersTooCostly:
+      "up to here the filters of listeners cost more than one request may: publish fewer or "
+        + "smaller events at once, or simplify the filters"
+    case .delayedEventsFull(let count, let bytes):
+      "\(count) delayed events with \(bytes) bytes wait, which leaves no room for these: try again "
+        + "later, or cancel some"
+    case .hookCallsFull(let count):
+      "\(count) calls of hooks are remembered, as many as may be: try again later, or shorten the "
+        + "'dedup' windows of routes"
     case .chainTooDeep(let depth):
       "this chain of causes is \(depth) deep, as deep as the setting chain_depth allows"
     case .chainTooLong(let root, let made, let most):

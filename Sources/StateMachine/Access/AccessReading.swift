@@ -53,7 +53,7 @@ enum AccessReading {
       end: lifetime.map { time + $0 } ?? .distantFuture)
   }
 
-  static func binding(_ message: Binding) throws(Refusal) -> BindingRecord {
+  static func binding(_ message: Binding, at version: UInt32) throws(Refusal) -> BindingRecord {
     try check(principal: message.principal, "binding.principal")
     guard Access.Role.grantable.contains(message.role) else {
       throw .unknownValue("binding.role", value: message.role.rawValue)
@@ -67,8 +67,10 @@ enum AccessReading {
       guard list.count <= mostItems else {
         throw .tooMany(field, count: list.count, most: mostItems)
       }
-      // A published event has neither a module nor a queue, so the binding would permit nothing.
-      if message.role == .publisher, field != "binding.names", !list.isEmpty {
+      // No event has a queue, and only that of a route has a module: the binding would permit nothing.
+      let fitsEvents =
+        field == "binding.names" || field == "binding.modules" && version >= .functions
+      if message.role == .publisher, !fitsEvents, !list.isEmpty {
         throw .publisherScope(field)
       }
     }

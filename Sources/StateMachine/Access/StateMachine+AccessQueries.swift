@@ -64,7 +64,7 @@ extension StateMachine {
     let whole = try traceEvent(request)
     guard visibility.isLimited else { return whole }
     let trace = whole.map { (trace: TraceEventResponse) in visibility.view(of: trace) }
-    let fromEvent = try getEvent(GetEventRequest(event: request.id), visibility).then { end in
+    let fromEvent = try getAnyEvent(GetEventRequest(event: request.id), visibility).then { end in
       if case .answer = end { trace } else { .failure(.notFound("record", request.id)) }
     }
     return try ifVisible(execution: request.id, to: visibility, otherwise: fromEvent) { trace }

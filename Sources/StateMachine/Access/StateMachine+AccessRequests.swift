@@ -154,7 +154,7 @@ extension StateMachine {
   private mutating func add(
     _ message: Binding, _ command: Invocation, to change: inout AccessChange
   ) throws(Refusal) -> BindingRecord {
-    var binding = try AccessReading.binding(message)
+    var binding = try AccessReading.binding(message, at: version)
     for (place, name) in message.modules.enumerated() where modules.place(ofName: name) == nil {
       throw .unknownReference("binding.modules[\(place)]", kind: .module, name: name)
     }

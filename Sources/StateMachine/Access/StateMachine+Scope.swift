@@ -85,6 +85,8 @@ extension StateMachine {
       let request = try read(DrainWorkerRequest.self)
       return .cluster(request.worker + (request.undo ? " undo=true" : ""))
 
+    case .cancelEvent: return scope(delayedEvent: try read(CancelEventRequest.self).event)
+    case .callHook: return scope(of: try read(CallHookRequest.self))
     case .publishEvents:
       items = try read(PublishEventsRequest.self).events.map {
         Item(kind: .event, name: $0.name, target: AccessTarget(name: $0.name), isLookedUp: false)

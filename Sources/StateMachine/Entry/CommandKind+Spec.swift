@@ -52,6 +52,8 @@ extension CommandKind {
 
     case .publishEvents:
       Spec("PublishEvents", .publisher, PublishEventsResponse.rules, [.grows, .floods])
+    case .cancelEvent: Spec("CancelEvent", .operator, nil, [])
+    case .callHook: Spec("CallHook", .publisher, PublishEventsResponse.rules, [.grows, .floods])
 
     case .createConsumer:
       Spec("CreateConsumer", .operator, Consumer.rules, [.grows, .changesDefinitions])

@@ -67,6 +67,8 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // Events.
   case publishEvents = 100
+  case cancelEvent = 110
+  case callHook = 111
 
   // Modules.
   /// `BundleChunkCommand`, by Services.

@@ -78,6 +78,8 @@ extension StateMachine {
     case .setCapabilities: try setCapabilities(command.request(), command, &output)
 
     case .publishEvents: try publishEvents(command.request(), command, &output)
+    case .cancelEvent: try cancelEvent(command.request(), &output)
+    case .callHook: try callHook(command.request(), command, &output)
 
     case .createConsumer: try createConsumer(command.request(), command, &output)
     case .updateConsumer: try updateConsumer(command.request(), command, &output)

@@ -2,7 +2,7 @@ public import Units
 
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
-  case freezes, delays, deadlines, steps, keys, signIns, consumers
+  case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers
 
   static let ordered = allCases
 }
@@ -37,8 +37,9 @@ extension StateMachine {
     case .deadlines: deadlines.soonest
     case .steps: hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
     case .keys: keyCleanupTime
-    // An ended sign-in is refused anyway, so its removal waits for the next entry.
-    case .signIns: nil
+    // These count for nothing once they have ended, so their removal waits for the next entry.
+    case .signIns, .hookCalls: nil
+    case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
     }
   }
@@ -56,6 +57,8 @@ extension StateMachine {
         advanceRemovals(&output)
       case .keys: removeExpiredKeys(&output)
       case .signIns: removeEndedSignIns(&output)
+      case .hookCalls: hookCalls.removeEnded(at: time, &output)
+      case .delayedEvents: publishDueEvents(&output)
       case .consumers: advanceConsumers(&output)
       }
     }

@@ -19,8 +19,27 @@ public struct EventRecord: Hashable, Sendable {
   public var execution = RecordID.none
   public var principal = ""
   public var headers: [Label] = []
+  /// The listeners that led to it; stored from machine version 9 on.
+  var chain: [RecordID] = []
+  /// Set if it is or was delayed.
+  public var notBefore: Instant?
+  /// Of a delayed event; zero while it waits.
+  var publishingEntry = LogIndex.zero
 
   public init() {}
+
+  /// The entry that gave it its offset. A delayed event has the id of an earlier one.
+  var entry: LogIndex { notBefore == nil ? id.index : publishingEntry }
+
+  /// The record that leads from a delayed event's id to its offset.
+  var offsetKey: Bytes? { notBefore == nil ? nil : Keys.key(.eventOffset, id) }
+
+  /// About what it takes in memory. Bounds in apply count it, so the formula never changes.
+  var memorySize: Int {
+    let texts = [name, source, key, contentType, principal].reduce(0) { $0 + $1.utf8.count }
+    let labels = headers.reduce(0) { $0 + 32 + $1.key.utf8.count + $1.value.utf8.count }
+    return 256 + payload.count + texts + labels + 8 * chain.count
+  }
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 96 + payload.count)
@@ -41,6 +60,11 @@ public struct EventRecord: Hashable, Sendable {
       record.text(header.value)
     }
     record.blob(payload)
+    if !chain.isEmpty || notBefore != nil { record.numbers(chain.map(\.rawValue)) }
+    if let notBefore {
+      record.time(notBefore)
+      record.number(publishingEntry.rawValue)
+    }
     return record.bytes
   }
 
@@ -62,6 +86,11 @@ public struct EventRecord: Hashable, Sendable {
       headers.append(Label(record.text(), record.text()))
     }
     payload = record.blob()
+    if !record.isAtEnd { chain = record.numbers().map { RecordID($0) } }
+    if !record.isAtEnd {
+      notBefore = record.time()
+      publishingEntry = LogIndex(record.number())
+    }
     if record.isDamaged { return nil }
   }
 }

@@ -1,3 +1,4 @@
+import Messages
 public import Units
 
 /// A handler of a module that an event starts.
@@ -6,9 +7,82 @@ public struct Listener: Sendable, Hashable {
   public var pattern: String
   /// The job that runs the handler. Its id identifies the listener in chains.
   public var job: RecordID
+  var options = ListenerOptions()
 
   public init(pattern: String, job: RecordID) {
     self.pattern = pattern
     self.job = job
+  }
+
+  var reenter: UInt32 {
+    get { options.reenter }
+    set { options.reenter = newValue }
+  }
+
+  func matches(_ event: EventRecord, work: inout Int) -> Bool {
+    EventPattern.matches(pattern, event.name) && passesFilter(event, work: &work)
+  }
+
+  func passesFilter(_ event: EventRecord, work: inout Int) -> Bool {
+    options.matcher?.matches(event, work: &work) ?? true
+  }
+}
+
+/// What a manifest says about a listener besides its events and its job.
+struct ListenerOptions: Sendable, Hashable {
+  /// Has only a predicate; nil without a filter.
+  private(set) var matcher: EventMatcher?
+  var coalesces = false
+  /// How often a chain that has passed the listener may start it again.
+  var reenter: UInt32 = 0
+
+  static let keys = [
+    ManifestKey(
+      "filter", .text(most: Filter.mostBytes), "all events",
+      "which of the events start it: `payload.size > 10`", since: .functions),
+    ManifestKey(
+      "coalesce", .flag, "`false`", "at most one live execution for each key of the events",
+      since: .functions),
+    ManifestKey(
+      "reenter", .number(0...1_000), "0", "how often its own chain of causes may start it again",
+      since: .functions),
+  ]
+
+  init() {}
+
+  init(_ item: ManifestObject) throws(Refusal) {
+    guard setPredicate(try item.text("filter") ?? "") else {
+      throw .badFilter(item.field("filter"))
+    }
+    coalesces = try item.flag("coalesce") ?? false
+    reenter = UInt32(try item.number("reenter") ?? 0)
+  }
+
+  var predicate: String { matcher?.filter.predicate ?? "" }
+
+  /// The keys of the manifest that differ.
+  func differences(from old: ListenerOptions) -> [String] {
+    (predicate.utf8.elementsEqual(old.predicate.utf8) ? [] : ["filter"])
+      + (coalesces == old.coalesces ? [] : ["coalesce"])
+      + (reenter == old.reenter ? [] : ["reenter"])
+  }
+
+  /// Returns false if the text is no filter.
+  private mutating func setPredicate(_ text: String) -> Bool {
+    guard !text.isEmpty else { return true }
+    matcher = try? EventMatcher(EventFilter(predicate: text, includeSystem: true), field: "")
+    return matcher != nil
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.text(predicate)
+    record.flag(coalesces)
+    record.number(UInt64(reenter))
+  }
+
+  init(from record: inout RecordReader) {
+    if !setPredicate(record.text()) { record.fail() }
+    coalesces = record.flag()
+    reenter = UInt32(clamping: record.number())
   }
 }

@@ -13,6 +13,8 @@ struct NewEvent: Sendable, Hashable {
   /// `none`: as the publisher's place in a chain determines.
   var cause = RecordID.none
   var root = RecordID.none
+  /// After the time of the entry; nil publishes it at once.
+  var notBefore: Instant?
 }
 
 /// The origin of a published event.
@@ -27,4 +29,26 @@ struct EventOrigin: Sendable {
   /// The source of events that name none.
   var source = ""
   var principal = ""
+}
+
+extension EventRecord {
+  /// The event without its offset.
+  init(_ new: NewEvent, _ origin: EventOrigin, id: RecordID, at time: Instant) {
+    self.init()
+    self.id = id
+    self.time = time
+    name = new.name
+    source = new.source.isEmpty ? origin.source : new.source
+    key = new.key
+    payload = new.payload
+    contentType = new.contentType
+    cause = new.cause == .none ? origin.cause : new.cause
+    root = new.root == .none ? origin.root : new.root
+    if root == .none { root = id }
+    execution = origin.execution
+    principal = origin.principal
+    headers = new.headers
+    chain = origin.chain
+    notBefore = new.notBefore
+  }
 }

@@ -6,7 +6,7 @@ struct RootTable: Sendable {
   struct Root: Sendable, Hashable {
     /// Executions created under the root, itself not counted.
     var created: UInt64 = 0
-    /// How many of them live; not stored.
+    /// How many of them live, and how many of its events wait; not stored.
     var live = 0
     /// Whether the store has its record.
     var isStored = false
@@ -35,6 +35,10 @@ struct RootTable: Sendable {
 
   func created(under root: RecordID) -> UInt64 { roots[root]?.created ?? 0 }
 
+  mutating func hold(for event: EventRecord) {
+    if event.root != event.id { roots[event.root, default: Root()].live += 1 }
+  }
+
   static func encode(_ created: UInt64) -> Bytes {
     var record = RecordWriter(capacity: 12)
     record.byte(1)
@@ -57,6 +61,19 @@ extension StateMachine {
     guard let known = roots[root], !known.isTouched else { return }
     roots[root]?.isTouched = true
     entry.touchedRoots.append(root)
+  }
+
+  /// Keeps the count of a chain while one of its events waits, or each wait would renew its budget.
+  mutating func holdChain(of event: EventRecord) {
+    guard event.root != event.id else { return }
+    roots.hold(for: event)
+    touch(root: event.root)
+  }
+
+  mutating func releaseChain(of event: EventRecord) {
+    guard event.root != event.id else { return }
+    roots[event.root]?.live -= 1
+    touch(root: event.root)
   }
 
   /// Writes the counts that this entry changed, and removes chains without live executions.

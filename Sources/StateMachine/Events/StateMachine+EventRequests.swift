@@ -10,26 +10,26 @@ extension StateMachine {
       throw .required("events")
     }
     let newEvents = try events(request.events, "events")
-    if let refusal = refuse(events: newEvents, followUps: [], chain: []) { throw refusal }
-    if request.validateOnly { return answer(output) { PublishEventsResponse().encoded() } }
     let principal = command.principal
     let source = principal.isEmpty ? "api" : defaultSource(principal, kind: "principal")
     let origin = EventOrigin(source: source, principal: principal)
+    if let refusal = refuse(events: newEvents, from: origin) { throw refusal }
+    if request.validateOnly { return answer(output) { PublishEventsResponse().encoded() } }
     var response = PublishEventsResponse()
     for new in newEvents {
-      let offset = events.next
-      let position = entry.position
+      let offset = new.notBefore == nil ? events.next : 0
       let id = publish(new, origin, &output)
-      if output.wantsAnswers {
-        // The executions that listeners start have the ids directly after the event's own.
-        let started = (position + 1..<entry.position).map {
-          RecordID(index: entry.index, position: UInt16($0))
-        }.filter { executions.slot(of: $0) != nil }
-        response.items.append(
-          PublishEventsResponse.Item(id: id.text, offset: offset, executions: started.map(\.text)))
-      }
+      if output.wantsAnswers { response.items.append(publishedItem(id, offset: offset)) }
     }
     return answer(output) { response.encoded() }
+  }
+
+  /// Of the event that was published last. The executions of its listeners have the ids after its own.
+  func publishedItem(_ id: RecordID, offset: UInt64) -> PublishEventsResponse.Item {
+    let started = (UInt32(id.position) + 1..<entry.position).map {
+      RecordID(index: entry.index, position: UInt16($0))
+    }.filter { executions.slot(of: $0) != nil }
+    return PublishEventsResponse.Item(id: id.text, offset: offset, executions: started.map(\.text))
   }
 
   /// The most events in one request.
@@ -58,6 +58,13 @@ extension StateMachine {
       }
       if !draft.correlation.isEmpty {
         new.root = try id(draft.correlation, "\(path)[\(place)].correlation")
+      }
+      if version >= .functions, let notBefore = draft.notBeforeTime, notBefore > time {
+        let latest = time + DelayedEvents.maxDelay
+        guard notBefore <= latest else {
+          throw .timeOutOfRange("\(path)[\(place)].not_before_time", after: time, latest: latest)
+        }
+        new.notBefore = notBefore
       }
       newEvents.append(new)
     }

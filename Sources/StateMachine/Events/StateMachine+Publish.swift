@@ -18,14 +18,26 @@ extension StateMachine {
 
   // MARK: Checks
 
+  /// What the filters of listeners may cost for one request.
+  static let maxFilterWork = Filter.mostWorkElsewhere
+
+  /// What the events of a request take together.
+  private struct Needs {
+    var records = StateMachine.recordsPerEvent + 8
+    var work = 0
+    var delayed = 0
+    var delayedBytes = 0
+  }
+
   /// Why these events and follow-ups cannot be published; nil if they can.
   func refuse(
-    events newEvents: [NewEvent], followUps: [FollowUp], chain: [RecordID],
-    root: RecordID = .none
+    events newEvents: [NewEvent], followUps: [FollowUp] = [], from origin: EventOrigin,
+    path: (Int) -> String = { "events[\($0)]" }
   ) -> Refusal? {
-    var records = StateMachine.recordsPerEvent + 8
+    let (chain, root) = (origin.chain, origin.root)
+    var needs = Needs()
     for (place, new) in newEvents.enumerated() {
-      if let refusal = refuse(new, at: "events[\(place)]", &records) { return refusal }
+      if let refusal = refuse(new, origin, at: path(place), &needs) { return refusal }
     }
     for (place, followUp) in followUps.enumerated() {
       guard let job = jobs.slot(nameOrID: followUp.job) else {
@@ -40,7 +52,7 @@ extension StateMachine {
           most: settings.payloadLimit)
       }
       if let refusal = checkCapacity(job, count: followUps.count) { return refusal }
-      records += 1
+      needs.records += 1
     }
     if !followUps.isEmpty && UInt64(chain.count) >= settings.chainDepth {
       return .chainTooDeep(depth: chain.count)
@@ -49,10 +61,12 @@ extension StateMachine {
     if !followUps.isEmpty && roots.created(under: root) + UInt64(followUps.count) > budget {
       return .chainTooLong(root: root, made: roots.created(under: root), most: budget)
     }
-    return entry.room >= records ? nil : .entryFull
+    return entry.room >= needs.records ? nil : .entryFull
   }
 
-  private func refuse(_ new: NewEvent, at path: String, _ records: inout Int) -> Refusal? {
+  private func refuse(
+    _ new: NewEvent, _ origin: EventOrigin, at path: String, _ needs: inout Needs
+  ) -> Refusal? {
     if let refusal = Names.refuse(event: new.name, "\(path).name") { return refusal }
     if UInt64(new.payload.count) > settings.eventLimit {
       return .tooLarge(
@@ -61,122 +75,71 @@ extension StateMachine {
     if new.source == StateMachine.systemSource {
       return .reservedSource("\(path).source")
     }
-    let listeners = events.listeners(of: new.name).count
-    guard listeners <= StateMachine.mostListeners else {
-      return .tooManyListeners(event: new.name, count: listeners)
+    let listeners = events.listeners(of: new.name)
+    guard listeners.count <= StateMachine.mostListeners else {
+      return .tooManyListeners(event: new.name, count: listeners.count)
     }
-    records += 1 + 2 * listeners
+    needs.records += 1 + 2 * listeners.count
+    guard version >= .functions else { return nil }
+    if let refusal = refuseByType(new, at: path) { return refusal }
+    var event = EventRecord(new, origin, id: .none, at: time)
+    event.offset = events.next
+    for listener in listeners {
+      _ = listener.passesFilter(event, work: &needs.work)
+      if needs.work > StateMachine.maxFilterWork { return .filtersTooCostly(path) }
+    }
+    guard new.notBefore != nil else { return nil }
+    needs.delayed += 1
+    needs.delayedBytes += event.memorySize
+    guard delayedEvents.count + needs.delayed <= DelayedEvents.maxCount,
+      delayedEvents.bytes + needs.delayedBytes <= DelayedEvents.maxBytes
+    else { return .delayedEventsFull(count: delayedEvents.count, bytes: delayedEvents.bytes) }
     return nil
   }
 
   // MARK: Publishing
 
-  /// Publishes an event and starts its listeners in this entry. The caller has checked `refuse`.
+  /// Publishes an event and starts its listeners in this entry, or keeps it for its time. The caller has
+  /// checked `refuse`.
   @discardableResult
   mutating func publish(
     _ new: NewEvent, _ origin: EventOrigin, _ output: inout ApplyOutput
   ) -> RecordID {
     let id = entry.nextID()
-    var event = EventRecord()
-    event.offset = events.next
-    event.id = id
-    event.time = time
-    event.name = new.name
-    event.source = new.source.isEmpty ? origin.source : new.source
-    event.key = new.key
-    event.payload = new.payload
-    event.contentType = new.contentType
-    event.cause = new.cause == .none ? origin.cause : new.cause
-    let root = new.root == .none ? origin.root : new.root
-    event.root = root == .none ? id : root
-    event.execution = origin.execution
-    event.principal = origin.principal
-    event.headers = new.headers
-    events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
-    store(event, &output)
-    if event.root != id {
-      output.insert(Keys.key(.correlation, event.root.rawValue, id.rawValue), event.traceRecord)
-    }
-    let listeners = events.listeners(of: new.name)
-    for listener in listeners.prefix(StateMachine.mostListeners) {
-      start(listener, event, chain: origin.chain, &output)
-    }
-    // Only the runtime's own events can have more listeners; `refuse` rejects others.
-    for listener in listeners.dropFirst(StateMachine.mostListeners).prefix(1) {
-      recordStop(
-        listener, event, chain: origin.chain, "TOO_MANY_LISTENERS",
-        leftOut: listeners.count - StateMachine.mostListeners, &output)
-    }
+    let event = EventRecord(new, origin, id: id, at: time)
+    var work = 0
+    if new.notBefore == nil { append(event, work: &work, &output) } else { delay(event, &output) }
     return id
   }
 
-  /// Starts a listener's handler, unless its chain already contains it or has reached a limit.
-  private mutating func start(
-    _ listener: Listener, _ event: EventRecord, chain: [RecordID], _ output: inout ApplyOutput
-  ) {
-    guard let job = jobs.slot(of: listener.job), !jobs[job: job].isDeleting else { return }
-    var stop: String?
-    if isImitation(event, for: listener) {
-      stop = "NOT_FROM_RUNTIME"
-    } else if chain.contains(listener.job) {
-      stop = "REENTRY"
-    } else if UInt64(chain.count) >= settings.chainDepth {
-      stop = "CHAIN_DEPTH"
-    } else if roots.created(under: event.root) >= settings.chainBudget {
-      stop = "CHAIN_BUDGET"
-    } else if let refusal = checkCapacity(job) {
-      stop = refusal.reason.rawValue
+  /// Gives an event its offset, and starts its listeners.
+  mutating func append(_ event: EventRecord, work: inout Int, _ output: inout ApplyOutput) {
+    var event = event
+    appendWithoutListeners(&event, &output)
+    let listeners = events.listeners(of: event.name)
+    for listener in listeners.prefix(StateMachine.mostListeners)
+    where listener.passesFilter(event, work: &work) {
+      start(listener, for: event, isReplay: false, &output)
     }
-    guard let stop else {
-      var new = NewExecution(job: job)
-      new.origin = .listener
-      new.payload = event.envelope()
-      new.contentType = "application/json"
-      new.cause = event.id
-      new.root = event.root
-      new.chain = chain + [listener.job]
-      createExecution(new, &output)
-      return
+    // `refuse` rejects an event with more listeners, unless it is the runtime's or they came later.
+    for listener in listeners.dropFirst(StateMachine.mostListeners).prefix(1) {
+      recordStop(
+        listener, event, "TOO_MANY_LISTENERS",
+        leftOut: listeners.count - StateMachine.mostListeners, &output)
     }
-    recordStop(listener, event, chain: chain, stop, leftOut: 1, &output)
   }
 
-  /// Records that listeners were not started. The record itself starts no listener, since that one
-  /// could be stopped in turn, without end.
-  private mutating func recordStop(
-    _ listener: Listener, _ event: EventRecord, chain: [RecordID], _ reason: String,
-    leftOut: Int, _ output: inout ApplyOutput
-  ) {
-    guard entry.room > 1, let job = jobs.slot(of: listener.job) else { return }
-    var text = JSONText()
-    text.member("listener", jobs[job: job].name)
-    text.member("event", event.id)
-    text.member("reason", reason)
-    if leftOut > 1 { text.member("left_out", UInt64(leftOut)) }
-    text.list("chain", chain.map { id in jobs.slot(of: id).map { jobs[job: $0].name } ?? id.text })
-    publishWithoutListeners(
-      "listener.stopped", key: jobs[job: job].name, text.closed(), event, &output)
-  }
-
-  /// Publishes an event that starts no listeners.
-  private mutating func publishWithoutListeners(
-    _ name: String, key: String, _ payload: Bytes, _ about: EventRecord,
-    _ output: inout ApplyOutput
-  ) {
-    var event = EventRecord()
+  mutating func appendWithoutListeners(_ event: inout EventRecord, _ output: inout ApplyOutput) {
     event.offset = events.next
-    event.id = entry.nextID()
-    event.time = time
-    event.name = name
-    event.source = StateMachine.systemSource
-    event.key = key
-    event.payload = payload
-    event.cause = about.id
-    event.root = about.root
     events.next += mutations.contains(.skipsOffsets) && entry.index.rawValue % 8 == 0 ? 2 : 1
+    let chain = event.chain
+    if version < .functions { event.chain = [] }
     store(event, &output)
-    output.insert(
-      Keys.key(.correlation, event.root.rawValue, event.id.rawValue), event.traceRecord)
+    event.chain = chain
+    if event.root != event.id {
+      output.insert(
+        Keys.key(.correlation, event.root.rawValue, event.id.rawValue), event.traceRecord)
+    }
   }
 
   // MARK: The runtime's own events
@@ -238,7 +201,8 @@ extension EventRecord {
   var traceRecord: Bytes { TraceRecord(cause: cause, name: name, offset: offset).encoded() }
 
   /// The payload of a listener's handler.
-  func envelope() -> Bytes {
+  /// - Parameter count: how many events it stands for, if the listener coalesces.
+  func envelope(isReplay: Bool = false, count: UInt64? = nil) -> Bytes {
     var text = JSONText()
     text.member("event", name)
     text.member("id", id)
@@ -246,6 +210,8 @@ extension EventRecord {
     text.member("time", time)
     text.member("source", source)
     if !key.isEmpty { text.member("key", key) }
+    if let count { text.member("count", count) }
+    if isReplay { text.raw("replayed", Bytes("true".utf8)) }
     if isJSON {
       text.raw("payload", payload.isEmpty ? Bytes("null".utf8) : payload)
     } else {

@@ -193,7 +193,7 @@ extension StateMachine {
       return TraceRead.begin(root: executions[slot].root, limit, depth: request.depth)
     }
     // The id names an event of that entry, an ended execution, or the root itself.
-    return .read(
+    let plain = QueryStep.read(
       [.get(Keys.key(.eventIndex, id.index.rawValue)), .get(Keys.key(.finished, id))],
       QueryRun { found throws(Failure) in
         if found.count > 1, let record = found[1].first,
@@ -217,5 +217,8 @@ extension StateMachine {
             return TraceRead.begin(root: event?.root ?? id, limit, depth: request.depth)
           })
       })
+    return findDelayed(request.id, otherwise: plain) {
+      TraceRead.begin(root: $0.root, limit, depth: request.depth)
+    }
   }
 }

@@ -69,6 +69,7 @@ extension StateMachine {
     releaseVersion(before.version, &output)
     output.notices.append(.changed(execution: before.id))
     output.notices.append(.finished(execution: before.id))
+    if before.dedup != .zero { startCoalesced(after: before, &output) }
     announce(before, job: name, state, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.

@@ -20,11 +20,13 @@ enum IndexedLabelReading {
       guard !labels[..<place].contains(where: { $0.key.utf8.elementsEqual(label.key.utf8) }) else {
         throw .givenTwice(member(place, "key"), name: label.key)
       }
-      try Bounds.check(text: label.pointer, member(place, "pointer"), longestPointer)
-      guard isPointer(label.pointer) else {
-        throw .badPointer(member(place, "pointer"), text: label.pointer)
-      }
+      try check(pointer: label.pointer, member(place, "pointer"))
     }
+  }
+
+  static func check(pointer: String, _ field: String) throws(Refusal) {
+    try Bounds.check(text: pointer, field, longestPointer)
+    guard isPointer(pointer) else { throw .badPointer(field, text: pointer) }
   }
 
   /// RFC 6901, section 3: each token begins with a slash, and `~` is followed by 0 or 1.

@@ -10,10 +10,12 @@ struct Manifest {
   var handlers: [ModuleState.Handler] = []
   var subscriptions: [ModuleState.Subscription] = []
   var emitters: [Label] = []
+  var declarations: [EmitterDeclaration] = []
+  var routes: [ModuleRoute] = []
   let version: UInt32
 
   static let mostBytes = 256 << 10
-  /// The most handlers, listeners and emitters, each.
+  /// The most handlers, listeners, emitters and routes, each.
   static let most = 200
   /// The most items of `schedules`, of all jobs together: one entry creates them.
   static let maxSchedules = 1_000
@@ -52,7 +54,15 @@ struct Manifest {
         let event = try item.text("event") ?? ""
         if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
         emitters.append(Label(event, try item.text("description") ?? ""))
+        if version >= .functions { declarations.append(try EmitterDeclaration(item)) }
       }
+    }
+    for item in try capabilities.objects("routes") {
+      let route = try ModuleRoute(item)
+      guard !routes.contains(where: { $0.name == route.name }) else {
+        throw .givenTwice(item.field("name"), name: route.name)
+      }
+      routes.append(route)
     }
     nameListeners(since: known(name))
     try refuseDuplicateNames()
@@ -74,7 +84,10 @@ struct Manifest {
   private func subscription(_ item: ManifestObject) throws(Refusal) -> ModuleState.Subscription {
     let pattern = try item.text("event") ?? ""
     if let refusal = Names.refuse(pattern: pattern, item.field("event")) { throw refusal }
-    return ModuleState.Subscription(pattern: pattern, definition: definition(of: try job(item)))
+    var listener = ModuleState.Subscription(
+      pattern: pattern, definition: definition(of: try job(item)))
+    listener.options = try ListenerOptions(item)
+    return listener
   }
 
   /// `on-vm-created` for `events/on-vm-created.sh`; empty if that is not a valid name.

@@ -74,9 +74,10 @@ public struct ManifestCheck: Sendable {
       ]
       if list == "listeners" { right.append(JSON.Member("event", .string("x"))) }
       if list == "schedules" { right[1] = JSON.Member("cron", .string("@daily")) }
+      if list == "routes" { right[1] = JSON.Member("event", .string("x")) }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
       if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
-      items[place] = item ?? .object(right)
+      items[place] = item ?? (list == "by" ? .string("") : .object(right))
       return .array(items)
     case .object(var members):
       guard let place = members.firstIndex(where: { $0.key == key }) else {

@@ -17,6 +17,8 @@ public struct ManifestKey: Sendable {
     case interval
     /// An object of texts.
     case labels
+    /// A list of JSON pointers.
+    case pointers(max: Int)
     /// Any JSON.
     case json(most: Int)
     case object(ManifestPart)
@@ -46,7 +48,7 @@ public struct ManifestKey: Sendable {
 /// An object of a manifest.
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
-  case retry, retention, retentionRule, schedule
+  case retry, retention, retentionRule, schedule, route, dedup
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -70,6 +72,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .capabilities: [
       ManifestKey("jobs", .object(.jobs), "none", ""),
       ManifestKey("events", .object(.events), "none", ""),
+      ManifestKey("routes", .list(.route), "none", "its hooks", since: .functions),
     ],
     .jobs: [ManifestKey("handlers", .list(.handler), "none", "its jobs")],
     .events: [
@@ -78,11 +81,13 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     ],
     .handler: ([ManifestKey("name", .text(most: 255), "", "of the job")] + job + [schedules])
       .sorted(by: ["name", "handler", "schedule", "timezone", "enabled"] + sharedKeys) { $0.name },
-    .listener: (listenerKeys + listenerJob)
+    .listener: (listenerKeys + ListenerOptions.keys + listenerJob)
       .sorted(by: ["event", "handler", "name"] + sharedKeys) { $0.name },
     .emitter: [
       ManifestKey("event", .text(most: 255), "", "the name of the event"), description,
-    ],
+    ] + EmitterDeclaration.keys,
+    .route: ModuleRoute.keys,
+    .dedup: ModuleRoute.dedupKeys,
     .resources: FieldTable.job.manifestKeys(in: ["resources"]),
     .retry: FieldTable.job.manifestKeys(in: ["retry"]),
     .retention: FieldTable.job.manifestKeys(in: ["retention"]),

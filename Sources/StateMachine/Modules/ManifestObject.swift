@@ -91,6 +91,20 @@ struct ManifestObject {
     return labels
   }
 
+  func pointers(_ name: String) throws(Refusal) -> [String] {
+    guard case .pointers(let max) = part.value(of: name), let value = value(name) else { return [] }
+    guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
+    guard items.count <= max else { throw .tooMany(field(name), count: items.count, most: max) }
+    var pointers: [String] = []
+    for (place, item) in items.enumerated() {
+      let path = "\(field(name))/\(place)"
+      guard let text = item.text else { throw .wrongType(path, expected: .string) }
+      try IndexedLabelReading.check(pointer: text, path)
+      pointers.append(text)
+    }
+    return pointers
+  }
+
   func flag(_ name: String) throws(Refusal) -> Bool? {
     guard let value = value(name) else { return nil }
     guard case .bool(let flag) = value else {

@@ -14,8 +14,8 @@ struct ModulePlan {
     /// Who disabled the job, if it stays disabled.
     var disableRecord: DisableRecord?
     var schedules: [ScheduleChange] = []
-    /// The event pattern, for a listener.
-    var pattern: String?
+    /// Set for a listener.
+    var subscription: ModuleState.Subscription?
   }
 
   struct OmittedJob {
@@ -60,16 +60,19 @@ extension StateMachine {
     var listeners = old.isEnabled ? old.listeners : []
     for subscription in module.subscriptions {
       var item = planJob(subscription.definition, module, old, &plan.changes)
-      item.pattern = subscription.pattern
+      item.subscription = subscription
       let known = listeners.firstIndex { listener in
         listener.pattern == subscription.pattern
           && listener.job == item.slot.map { jobs[job: $0].id }
       }
-      if let known { listeners.remove(at: known) }
-      plan.changes.append(
-        ModulePlan.Change(
-          kind: "listener", name: subscription.pattern,
-          change: known == nil ? "registered" : "unchanged"))
+      var change = ModulePlan.Change(
+        kind: "listener", name: subscription.pattern, change: "registered")
+      if let known {
+        change.changedFields = subscription.options.differences(
+          from: listeners.remove(at: known).options)
+        change.change = change.changedFields.isEmpty ? "unchanged" : "updated"
+      }
+      plan.changes.append(change)
       plan.items.append(item)
     }
     for listener in listeners {
@@ -77,7 +80,17 @@ extension StateMachine {
         ModulePlan.Change(kind: "listener", name: listener.pattern, change: "deleted"))
     }
     planOmittedJobs(of: module, old, &plan)
+    plan.changes += routeChanges(from: old.isEnabled ? old.routes : [], to: module.routes)
     return plan
+  }
+
+  private func routeChanges(from old: [ModuleRoute], to new: [ModuleRoute]) -> [ModulePlan.Change] {
+    let deleted = old.filter { route in !new.contains { $0.name == route.name } }
+    return new.map { route in
+      let known = old.first { $0.name == route.name }
+      let change = known.map { $0.isSame(as: route) ? "unchanged" : "updated" } ?? "created"
+      return ModulePlan.Change(kind: "route", name: route.name, change: change)
+    } + deleted.map { ModulePlan.Change(kind: "route", name: $0.name, change: "deleted") }
   }
 
   /// How the last manifest declared a job; nil for a job that was deleted by hand, which is created

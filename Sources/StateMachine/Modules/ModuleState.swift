@@ -22,6 +22,9 @@ public struct ModuleState: Sendable, Hashable {
   public internal(set) var subscriptions: [Subscription] = []
   /// Names and descriptions of the events that the manifest says it emits.
   public internal(set) var emitters: [Label] = []
+  /// One for each of `emitters`; empty if the manifest was applied before machine version 9.
+  var declarations: [EmitterDeclaration] = []
+  var routes: [ModuleRoute] = []
   /// The jobs that it registered last, in the manifest's order. They are suspended while it is
   /// disabled.
   public internal(set) var jobs: [RecordID] = []
@@ -81,6 +84,7 @@ public struct ModuleState: Sendable, Hashable {
   public struct Subscription: Sendable, Hashable {
     public var pattern: String
     public var definition: JobDefinition
+    var options = ListenerOptions()
 
     public init(pattern: String, definition: JobDefinition) {
       self.pattern = pattern
@@ -92,9 +96,10 @@ public struct ModuleState: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 512)
-    // In format 2 each handler is followed by its schedules.
-    let hasSchedules = handlers.contains { !$0.schedules.isEmpty }
-    record.byte(hasSchedules ? 2 : 1)
+    // From format 2 on each handler is followed by its schedules, and in format 3 the manifest by
+    // `writeEventParts`.
+    let hasSchedules = hasEventParts || handlers.contains { !$0.schedules.isEmpty }
+    record.byte(hasEventParts ? 3 : hasSchedules ? 2 : 1)
     record.text(name)
     record.number(number)
     record.flag(isEnabled)
@@ -127,6 +132,7 @@ public struct ModuleState: Sendable, Hashable {
       record.id(listener.job)
     }
     record.blob(manifest)
+    if hasEventParts { writeEventParts(to: &record) }
     // Up to machine version 2 a record ends here.
     if applied == .epoch && disableRecord == nil && history.isEmpty && scripts == nil {
       return record.bytes
@@ -144,7 +150,7 @@ public struct ModuleState: Sendable, Hashable {
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     let format = record.byte()
-    guard format == 1 || format == 2 else { return nil }
+    guard (1...3).contains(format) else { return nil }
     self.id = id
     name = record.text()
     number = record.number()
@@ -157,7 +163,7 @@ public struct ModuleState: Sendable, Hashable {
     bundle = record.content()
     for _ in 0..<record.items() {
       var handler = Handler(from: &record)
-      if format == 2 { handler.readSchedules(from: &record) }
+      if format >= 2 { handler.readSchedules(from: &record) }
       handlers.append(handler)
     }
     for _ in 0..<record.items() {
@@ -172,6 +178,7 @@ public struct ModuleState: Sendable, Hashable {
       listeners.append(Listener(pattern: record.text(), job: record.id()))
     }
     manifest = record.blob()
+    if format == 3 { readEventParts(from: &record) }
     if !record.isAtEnd {
       if record.flag() { disableRecord = DisableRecord(from: &record) }
       applied = record.time()
@@ -180,6 +187,29 @@ public struct ModuleState: Sendable, Hashable {
       if !record.isAtEnd { scripts = record.texts() }
     }
     if record.isDamaged { return nil }
+  }
+
+  private var hasEventParts: Bool {
+    !routes.isEmpty || !declarations.isEmpty
+      || subscriptions.contains { $0.options != ListenerOptions() }
+  }
+
+  private func writeEventParts(to record: inout RecordWriter) {
+    for subscription in subscriptions { subscription.options.write(to: &record) }
+    for listener in listeners { listener.options.write(to: &record) }
+    record.number(routes.count)
+    for route in routes { route.write(to: &record) }
+    record.number(declarations.count)
+    for declaration in declarations { declaration.write(to: &record) }
+  }
+
+  private mutating func readEventParts(from record: inout RecordReader) {
+    for place in subscriptions.indices {
+      subscriptions[place].options = ListenerOptions(from: &record)
+    }
+    for place in listeners.indices { listeners[place].options = ListenerOptions(from: &record) }
+    for _ in 0..<record.items() { routes.append(ModuleRoute(from: &record)) }
+    for _ in 0..<record.items() { declarations.append(EmitterDeclaration(from: &record)) }
   }
 }
 

@@ -26,11 +26,17 @@ extension Rendering {
     }
     module.listeners = state.subscriptions.map {
       Module.Listener(
-        event: $0.pattern, handler: $0.definition.handler.withoutNUL, job: $0.definition.name)
+        event: $0.pattern, handler: $0.definition.handler.withoutNUL,
+        predicate: $0.options.predicate, coalesce: $0.options.coalesces,
+        reenter: $0.options.reenter, job: $0.definition.name)
     }
     module.emitters = state.emitters.map {
       Module.Emitter(event: $0.key, description: $0.value.withoutNUL)
     }
+    for (place, declaration) in zip(module.emitters.indices, state.declarations) {
+      module.emitters[place].schema = declaration.schema
+    }
+    module.routes = state.routes.map(\.message)
     module.disabled = state.disableRecord?.message
     module.history = state.history.map {
       Module.Version(

@@ -47,6 +47,7 @@ extension StateMachine {
     var response = ApplyModuleResponse()
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
     try checkLimits(of: plan, isEnabled: enables)
+    try checkEventTypes(of: module)
     // A disabled module has nothing in the registry, so nothing changes there.
     if enables { response.changes = plan.changes }
     response.changes += changesOfAttachedJobs(of: module)
@@ -72,6 +73,7 @@ extension StateMachine {
       }
       register(plan, &module, principal: command.principal, &output)
       put(module, &output)
+      declareEventTypes(of: module, since: old, &output)
       announceModule("module.applied", module, command.principal, &output)
       for bundle in old.bundles where !module.bundles.contains(bundle) {
         dropBundle(bundle, &output)
@@ -224,6 +226,7 @@ extension StateMachine {
       try deleteJobs(of: module, principal: command.principal, &output)
       modules.modules.remove(at: place)
       output.delete(Keys.key(.module, module.id))
+      declareEventTypes(of: ModuleState(), since: module, &output)
       announceModule("module.deleted", module, command.principal, &output)
       for past in module.history {
         output.delete(Keys.key(.moduleVersion, module.id.rawValue, past.number))
@@ -275,6 +278,8 @@ extension ModuleState {
     handlers = manifest.handlers
     subscriptions = manifest.subscriptions
     emitters = manifest.emitters
+    declarations = manifest.declarations
+    routes = manifest.routes
     self.bundle = bundle
     self.manifest = bytes
   }

@@ -14,8 +14,10 @@ extension StateMachine {
       guard module.isEnabled || item.slot != nil else { continue }
       let slot = register(item, module, principal: principal, &output)
       module.jobs.append(jobs[job: slot].id)
-      if let pattern = item.pattern {
-        module.listeners.append(Listener(pattern: pattern, job: jobs[job: slot].id))
+      if let subscription = item.subscription {
+        var listener = Listener(pattern: subscription.pattern, job: jobs[job: slot].id)
+        listener.options = subscription.options
+        module.listeners.append(listener)
       }
     }
     for job in plan.omitted {

@@ -75,8 +75,11 @@ extension StateMachine {
       return found({ () throws(Refusal) in try workerPlace(request.worker) }) {
         visibility.view(of: Rendering.worker(self, $0)).encoded()
       }
-    case .getEvent: return try getEvent(GetEventRequest(decoding: query.body), visibility)
-    case .listEvents: return try listEvents(ListEventsRequest(decoding: query.body), visibility)
+    case .getEvent: return try getAnyEvent(GetEventRequest(decoding: query.body), visibility)
+    case .listEvents:
+      let request = try ListEventsRequest(decoding: query.body)
+      if request.delayed { return try listDelayedEvents(request, visibility) }
+      return try listEvents(request, visibility)
     // Subscribers share a range, and each checks the events before it sends them.
     case .eventRange: return try eventRange(query.body)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)

@@ -37,7 +37,10 @@ public import Units
 /// 42 root                     number of executions in a chain of causes
 /// 44 execution                PendingBatch, by its first execution
 /// 45 execution                how much of that batch is created
+/// 46 event                    EventRecord that waits for its time
+/// 47 execution                CoalescedEvents.Run that waits for its end
 /// 48 operation                OperationRecord
+/// 49 event                    HookCalls.Call
 /// 50 record                   IdempotencyWindow.StoredKey
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
@@ -55,6 +58,7 @@ public import Units
 /// 90 offset                   EventRecord
 /// 91 index                    first offset and count of the events of an entry
 /// 92 root id                  a record that the root of a chain caused
+/// 98 event                    offset of an event that was delayed
 /// A0 record                   answer of a keyed command
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
@@ -93,7 +97,10 @@ public enum Keys {
     case root = 0x42
     case batch = 0x44
     case batchProgress = 0x45
+    case delayedEvent = 0x46
+    case coalescedRun = 0x47
     case operation = 0x48
+    case hookCall = 0x49
     case idempotency = 0x50
     case finished = 0x80
     case creation = 0x81
@@ -111,6 +118,7 @@ public enum Keys {
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92
+    case eventOffset = 0x98
     case answer = 0xA0
     case bundleChunk = 0xB0
     case moduleVersion = 0xB1

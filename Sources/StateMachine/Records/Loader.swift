@@ -150,6 +150,9 @@ extension StateMachine {
         machine.batches[place].forEachNext(record.count(), bytes: .max) { _, _ in }
         machine.batches[place].advanced = record.time()
         return !record.isDamaged
+      case .delayedEvent: return machine.loadDelayed(value)
+      case .coalescedRun: return machine.loadCoalesced(key, value)
+      case .hookCall: return machine.hookCalls.load(key, value)
       case .operation:
         guard let id = key.number(), let operation = OperationRecord(RecordID(id), value) else {
           return false
@@ -160,7 +163,7 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes, .ledgerEntry, .ledgerNote, .skip:
+        .removedJob, .outcomes, .ledgerEntry, .ledgerNote, .skip, .eventOffset:
         return false
       }
       return true

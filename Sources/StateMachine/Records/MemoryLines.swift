@@ -78,6 +78,7 @@ extension StateMachine {
     }
     lines += ledger.memoryLines
     lines += consumers.memoryLines
+    lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines
     for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
     if !operations.running.isEmpty { lines.append("operations \(operations.running)") }
     lines.append("keys \(idempotency.records)")

@@ -55,15 +55,16 @@ extension Refusal {
     case .jobHasLiveExecutions: (.failedPrecondition, .jobHasLiveExecutions)
     case .executionLive: (.failedPrecondition, .executionLive)
     case .executionEnded: (.failedPrecondition, .executionTerminal)
-    case .moduleEnabled, .newestMember, .dueTimeDecided, .operationEnded:
+    case .moduleEnabled, .routeDisabled, .newestMember, .dueTimeDecided, .operationEnded:
       (.failedPrecondition, .fieldInvalid)
     case .sessionExpired: (.failedPrecondition, .sessionExpired)
     case .bundleUnknown, .bundleIncomplete: (.failedPrecondition, .bundleUnknown)
     case .tooManyListeners: (.failedPrecondition, .tooManyListeners)
-    case .chainTooDeep, .chainTooLong: (.failedPrecondition, .quotaExceeded)
+    case .chainTooDeep, .chainTooLong, .filtersTooCostly: (.failedPrecondition, .quotaExceeded)
     case .logGap, .chunkGap: (.outOfRange, .logGap)
     case .bundleCorrupt: (.dataLoss, .bundleCorrupt)
-    case .entryFull, .quota: (.resourceExhausted, .quotaExceeded)
+    case .entryFull, .quota, .delayedEventsFull, .hookCallsFull:
+      (.resourceExhausted, .quotaExceeded)
     case .queueFull: (.resourceExhausted, .queueFull)
     case .idempotencyKeysFull: (.resourceExhausted, .idempotencyWindowFull)
     }
@@ -84,7 +85,7 @@ extension Refusal {
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
       .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _),
       .badFilter(let field), .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
-      .notDelivered(let field, _):
+      .filtersTooCostly(let field), .notDelivered(let field, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
@@ -105,7 +106,8 @@ extension Refusal {
         Failure.Entry("execution", id.text), Failure.Entry("version", "\(newest)"),
         Failure.Entry("expected", "\(version)"),
       ]
-    case .moduleDisabled(_, let module): [Failure.Entry("module", module)]
+    case .moduleDisabled(_, let module), .routeDisabled(let module):
+      [Failure.Entry("module", module)]
     case .exists(_, _, let id), .keptWhileLive(_, let id): [Failure.Entry("id", id.text)]
     case .versionMismatch(_, _, let has, let expected):
       [Failure.Entry("version", "\(has)"), Failure.Entry("expected", "\(expected)")]
@@ -138,7 +140,7 @@ extension Refusal {
     switch self {
     case .entryFull: .milliseconds(10)
     case .queueFull: .seconds(1)
-    case .quota(.session, _): .seconds(10)
+    case .quota(.session, _), .delayedEventsFull, .hookCallsFull: .seconds(10)
     case .idempotencyKeysFull: .seconds(60)
     default: nil
     }
@@ -168,6 +170,8 @@ extension Refusal.ResourceKind {
     case .freeze: "freeze"
     case .eventType: "event type"
     case .consumer: "consumer"
+    case .route: "route"
+    case .delayedEvent: "delayed event"
     }
   }
 }

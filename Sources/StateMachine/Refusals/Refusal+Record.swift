@@ -277,6 +277,19 @@ extension Refusal {
     case .consumerHasJob(let name):
       record.number(124)
       record.shortText(name)
+    case .routeDisabled(let module):
+      record.number(140)
+      record.shortText(module)
+    case .filtersTooCostly(let field):
+      record.number(141)
+      record.shortText(field)
+    case .delayedEventsFull(let count, let bytes):
+      record.number(142)
+      record.signed(Int64(count))
+      record.signed(Int64(bytes))
+    case .hookCallsFull(let count):
+      record.number(143)
+      record.signed(Int64(count))
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -399,6 +412,10 @@ extension Refusal {
     case 122: self = .needsSetting(record.text(), setting: record.text())
     case 123: self = .notDelivered(record.text(), offset: record.number())
     case 124: self = .consumerHasJob(record.text())
+    case 140: self = .routeDisabled(module: record.text())
+    case 141: self = .filtersTooCostly(record.text())
+    case 142: self = .delayedEventsFull(count: record.integer(), bytes: record.integer())
+    case 143: self = .hookCallsFull(count: record.integer())
     default: return nil
     }
   }

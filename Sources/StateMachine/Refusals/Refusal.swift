@@ -83,6 +83,7 @@ public enum Refusal: Error, Hashable, Sendable {
   /// Another execution with the same dedup key is live.
   case duplicateExecution(RecordID)
   case moduleEnabled(String)
+  case routeDisabled(module: String)
   case sessionExpired(RecordID)
   case logGap(end: UInt64, offset: UInt64)
   case chunkGap(chunks: UInt32, given: UInt32, received: UInt64)
@@ -119,6 +120,10 @@ public enum Refusal: Error, Hashable, Sendable {
   case idempotencyKeysFull(count: Int)
   case idempotencyKeyReused
   case tooManyListeners(event: String, count: Int)
+  /// With this event, the filters of listeners cost more than one request may.
+  case filtersTooCostly(String)
+  case delayedEventsFull(count: Int, bytes: Int)
+  case hookCallsFull(count: Int)
   case chainTooDeep(depth: Int)
   /// One record has caused more records than a chain may have.
   case chainTooLong(root: RecordID, made: UInt64, most: UInt64)
@@ -201,5 +206,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case freeze = 17
     case eventType = 18
     case consumer = 19
+    case route = 20
+    case delayedEvent = 21
   }
 }

@@ -26,15 +26,14 @@ extension StateMachine {
       return result(of: report.execution)
     }
     var created: [RecordID] = []
-    if !report.events.isEmpty || !report.followUps.isEmpty {
-      let refusal = refuse(
-        events: report.events, followUps: report.followUps, chain: execution.chain,
-        root: execution.root)
-      if let refusal { throw refusal }
-    }
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,
       source: defaultSource(jobs[job: execution.job].name, kind: "job"), principal: "")
+    if !report.events.isEmpty || !report.followUps.isEmpty,
+      let refusal = refuse(events: report.events, followUps: report.followUps, from: origin)
+    {
+      throw refusal
+    }
     // Found before `finish`, which deletes a deleted job together with its last live execution.
     let followUps = report.followUps.map { jobs.slot(nameOrID: $0.job) }
     finish(

@@ -1,0 +1,93 @@
+import Units
+
+/// The events that came while their coalescing listener had a live execution for their key.
+struct CoalescedEvents: Sendable {
+  /// What the next execution for one key is made from.
+  struct Run: Sendable {
+    var newest: EventRecord
+    var isReplay: Bool
+    var count: UInt64 = 1
+  }
+
+  static let maxBytes = 64 << 20
+
+  /// By the live execution that each waits for.
+  private var runs = PartitionedDictionary<RecordID, Run>()
+  private(set) var bytes = 0
+
+  subscript(holder: RecordID) -> Run? {
+    get { runs.count == 0 ? nil : runs[holder] }
+    set {
+      bytes += (newValue?.newest.memorySize ?? 0) - (runs[holder]?.newest.memorySize ?? 0)
+      runs[holder] = newValue
+    }
+  }
+
+  var memoryLines: [String] {
+    runs.all().map { "coalesced \($0.key) \(Hash128(of: $0.value.encoded())) of \(bytes)" }.sorted()
+  }
+}
+
+extension CoalescedEvents.Run {
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 128 + newest.payload.count)
+    record.byte(1)
+    record.number(newest.offset)
+    record.blob(newest.encoded())
+    record.flag(isReplay)
+    record.number(count)
+    return record.bytes
+  }
+
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1, let event = EventRecord(offset: record.number(), record.blob()) else {
+      return nil
+    }
+    self.init(newest: event, isReplay: record.flag(), count: record.number())
+    if record.isDamaged { return nil }
+  }
+}
+
+extension StateMachine {
+  /// Keeps an event for the run after `holder`. Returns false if there is no room for it.
+  mutating func coalesce(
+    _ event: EventRecord, isReplay: Bool, behind holder: RecordID, _ output: inout ApplyOutput
+  ) -> Bool {
+    let before = coalesced[holder]
+    var run = CoalescedEvents.Run(newest: event, isReplay: isReplay)
+    if let before {
+      // A replay must not replace a later change.
+      if before.newest.offset >= event.offset { run = before }
+      run.count = before.count + 1
+    }
+    let growth = run.newest.memorySize - (before?.newest.memorySize ?? 0)
+    guard coalesced.bytes + growth <= CoalescedEvents.maxBytes else { return false }
+    coalesced[holder] = run
+    output.put(Keys.key(.coalescedRun, holder), run.encoded())
+    holdChain(of: run.newest)
+    if let before { releaseChain(of: before.newest) }
+    return true
+  }
+
+  /// Creates the run that waited for an execution's end. Like a retry it takes that one's place, so
+  /// neither a full queue nor a disabled module loses it.
+  mutating func startCoalesced(after ended: LiveExecution, _ output: inout ApplyOutput) {
+    guard let run = coalesced[ended.id] else { return }
+    coalesced[ended.id] = nil
+    output.delete(Keys.key(.coalescedRun, ended.id))
+    if jobs[job: ended.job].deletion.allowsRetries {
+      createExecution(
+        execution(of: ended.job, for: run.newest, isReplay: run.isReplay, count: run.count), &output
+      )
+    }
+    releaseChain(of: run.newest)
+  }
+
+  mutating func loadCoalesced(_ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    guard let holder = key.number(), let run = CoalescedEvents.Run(value) else { return false }
+    coalesced[RecordID(holder)] = run
+    roots.hold(for: run.newest)
+    return true
+  }
+}

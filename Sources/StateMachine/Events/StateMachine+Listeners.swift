@@ -1,0 +1,75 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// Starts a listener's handler for an event that it matches. Takes at most one record id.
+  /// - Returns: the execution; nil if the listener was stopped, or has coalesced the event.
+  @discardableResult
+  mutating func start(
+    _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput
+  ) -> RecordID? {
+    guard let job = jobs.slot(of: listener.job), !jobs[job: job].isDeleting else { return nil }
+    let coalesces = listener.options.coalesces
+    if let reason = stopReason(listener, event) {
+      recordStop(listener, event, reason, &output)
+    } else if coalesces, let holder = dedup[dedupHash(job, event.dedupKey)] {
+      if !coalesce(event, isReplay: isReplay, behind: holder, &output) {
+        recordStop(listener, event, "COALESCING_FULL", &output)
+      }
+    } else if let refusal = checkCapacity(job) {
+      recordStop(listener, event, refusal.reason.rawValue, &output)
+    } else {
+      return createExecution(
+        execution(of: job, for: event, isReplay: isReplay, count: coalesces ? 1 : nil), &output)
+    }
+    return nil
+  }
+
+  private func stopReason(_ listener: Listener, _ event: EventRecord) -> String? {
+    if isImitation(event, for: listener) { return "NOT_FROM_RUNTIME" }
+    if event.chain.count(where: { $0 == listener.job }) > listener.reenter { return "REENTRY" }
+    if UInt64(event.chain.count) >= settings.chainDepth { return "CHAIN_DEPTH" }
+    return roots.created(under: event.root) >= settings.chainBudget ? "CHAIN_BUDGET" : nil
+  }
+
+  /// - Parameter count: how many events it stands for, if the listener coalesces.
+  func execution(of job: Int32, for event: EventRecord, isReplay: Bool, count: UInt64?)
+    -> NewExecution
+  {
+    var new = NewExecution(job: job)
+    new.origin = .listener
+    new.payload = event.envelope(isReplay: isReplay, count: count)
+    new.contentType = "application/json"
+    new.cause = event.id
+    new.root = event.root
+    new.chain = event.chain + [jobs[job: job].id]
+    if count != nil { new.dedupKey = event.dedupKey }
+    return new
+  }
+
+  /// Records that listeners were not started. The record itself starts no listener, since that one
+  /// could be stopped in turn, without end.
+  mutating func recordStop(
+    _ listener: Listener, _ event: EventRecord, _ reason: String, leftOut: Int = 1,
+    _ output: inout ApplyOutput
+  ) {
+    guard entry.room > 1, let job = jobs.slot(of: listener.job) else { return }
+    var text = JSONText()
+    text.member("listener", jobs[job: job].name)
+    text.member("event", event.id)
+    text.member("reason", reason)
+    if leftOut > 1 { text.member("left_out", UInt64(leftOut)) }
+    text.list(
+      "chain", event.chain.map { id in jobs.slot(of: id).map { jobs[job: $0].name } ?? id.text })
+    let new = NewEvent(name: "listener.stopped", key: jobs[job: job].name, payload: text.closed())
+    let origin = EventOrigin(
+      cause: event.id, root: event.root, chain: event.chain, source: StateMachine.systemSource)
+    var stop = EventRecord(new, origin, id: entry.nextID(), at: time)
+    appendWithoutListeners(&stop, &output)
+  }
+}
+
+extension EventRecord {
+  /// Of a coalescing listener's execution. Events without a key share one.
+  fileprivate var dedupKey: String { "event:\(key)" }
+}

@@ -1,0 +1,112 @@
+import Messages
+import Units
+
+/// A hook of a module: a call publishes its body as this event.
+struct ModuleRoute: Sendable, Hashable {
+  var name: String
+  var event: String
+  var description: String
+  var role = Access.Role.publisher
+  /// Where the payload has the event's key; empty for none.
+  var keyPointer: String
+  /// The values that tell a repeat; empty for the whole payload.
+  var dedupPointers: [String] = []
+  /// Zero if every call publishes.
+  var dedupWindow = Timeout.zero
+
+  private static let roles: [Access.Role] = [.publisher, .operator, .admin]
+
+  static let keys = [
+    ManifestKey("name", .text(most: 255), "", "the last part of its path"),
+    ManifestKey("event", .text(most: 255), "", "the name of the event that a call publishes"),
+    ManifestKey("description", .text(most: Bounds.text), "none", "for people"),
+    ManifestKey("role", .choice(roles.map(\.name)), "`publisher`", "what a caller needs"),
+    ManifestKey(
+      "key", .text(most: IndexedLabelReading.longestPointer), "none",
+      "where the body has the event's key, as a JSON pointer: `/vm/id`"),
+    ManifestKey("dedup", .object(.dedup), "none", "which calls are repeats"),
+  ]
+  static let dedupKeys = [
+    ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
+    ManifestKey("window", .span(most: .hours(24)), "5m", "for how long after the first call"),
+  ]
+
+  init(_ item: ManifestObject) throws(Refusal) {
+    name = try item.text("name") ?? ""
+    if let refusal = Names.refuse(name, item.field("name")) { throw refusal }
+    event = try item.text("event") ?? ""
+    if let refusal = Names.refuse(event: event, item.field("event")) { throw refusal }
+    description = try item.text("description") ?? ""
+    keyPointer = try item.text("key") ?? ""
+    try IndexedLabelReading.check(pointer: keyPointer, item.field("key"))
+    if let word = try item.string("role") {
+      guard let named = ModuleRoute.roles.first(where: { $0.name == word }) else {
+        throw .unknownMember(item.field("role"), allowed: ModuleRoute.roles.map(\.name))
+      }
+      role = named
+    }
+    guard let dedup = try item.object("dedup") else { return }
+    dedupPointers = try dedup.pointers("by")
+    dedupWindow = try dedup.span("window", min: .milliseconds(1)) ?? .seconds(300)
+  }
+
+  func write(to record: inout RecordWriter) {
+    for text in [name, event, description, keyPointer] { record.text(text) }
+    record.number(Int(role.rawValue))
+    record.texts(dedupPointers)
+    record.span(dedupWindow)
+  }
+
+  init(from record: inout RecordReader) {
+    name = record.text()
+    event = record.text()
+    description = record.text()
+    keyPointer = record.text()
+    role = Access.Role(rawValue: Int32(truncatingIfNeeded: record.number()))
+    dedupPointers = record.texts()
+    dedupWindow = record.span()
+  }
+
+  /// Compares bytes, because which texts Swift takes as equal depends on its version of Unicode.
+  func isSame(as other: ModuleRoute) -> Bool { message.encoded() == other.message.encoded() }
+
+  var message: Module.Route {
+    Module.Route(
+      route: name, event: event, role: role, description: description, keyPointer: keyPointer,
+      dedupPointers: dedupPointers, dedupWindow: dedupWindow == .zero ? nil : dedupWindow)
+  }
+
+  // MARK: Reading a body
+
+  /// A sender cannot be asked to change its body, so a value that is too long for a key is shortened,
+  /// and ends with its hash.
+  func key(in payload: Bytes) -> String {
+    guard !keyPointer.isEmpty else { return "" }
+    let value = ModuleRoute.value(at: keyPointer, in: payload)
+    if value.elementsEqual("null".utf8) { return "" }
+    let string = value.first == UInt8(ascii: "\"") ? (try? JSON(parsing: value))?.text : nil
+    let key = string.flatMap { $0.containsNUL ? nil : $0 } ?? String(decoding: value, as: UTF8.self)
+    guard key.utf8.count > ReportRules.longestEventKey else { return key }
+    let hash = RecordID(Hash128(of: Bytes(key.utf8)).low).text
+    return key.prefix(bytes: ReportRules.longestEventKey - hash.utf8.count - 1) + "~" + hash
+  }
+
+  /// Equal for a call and its repeats; nil if the route does not look for them. A body without any of
+  /// the values counts whole, or all such calls would be repeats of the first.
+  func fingerprint(of new: NewEvent, module: RecordID) -> Hash128? {
+    guard dedupWindow > .zero else { return nil }
+    let values = dedupPointers.map { ModuleRoute.value(at: $0, in: new.payload) }
+    var record = RecordWriter()
+    record.texts([name, event, new.key])
+    for value in values { record.hash(Hash128(of: value)) }
+    if values.allSatisfy(\.isEmpty) { record.hash(Hash128(of: new.payload)) }
+    return Hash128(of: record.bytes, seed: module.rawValue)
+  }
+
+  /// As it is written; empty if there is none.
+  private static func value(at pointer: String, in payload: Bytes) -> Bytes {
+    var cursor = JSONCursor(payload)
+    for step in JSONCursor.steps(ofPointer: pointer) where !cursor.enter(step) { return [] }
+    return Bytes(payload[cursor.skipValue()])
+  }
+}

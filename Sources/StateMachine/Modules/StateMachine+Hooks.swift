@@ -1,0 +1,78 @@
+public import Messages
+import Units
+
+extension StateMachine {
+  /// Publishes the event of a route, unless the route takes the call for a repeat.
+  mutating func callHook(
+    _ request: CallHookRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let (module, route) = try openRoute(request)
+    try Bounds.check(text: request.key, "key", ReportRules.longestEventKey)
+    var new = NewEvent(name: route.event, payload: request.payload)
+    new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
+    let fingerprint = route.fingerprint(of: new, module: module.id)
+    if let fingerprint {
+      if let first = hookCalls.find(fingerprint, at: time) {
+        let item = PublishEventsResponse.Item(
+          id: first.event.text, offset: first.offset, duplicate: true)
+        return answer(output) { PublishEventsResponse(items: [item]).encoded() }
+      }
+      guard hookCalls.count < HookCalls.maxCount else {
+        throw .hookCallsFull(count: hookCalls.count)
+      }
+    }
+    let origin = EventOrigin(source: "\(module.name)/\(route.name)", principal: command.principal)
+    if let refusal = refuse(events: [new], from: origin, path: { _ in "event" }) { throw refusal }
+    if request.validateOnly { return .success([]) }
+    let offset = events.next
+    let id = publish(new, origin, &output)
+    if let fingerprint {
+      hookCalls.add(
+        HookCalls.Call(
+          event: id, offset: offset, fingerprint: fingerprint, end: time + route.dedupWindow),
+        &output)
+    }
+    return answer(output) {
+      PublishEventsResponse(items: [publishedItem(id, offset: offset)]).encoded()
+    }
+  }
+
+  /// The event that a call would publish, for the check of its schema; nil if apply refuses the call.
+  public func eventName(of request: CallHookRequest) -> String? {
+    try? openRoute(request).route.event
+  }
+
+  /// The caller needs the route's role over the module, or over the event's name.
+  func scope(of request: CallHookRequest) -> CommandScope {
+    let module = modules.place(nameOrID: request.module).map { modules.modules[$0] }
+    let route = module?.routes.first { $0.name == request.route }
+    let target = AccessTarget(module: module?.name ?? request.module, name: route?.event ?? "")
+    return CommandScope([
+      CommandScope.Item(
+        kind: .route, name: "\(request.module)/\(request.route)", target: target, isLookedUp: false,
+        role: route?.role)
+    ])
+  }
+
+  /// The sources of a module's events: its jobs and its routes.
+  func sources(ofModule name: String) -> [String] {
+    guard let module = modules.place(ofName: name).map({ modules.modules[$0] }) else { return [] }
+    return jobs.order.filter { jobs[job: $0].module == module.id }.map { jobs[job: $0].name }
+      + module.routes.map { "\(name)/\($0.name)" }
+  }
+
+  /// The route of a call, if it takes the call.
+  private func openRoute(
+    _ request: CallHookRequest
+  ) throws(Refusal) -> (module: ModuleState, route: ModuleRoute) {
+    let module = modules.modules[try modulePlace(request.module)]
+    guard let route = module.routes.first(where: { $0.name == request.route }) else {
+      throw .notFound(.route, name: "\(module.name)/\(request.route)")
+    }
+    guard module.isEnabled else { throw .routeDisabled(module: module.name) }
+    guard UInt64(request.payload.count) <= settings.eventLimit else {
+      throw .tooLarge("payload", bytes: UInt64(request.payload.count), most: settings.eventLimit)
+    }
+    return (module, route)
+  }
+}
