@@ -49,11 +49,38 @@ enum Completion {
     await names(words, prefix) { try await OperationID.list(limit: 100, on: $0).items.map(\.id) }
   }
 
+  static let replayTargets = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let page: ListJobsResponse = try await cluster.read(
+        Methods.JobService.listJobs, ListJobsRequest(pageSize: 1_000))
+      let consumers = try await Consumer.page(1_000, "", filter: "", on: cluster).items
+      return consumers.map(\.name) + page.jobs.map(\.name)
+    }
+  }
+
+  static let delayedEvents = CompletionKind.custom { words, _, prefix in
+    await names(words, prefix) { cluster in
+      let page: ListEventsResponse = try await cluster.read(
+        Methods.EventService.listEvents,
+        ListEventsRequest(pageSize: 100, omitPayloads: true, delayed: true))
+      return page.events.map(\.id)
+    }
+  }
+
+  /// Of the module that the word before names.
+  static let routes = CompletionKind.custom { words, index, prefix in
+    await names(words, prefix) { cluster in
+      let module: Module = try await cluster.read(
+        Methods.ModuleService.getModule, GetModuleRequest(module: words.prefix(index).last ?? ""))
+      return module.routes.map(\.route)
+    }
+  }
+
   static func choices<Value: WireEnum>(_: Value.Type) -> CompletionKind {
     .list(Value.allCases.dropFirst().map { ChoiceText.name($0) })
   }
 
-  private static func names(
+  static func names(
     _ words: [String], _ prefix: String, _ ask: (Cluster) async throws -> [String]
   ) async -> [String] {
     do {

@@ -17,7 +17,7 @@ struct Clusterctl: AsyncParsableCommand {
     subcommands: [
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
       QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
-      EventCommand.self, ModuleCommand.self,
+      EventCommand.self, ConsumerCommand.self, ModuleCommand.self,
       WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
@@ -98,19 +98,18 @@ public enum Control {
 
   /// Suggests the nearest command for an unknown one.
   private static func unknownCommand(_ arguments: [String]) -> Problem? {
-    guard let word = arguments.first, !word.hasPrefix("-") else { return nil }
-    let names = Clusterctl.configuration.subcommands.flatMap(commandNames)
-    if names.contains(word) || word == "help" {
-      guard arguments.count > 1, !arguments[1].hasPrefix("-"),
-        let parent = Clusterctl.configuration.subcommands.first(where: {
-          commandNames($0).contains(word)
-        }), !parent.configuration.subcommands.isEmpty
-      else { return nil }
-      let below = parent.configuration.subcommands.flatMap(commandNames)
-      guard !below.contains(arguments[1]) else { return nil }
-      return unknown("\(word) \(arguments[1])", arguments[1], below, "clusterctl \(word) --help")
+    guard arguments.first != "help" else { return nil }
+    var (path, below) = ([String](), Clusterctl.configuration.subcommands)
+    for word in arguments.prefix(while: { !$0.hasPrefix("-") }) where !below.isEmpty {
+      guard let command = below.first(where: { commandNames($0).contains(word) }) else {
+        return unknown(
+          (path + [word]).joined(separator: " "), word, below.flatMap(commandNames),
+          (["clusterctl"] + path + ["--help"]).joined(separator: " "))
+      }
+      path.append(word)
+      below = command.configuration.subcommands
     }
-    return unknown(word, word, names, "clusterctl --help")
+    return nil
   }
 
   private static func unknown(

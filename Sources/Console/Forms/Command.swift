@@ -12,6 +12,12 @@ struct Command: Sendable {
     self.arguments = arguments
   }
 
+  /// The noun comes from a table, never from a user.
+  init(noun: String, _ verb: StaticString, _ arguments: [String]) {
+    words = ["clusterctl", "\(noun) \(verb)"]
+    self.arguments = arguments
+  }
+
   /// Left out if the value is empty.
   func option(_ name: StaticString, _ value: String) -> Command {
     value.isEmpty ? self : option(named: name.description, value)

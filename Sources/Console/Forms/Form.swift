@@ -74,7 +74,7 @@ struct Form: Sendable {
       preview = try await dryRun(values)
     } catch {
       let failure = try HTTPProblem(any: error).failure
-      preview = #"<div class="problem">\#(HTML.failure(failure, in: values["filter"]))</div>"#
+      preview = #"<div class="problem">\#(HTML.failure(failure, in: values.filter))</div>"#
       foreseen = failure.message
     }
   }
@@ -145,6 +145,9 @@ struct Form: Sendable {
     for (place, field) in values.fields.enumerated() {
       let violations = failure?.violations.filter { field.covers($0.field) } ?? []
       var remark = HTML(violations.map { "<p>\($0.description)</p>" })
+      if !violations.isEmpty, let failure, failure.reason == .filterSyntax {
+        remark += .mistake(failure, in: values.filter)
+      }
       if values.conflicts(field) {
         remark += "<p>Somebody else has set this to:</p><pre>\(field.initial)</pre>"
       }

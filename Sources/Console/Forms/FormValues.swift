@@ -50,6 +50,9 @@ struct FormValues: Sendable {
 
   func text(_ name: String) -> String { self[name].trimmed }
 
+  /// What a syntax error of a filter counts its characters in.
+  var filter: String { self["filter"].isEmpty ? text("filter.predicate") : self["filter"] }
+
   func isNumber(_ name: String) -> Bool {
     if case .number? = fields.first(where: { $0.name == name })?.kind { true } else { false }
   }
@@ -117,6 +120,9 @@ struct FormValues: Sendable {
       Instant(stamp: text).map { $0 - .minutes(Int64(offset)) }
     }
   }
+
+  /// A `moment` field for a command line; empty if it holds no time.
+  func stamp(_ name: String) -> String { (try? moment(name))?.stamp ?? "" }
 
   /// As a `moment` field shows it without an offset.
   static func text(of time: Instant?) -> String {

@@ -35,14 +35,19 @@ extension Failure {
 extension HTML {
   /// The message, the place where there is one, and the way out.
   static func failure(_ failure: Failure, in filter: String = "") -> HTML {
-    var html: HTML = "<p>\(failure.message)</p>"
-    if let (text, range) = failure.mistake(in: filter), !text.isEmpty {
-      let wrong = String(text.dropFirst(range.lowerBound).prefix(range.count))
-      html += """
-        <pre>\(String(text.prefix(range.lowerBound)))<mark>\(wrong.isEmpty ? " " : wrong)</mark>\
-        \(String(text.dropFirst(range.upperBound)))</pre>
-        """
-    }
-    return html + "\(if: !failure.wayOut.isEmpty, "<p>\(failure.wayOut)</p>")"
+    """
+    <p>\(failure.message)</p>\(mistake(failure, in: filter))\
+    \(if: !failure.wayOut.isEmpty, "<p>\(failure.wayOut)</p>")
+    """
+  }
+
+  /// The expression or the filter, with its wrong characters marked.
+  static func mistake(_ failure: Failure, in filter: String) -> HTML {
+    guard let (text, range) = failure.mistake(in: filter), !text.isEmpty else { return "" }
+    let wrong = String(text.dropFirst(range.lowerBound).prefix(range.count))
+    return """
+      <pre>\(String(text.prefix(range.lowerBound)))<mark>\(wrong.isEmpty ? " " : wrong)</mark>\
+      \(String(text.dropFirst(range.upperBound)))</pre>
+      """
   }
 }

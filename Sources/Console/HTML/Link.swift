@@ -44,6 +44,10 @@ extension Link {
   static let schedules = Link("schedules")
   static let forecast = Link("schedules", "-", "coming")
   static let events = Link("events")
+  static let delayedEvents = events.with("delayed", "true")
+  static let replay = Link("events", "-", "replay")
+  static let eventTypes = Link("event-types")
+  static let consumers = Link("consumers")
   static let queues = Link("queues")
   static let workers = Link("workers")
   static let modules = Link("modules")
@@ -58,6 +62,7 @@ extension Link {
   static func job(_ name: String) -> Link { jobs / name }
   static func schedule(_ job: String, _ name: String) -> Link { schedules / job / name }
   static func event(_ id: String) -> Link { events / id }
+  static func consumer(_ name: String) -> Link { consumers / name }
   static func queue(_ name: String) -> Link { queues / name }
   static func module(_ name: String) -> Link { modules / name }
   static func operation(_ id: String) -> Link { operations / id }

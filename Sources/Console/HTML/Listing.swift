@@ -15,10 +15,11 @@ struct Listing {
   private var problem: Failure?
 
   /// - Parameter field: what a bare word is looked for in.
-  init(_ visit: Visit, searching field: String) {
+  /// - Parameter terms: what the page asks for beside the typed filter.
+  init(_ visit: Visit, searching field: String, within terms: [String] = []) {
     here = visit.here
     typed = visit.input["filter"].trimmed
-    filter = FilterText.search(typed, in: field)
+    filter = FilterText.all(terms + [FilterText.search(typed, in: field)])
     pageToken = visit.input["page"]
   }
 
@@ -45,11 +46,17 @@ struct Listing {
 
   func box(example: String) -> HTML {
     let kept = here.query.pairs.filter { $0.name != "filter" && $0.name != "page" }
-    let state: HTML = isRefused ? #" aria-invalid="true" aria-describedby="filter-problem""# : ""
     return """
       <form class="filter" id="filter" action="\(here.withoutQuery)" data-keep>\(Form.hidden(kept))\
+      \(input(example: example))<button>Filter</button></form>\(refusal)
+      """
+  }
+
+  func input(example: String) -> HTML {
+    let state: HTML = #" aria-invalid="true" aria-describedby="filter-problem""#
+    return """
       <input name="filter" aria-label="Filter" value="\(value: typed)" placeholder="\(example)" \
-      spellcheck="false" autocapitalize="off"\(state)><button>Filter</button></form>\(refusal)
+      spellcheck="false" autocapitalize="off"\(if: isRefused && !typed.isEmpty, state)>
       """
   }
 

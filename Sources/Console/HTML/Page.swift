@@ -45,8 +45,10 @@ extension Page {
   }
 
   func document(for visit: Visit, strip: HTML, notice: String) -> HTML {
+    let top = Link(segments: Array(visit.here.segments.prefix(1)))
+    let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     let links = Page.places.map { place -> HTML in
-      let isCurrent = place.target.segments.first == visit.here.segments.first
+      let isCurrent = place.target == current
       return
         #"<a href="\#(place.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(place.name)</a>"#
     }

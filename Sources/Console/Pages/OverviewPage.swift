@@ -14,9 +14,13 @@ enum OverviewPage {
     }
     let isClusterWell =
       down.isEmpty && status.warnings.isEmpty && !status.held && !status.leader.isEmpty
+    let troubled = try await ConsumerPages.troubled(visit)
+    // A loss cannot be mended, so it is shown, and does not call for a person for ever.
+    let consumers = troubled.count { $0.deadLetters > 0 }
+    let needy = [(jobs.count, "job"), (consumers, "consumer")].filter { $0.0 > 0 }.map { $0.of($1) }
     let verdict =
-      !jobs.isEmpty && !status.leader.isEmpty
-      ? "\(jobs.count.of("job")) need\(jobs.count == 1 ? "s" : "") you"
+      !needy.isEmpty && !status.leader.isEmpty
+      ? "\(needy.joined(separator: " and ")) need\(jobs.count + consumers == 1 ? "s" : "") you"
       : isClusterWell && table.isEmpty ? "Nothing needs you" : "The cluster needs you"
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,
@@ -27,7 +31,8 @@ enum OverviewPage {
       [
         .heading(.text(verdict), about: counts(status), actions: [FreezePages.button(visit)]),
         HTML(down),
-        .warnings(status.warnings), table.isEmpty ? "" : table.html, welcome(status, visit),
+        .warnings(status.warnings), table.isEmpty ? "" : table.html,
+        ConsumerPages.attention(troubled, visit), welcome(status, visit),
         try await OutcomeChart.section(visit),
         .columns(try await next(visit), try await longest(visit)),
         .section("Operations under way", underWay.isEmpty ? "" : underWay.html),

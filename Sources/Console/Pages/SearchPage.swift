@@ -42,6 +42,12 @@ enum SearchPage {
       let modules: ListModulesResponse = try await visit.read(
         Methods.ModuleService.listModules, ListModulesRequest(pageSize: 10, filter: named))
       for module in modules.modules { add("Module", module.name, .module(module.name)) }
+      let consumers: ListConsumersResponse? = try await visit.readIfServed(
+        Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 10, filter: named))
+      for one in consumers?.consumers ?? [] { add("Consumer", one.name, one.link) }
+      let types: ListEventTypesResponse? = try await visit.readIfServed(
+        Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: 10, filter: named))
+      for one in types?.eventTypes ?? [] { add("Event type", one.name, one.link) }
       let filter = FilterText.search(text, in: "error")
       add("Executions", filter, .executions(where: filter))
     }

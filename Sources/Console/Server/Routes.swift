@@ -1,4 +1,5 @@
 import HummingbirdCore
+import Messages
 
 /// Every address of the console. `*` stands for a name or an id; `-` is neither.
 enum Routes {
@@ -53,8 +54,25 @@ enum Routes {
     ("events", .page(EventsPage.render)),
     ("events/-/follow", .data(EventsPage.follow)),
     ("events/-/publish", .form(EventPage.publish)),
+    ("events/-/replay", .form(ReplayForm.make)),
     ("events/*", .page(EventPage.render)),
     ("events/*/payload", .data(EventPage.payload)),
+    ("events/*/cancel", .form(EventPage.cancel)),
+    ("event-types", .page(EventTypePages.list)),
+    ("event-types/-/new", .form(ResourceForms<EventType>.create)),
+    ("event-types/*", .page(EventTypePages.one)),
+    ("event-types/*/edit", .form(ResourceForms<EventType>.edit)),
+    ("event-types/*/delete", .form(ResourceForms<EventType>.delete)),
+    ("consumers", .page(ConsumerPages.list)),
+    ("consumers/-/new", .form(ResourceForms<Consumer>.create)),
+    ("consumers/*", .page(ConsumerPages.one)),
+    ("consumers/*/edit", .form(ResourceForms<Consumer>.edit)),
+    ("consumers/*/delete", .form(ResourceForms<Consumer>.delete)),
+    ("consumers/*/pause", .form(ConsumerForms.pause)),
+    ("consumers/*/resume", .form(ConsumerForms.resume)),
+    ("consumers/*/seek", .form(ConsumerForms.seek)),
+    ("consumers/*/requeue", .form(ConsumerForms.requeue)),
+    ("consumers/*/discard", .form(ConsumerForms.discard)),
     ("queues", .page(QueuePages.list)),
     ("queues/*", .page(QueuePages.one)),
     ("queues/*/edit", .form(QueueForms.edit)),

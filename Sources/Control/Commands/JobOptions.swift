@@ -97,7 +97,9 @@ enum JobOptions: FlagTable {
     ]
 
   /// Also takes `@file`, as `--config` does.
-  static func schema(_ file: String) throws -> Bytes {
+  static func schema(_ file: String, removedBy command: String = "job update --no-payload-schema")
+    throws -> Bytes
+  {
     let path = file.hasPrefix("@") ? String(file.dropFirst()) : file
     if path.hasPrefix("{") {
       throw Problem(
@@ -109,7 +111,7 @@ enum JobOptions: FlagTable {
     let name = path == "-" ? "standard input" : path
     guard !bytes.isEmpty else {
       throw Problem(
-        "\(name) is empty", hint: "to remove a schema: clusterctl job update --no-payload-schema",
+        "\(name) is empty", hint: "to remove a schema: clusterctl \(command)",
         status: .data)
     }
     try JSONFile.check(bytes, of: name)

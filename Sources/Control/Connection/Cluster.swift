@@ -13,7 +13,7 @@ struct Cluster {
   /// With what the client connects.
   let options: ClientOptions
   /// For one call.
-  let timeout: Timeout
+  var timeout: Timeout
   /// How long a command may wait in all; nil without `--timeout`.
   let limit: Timeout?
   let output: OutputFormat
@@ -46,14 +46,15 @@ struct Cluster {
     return try await call(method, request, options)
   }
 
-  /// A write under a fresh idempotency key, so that it can be retried safely.
+  /// A write under an idempotency key, a fresh one by default, so that it can be retried safely.
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Request: WireMessage, Response: WireMessage>(
-    _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self
+    _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
+    key: String? = nil
   ) async throws -> Response {
     var options = CallOptions()
     options.timeout = timeout
-    options.useOneTimeKey()
+    if let key { options.idempotencyKey = key } else { options.useOneTimeKey() }
     return try await call(method, request, options)
   }
 

@@ -97,7 +97,8 @@ struct GivenFields: Sendable {
       }
       switch kind {
       case .time: values[row.path] = .time(try await time(text, flag))
-      case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0) })
+      case .texts: values[row.path] = .texts(ChoiceText.split(texts))
+      case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0, of: flag) })
       case .json:
         // The content type has its row before the payload.
         let isJSON = row.path != "payload" || values.hasJSONPayload
@@ -106,6 +107,11 @@ struct GivenFields: Sendable {
       }
     }
     return values
+  }
+
+  /// The message that has `values` and what was typed. Times are local, and spans lie ahead.
+  func message<Message: WireMessage>(_ values: FieldValues) async throws -> Message {
+    try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }.message()
   }
 
   fileprivate mutating func decode(_ all: [FlagRow], isUpdate: Bool, from decoder: any Decoder)
@@ -154,7 +160,7 @@ extension FlagRow {
 
   fileprivate func isRepeated(in type: MessageType) -> Bool {
     switch kind(in: type) {
-    case .labels, .list: true
+    case .texts, .labels, .list: true
     default: false
     }
   }
@@ -195,7 +201,7 @@ extension FlagRow {
     case .json: "json"
     case .choice: "choice"
     case .labels: "key=value"
-    case .bool, .text, .list, .message, .other: "text"
+    case .bool, .text, .texts, .list, .message, .other: "text"
     }
   }
 }

@@ -24,11 +24,7 @@ extension FieldValue {
         throw wrong("size", "write a whole number and B, KiB, MiB, GiB or TiB: 512MiB")
       }
       self = .number(size)
-    case .span:
-      guard let span = text == "0" ? .zero : SpanText.parse(text.filter { $0 != " " }) else {
-        throw wrong("time span", "write a whole number and its unit, as in 90s, 5m, 1h30m or 7d")
-      }
-      self = .span(span)
+    case .span: self = .span(try SpanText.read(text, name))
     case .time:
       guard SpanText.parse(text) == nil,
         case .instant(let time)? = SpanText.moment(text, now: .epoch)
@@ -44,7 +40,7 @@ extension FieldValue {
       }
       self = .number(choices[index].number)
     case .text: self = .text(text)
-    case .json, .labels, .list, .message, .other:
+    case .json, .texts, .labels, .list, .message, .other:
       throw Problem("\(name) takes no single value", status: .usage)
     }
   }
@@ -60,6 +56,7 @@ extension FieldValue {
       choices.first { $0.number == number }.map { FieldValue.word($0.name) } ?? "\(number)"
     case (.number(let number), _): "\(number)"
     case (.text(let text), _): text
+    case (.texts(let texts), _): texts.joined(separator: " ")
     case (.bytes(let bytes), _): JSONLine.payload(bytes)
     case (.span(let span), _): SpanText.exact(span)
     case (.time(let time), _): TimeText.utc(time)

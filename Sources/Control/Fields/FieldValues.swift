@@ -6,6 +6,7 @@ enum FieldValue: Hashable, Sendable {
   /// Also a size, a choice, and a bool as 0 or 1.
   case number(UInt64)
   case text(String)
+  case texts([String])
   /// JSON, unless a content type beside it says otherwise.
   case bytes(Bytes)
   case span(Timeout)
@@ -47,6 +48,7 @@ extension FieldValues {
       switch field.kind {
       case .bool, .number, .size, .choice: value = wire.number(field.number).map { .number($0) }
       case .text: value = wire.text(field.number).map { .text($0) }
+      case .texts: value = wire.texts(field.number).map { .texts($0) }
       case .json: value = wire.bytes(field.number).map { .bytes($0) }
       case .span: value = inner.last.map { .span(.microseconds(Self.microseconds($0))) }
       case .time: value = inner.last.map { .time(Instant(microseconds: Self.microseconds($0))) }
@@ -76,6 +78,7 @@ extension FieldValues {
         return number == 0 && field.oneof == nil
           ? [] : WireFields.encode(field.number, number: number)
       case (.text(let text)?, _): return encode(Bytes(text.utf8))
+      case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
       case (.bytes(let bytes)?, _): return encode(bytes)
       case (.span(let span)?, _):
         return encode(Self.encoded(seconds: span.microseconds / 1_000_000, of: span.microseconds))
@@ -111,7 +114,7 @@ extension MessageType.Field.Kind {
   fileprivate var holdsMessages: Bool {
     switch self {
     case .span, .time, .labels, .list, .message: true
-    case .bool, .number, .size, .choice, .text, .json, .other: false
+    case .bool, .number, .size, .choice, .text, .texts, .json, .other: false
     }
   }
 }

@@ -5,7 +5,7 @@ internal import Units
 struct MessageType: Sendable {
   struct Field: Sendable {
     enum Kind: Hashable, Sendable {
-      case bool, text, json, span, time, labels
+      case bool, text, texts, json, span, time, labels
       case number(max: UInt64)
       /// A number of bytes.
       case size
@@ -13,7 +13,7 @@ struct MessageType: Sendable {
       case choice([Choice])
       case message(String)
       case list(of: String)
-      /// A type that no served field of a job, a schedule, an execution or the settings has.
+      /// A type that no field with a flag has.
       case other
     }
 
@@ -84,7 +84,7 @@ struct MessageType: Sendable {
         add(message.messages(3), message.messages(4), in: name)
       }
     }
-    for name in ["types", "jobs", "schedules", "executions", "settings"] {
+    for name in ["types", "jobs", "schedules", "executions", "settings", "events", "consumers"] {
       let file = WireFields(Descriptors.file(named: "carillon/v1/\(name).proto")?[...] ?? [])
       add(file.messages(4), file.messages(5), in: "carillon.v1")
     }
@@ -116,6 +116,7 @@ struct MessageType: Sendable {
   ) -> Field.Kind {
     let type = String((field.text(6) ?? "").dropFirst())
     if field.number(4) == 3 {
+      if field.number(5) == 9 { return .texts }
       guard let element = messages[type] else { return .other }
       return element.messages(7).first?.number(7) == 1 ? .labels : .list(of: type)
     }

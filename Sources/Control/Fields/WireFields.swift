@@ -25,6 +25,10 @@ struct WireFields {
 
   func text(_ field: Int) -> String? { bytes(field).map { String(decoding: $0, as: UTF8.self) } }
 
+  func texts(_ field: Int) -> [String]? {
+    contents[field]?.map { String(decoding: $0, as: UTF8.self) }
+  }
+
   func messages(_ field: Int) -> [WireFields] { (contents[field] ?? []).map { WireFields($0) } }
 
   static func encode(_ field: Int, number: UInt64) -> Bytes {

@@ -28,14 +28,26 @@ enum FilterText {
 }
 
 extension Problem {
+  /// Makes a call, and marks the place in its filter if that is refused.
+  static func showing<Value>(filter: String?, _ call: () async throws -> Value) async throws
+    -> Value
+  {
+    do {
+      return try await call()
+    } catch let problem as Problem {
+      throw filter.map { problem.showing(filter: $0, example: nil) } ?? problem
+    }
+  }
+
   /// Shows the filter that the cluster refused, since flags have written a part of it.
-  func showing(filter: String) -> Problem {
+  func showing(filter: String, example: String? = #"state = FAILED AND job = "report""#) -> Problem
+  {
     guard code.hasSuffix("FILTER_SYNTAX"), excerpt.isEmpty, filter.utf8.count <= 512 else {
       return self
     }
     var problem = self
     problem.excerpt = [filter]
-    problem.hint = hint ?? #"a filter reads like: state = FAILED AND job = "report""#
+    problem.hint = hint ?? example.map { "a filter reads like: \($0)" }
     // The cluster counts Unicode scalars, from 1.
     let rest = message.split(separator: "at character ", maxSplits: 1).dropFirst().first
     if let place = rest.flatMap({ Int($0.prefix(while: \.isNumber)) }), place > 0 {

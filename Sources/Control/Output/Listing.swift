@@ -6,15 +6,17 @@ struct Listing<Item> {
   /// The limit of commands that have no flag for it.
   static var most: Int { 100_000 }
 
+  /// - Parameter filter: what `page` asks for, to be shown if it is refused.
   /// - Parameter page: reads at most `size` records that follow a token, and returns the next
   ///   token.
   init(
-    limit: Int = Listing.most,
+    limit: Int = Listing.most, filter: String? = nil,
     page: (_ size: UInt32, _ token: String) async throws -> (items: [Item], next: String)
   ) async throws {
     var token = ""
     repeat {
-      let (found, next) = try await page(UInt32(min(1_000, limit - items.count)), token)
+      let size = UInt32(min(1_000, limit - items.count))
+      let (found, next) = try await Problem.showing(filter: filter) { try await page(size, token) }
       items += found
       token = next
     } while !token.isEmpty && items.count < limit

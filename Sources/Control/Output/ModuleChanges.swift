@@ -34,7 +34,7 @@ struct ModuleChanges {
   }
 
   private func lines(_ change: ApplyModuleResponse.Change) -> [String] {
-    let name = "\(change.kind) \(change.name)"
+    let name = "\(change.kind.replacing("_", with: " ")) \(change.name)"
     var lines: [String] = []
     switch change.change {
     case "unchanged": break

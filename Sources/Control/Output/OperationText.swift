@@ -9,6 +9,9 @@ enum OperationText {
       switch operation.kind {
       case .backfill: "due time"
       case .discard: "dead letter"
+      // Only the requeue of a consumer's events has a subject.
+      case .requeue where !operation.subject.isEmpty: "dead letter"
+      case .replay: "event"
       default: "execution"
       }
     return (operation.counting ? "at least " : "") + NumberText.count(operation.total, noun)
@@ -41,6 +44,7 @@ enum OperationText {
       case .cancel, .purge: "cancelled"
       case .reprioritize: "set to priority \(operation.priority)"
       case .backfill: "made up"
+      case .replay: "replayed"
       default: "done"
       }
     var line = "operation \(operation.id) \(operation.state.protoName ?? "")"
@@ -72,8 +76,9 @@ enum OperationText {
     add("what", operation.description)
     add("subject", operation.subject)
     add("filter", operation.selection?.filter)
-    if let start = operation.range?.startTime, let end = operation.range?.endTime {
-      add("range", "\(TimeText.utc(start)) until \(TimeText.utc(end))")
+    if let start = operation.range?.startTime {
+      let end = operation.range?.endTime.map(TimeText.utc) ?? "the newest event"
+      add("range", "\(TimeText.utc(start)) until \(end)")
     }
     let creator = operation.creator.isEmpty ? "" : " by \(operation.creator)"
     add("began", operation.createTime.map { TimeText.moment($0, now: now) + creator })

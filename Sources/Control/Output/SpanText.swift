@@ -47,6 +47,16 @@ enum SpanText {
   /// Reads `250ms`, `10s`, `5m`, `24h`, `7d`, and sums such as `1h30m`. Nil for anything else.
   static func parse(_ text: String) -> Timeout? { Timeout(text: text) }
 
+  /// - Parameter flag: the flag or the field, for the error.
+  static func read(_ text: String, _ flag: String) throws(Problem) -> Timeout {
+    guard let span = text == "0" ? .zero : parse(text.filter { $0 != " " }) else {
+      throw Problem(
+        "\(flag): '\(Table.cut(text, to: 80))' is no time span",
+        hint: "write a whole number and its unit, as in 90s, 5m, 1h30m or 7d", status: .usage)
+    }
+    return span
+  }
+
   /// As `parse` reads it, without rounding: `1h30m`.
   static func exact(_ span: Timeout) -> String {
     let units: [(name: String, size: Timeout)] = [

@@ -7,14 +7,20 @@ enum EventPage {
   static func render(_ visit: Visit) async throws -> Page {
     let event = try await find(visit)
     let all = Link.events.with("system", event.system ? "true" : "")
+    let isWaiting = event.offset == 0
+    let delay = HTML.callout(
+      .waiting, "\(Badge.html(state: "DELAYED")) until \(HTML.time(event.notBeforeTime))",
+      actions: visit.button("Cancel…", .event(event.id) / "cancel"))
     return Page(
       event.name, refresh: 2,
       [
         .heading(
           .title(event.name, all.with("name", event.name), id: event.id),
-          about: .line(.time(event.time), "offset \(event.offset.grouped)")),
+          about: .line(.time(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
         .warnings(event.stoppedListeners),
-        .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),
+        isWaiting
+          ? delay
+          : .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),
         .section("Payload", Payload(event.payload).html(download: .event(event.id) / "payload")),
         .section(
           "Details",
@@ -22,6 +28,7 @@ enum EventPage {
             ("Source", .link(event.source, all.with("source", event.source))),
             ("Key", .link(event.key, all.with("key", event.key))),
             ("Published by", .excerpt(event.creator)),
+            ("Delayed until", isWaiting ? nil : .time(event.notBeforeTime)),
             ("Content type", .code(event.contentType)), ("Headers", .labels(event.headers)),
           ])),
       ])
@@ -35,17 +42,34 @@ enum EventPage {
     let fields = [
       Field("name", "Name", hint: "Such as vm.created.").required, Field("key", "Key"),
       Field("payload", "Payload", .lines(6), hint: "JSON, or nothing."),
+      Field("not_before_time", "Not before", .moment, hint: "Empty is at once."),
     ]
     var form = Form("Publish an event", fields, visit, back: .events)
     form.about = "Each listener for its name gets an execution."
     form.command = Command("event publish", form["name"]).option("key", form["key"])
-      .option("payload", form.values.text("payload"))
+      .option("payload", form.values.text("payload")).option(
+        "not-before", form.values.stamp("not_before_time"))
     return form.submits("Publish") { values in
       let draft = EventDraft(
-        name: values.text("name"), payload: values.bytes("payload"), key: values.text("key"))
+        name: values.text("name"), payload: values.bytes("payload"), key: values.text("key"),
+        notBeforeTime: try values.moment("not_before_time"))
       let answer: PublishEventsResponse = try await visit.write(
         Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]))
-      return .done("Published.", at: .event(answer.items.first?.id ?? ""))
+      let item = answer.items.first
+      return .done(
+        item?.offset == 0 ? "It waits for its time." : "Published.", at: .event(item?.id ?? ""))
+    }
+  }
+
+  static func cancel(_ visit: Visit) async throws -> Form {
+    var form = Form("Cancel the delayed event", [], visit, back: .event(visit.name))
+    form.about = "\(HTML.id(visit.name, .event(visit.name))) is removed, and never published."
+    form.destroys = true
+    form.command = Command("event cancel", visit.name)
+    return form.submits("Cancel it") { _ in
+      try await visit.perform(
+        Methods.EventService.cancelEvent, CancelEventRequest(event: visit.name))
+      return .done("The event is cancelled.", at: .delayedEvents)
     }
   }
 

@@ -22,26 +22,41 @@ enum EventsPage {
     let name = input["name"].trimmed
     return EventFilter(
       names: name.isEmpty ? [] : [name], source: input["source"].trimmed, key: input["key"].trimmed,
+      predicate: FilterText.search(input["filter"].trimmed, in: "name"),
       includeSystem: input["system"] == "true")
   }
 
   static func render(_ visit: Visit) async throws -> Page {
     let wanted = wanted(visit.input)
-    var listing = Listing(visit, searching: "name")
-    let filter = FilterText.all([
-      FilterText.term("source", wanted.source), FilterText.term("key", wanted.key),
-      wanted.includeSystem ? "" : "system = false",
-    ])
+    let isDelayed = visit.input["delayed"] == "true"
+    var listing = Listing(
+      visit, searching: "name",
+      within: [
+        FilterText.term("source", wanted.source), FilterText.term("key", wanted.key),
+        wanted.includeSystem ? "" : "system = false",
+      ])
     let heading = HTML.heading(
       "Events",
       actions: [
         #"<span id="stream-state" data-keep></span>"#,
         visit.button("Publish…", .events / "-" / "publish", for: .publisher),
+        visit.button("Replay…", ReplayForm.link(for: wanted)),
       ])
     let list: ListEventsResponse = try await listing.read(
       Methods.EventService.listEvents,
       ListEventsRequest(
-        pageToken: listing.pageToken, filter: filter, name: wanted.names.first ?? ""), visit)
+        pageToken: listing.pageToken, filter: listing.filter, name: wanted.names.first ?? "",
+        delayed: isDelayed), visit)
+    let top = [
+      heading, tabs(isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
+      box(wanted, listing, isDelayed: isDelayed), listing.refusal,
+    ]
+    let pager = listing.pager(list.nextPageToken, list.note)
+    if isDelayed {
+      return Page(
+        "Delayed events", refresh: listing.typed.isEmpty ? 2 : Page.slowRefresh,
+        top + [delayed(list.events, visit), pager])
+    }
     var table = table
     for event in list.events { table.add(event.id, cells(event)) }
     let follow = Link(segments: ["events", "-", "follow"], query: visit.here.query)
@@ -50,11 +65,38 @@ enum EventsPage {
       isLive ? #" data-follow="\#(follow)" data-position="\#(list.lastOffset)""# : ""
     return Page(
       "Events", refresh: 0,
-      [
-        heading, box(wanted), listing.refusal,
+      top + [
         #"<div id="stream"\#(stream)>\#(table.html)<p class="empty">No such event so far.</p></div>"#,
-        listing.pager(list.nextPageToken, list.note),
+        pager,
       ])
+  }
+
+  /// Links between the pages that the navigation has under Events.
+  static func tabs(_ current: Link, delayed: UInt64 = 0) -> HTML {
+    let all: [(HTML, Link)] = [
+      ("Published", .events), ("Delayed\(if: delayed > 0, " \(delayed.grouped)")", .delayedEvents),
+      ("Types", .eventTypes), ("Consumers", .consumers),
+    ]
+    return .tabs("Events", all.map { ($0, $1, $1 == current) })
+  }
+
+  private static func delayed(_ events: [Event], _ visit: Visit) -> HTML {
+    var table = Table(
+      "delayed",
+      [
+        "Due", "Event", .init("Source", .minor), .init("Key", .minor), .init("Payload", .wide),
+        .actions,
+      ])
+    for event in events {
+      table.add(
+        event.id,
+        [
+          .time(event.notBeforeTime), .link(event.name, .event(event.id)),
+          .excerpt(event.source, bytes: 40), .excerpt(event.key, bytes: 40),
+          Payload(event.payload).excerpt, visit.button("Cancel…", .event(event.id) / "cancel"),
+        ])
+    }
+    return table.html(ifEmpty: "No such event waits for its time.")
   }
 
   static func follow(_ visit: Visit) throws -> Response {
@@ -84,18 +126,23 @@ enum EventsPage {
     ]
   }
 
-  private static func box(_ wanted: EventFilter) -> HTML {
+  private static func box(_ wanted: EventFilter, _ listing: Listing, isDelayed: Bool) -> HTML {
     func field(_ name: String, _ label: String, _ value: String, _ example: String) -> HTML {
       """
       <input name="\(name)" aria-label="\(label)" placeholder="\(example)" value="\(value: value)">
       """
     }
+    let system: HTML = """
+      <label><input type="checkbox" name="system" value="true"\(if: wanted.includeSystem, " checked")> \
+      Also the runtime's own</label>
+      """
+    let delayed = Form.hidden([Parameters.Pair(name: "delayed", value: "true")])
     return """
-      <form class="filter" action="\(Link.events)">\
+      <form class="filter" id="filter" action="\(Link.events)" data-keep>\
       \(field("name", "Name", wanted.names.first ?? "", "Name, or vm.* or vm.**"))\
       \(field("source", "Source", wanted.source, "Source"))\(field("key", "Key", wanted.key, "Key"))\
-      <label><input type="checkbox" name="system" value="true"\(if: wanted.includeSystem, " checked")> \
-      Also the runtime's own</label><button>Filter</button></form>
+      \(listing.input(example: "payload.size > 10"))\(isDelayed ? delayed : system)\
+      <button>Filter</button></form>
       """
   }
 }

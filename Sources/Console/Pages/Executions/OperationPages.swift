@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// `/operations`: long work on many executions.
+/// `/operations`: long work on many executions or events.
 enum OperationPages {
   static func list(_ visit: Visit) async throws -> Page {
     var listing = Listing(visit, searching: "subject")
@@ -39,6 +39,9 @@ enum OperationPages {
     let operation = try await find(visit)
     let isRunning = operation.state == .running
     let filter = operation.selection?.filter ?? ""
+    // Dead letters of executions have no subject.
+    let consumer = [.requeue, .discard].contains(operation.kind) ? operation.subject : ""
+    let isOnEvents = operation.kind == .replay || !consumer.isEmpty
     let errors = ([operation.error].compactMap { $0 } + operation.itemErrors).map(\.message)
     let verdict: HTML = """
       <p class="verdict" data-state="\(operation.state.word)">\(Badge.html(operation.state)) \
@@ -53,7 +56,8 @@ enum OperationPages {
           actions: isRunning ? [visit.post("Stop", .operation(operation.id) / "stop")] : []),
         verdict, .warnings(errors),
         .facts([
-          ("Filter", .link(filter, .executions(where: filter))),
+          ("Consumer", .link(consumer, .consumer(consumer))),
+          ("Filter", isOnEvents ? .code(filter) : .link(filter, .executions(where: filter))),
           ("Skipped", operation.skipped == 0 ? nil : .text(operation.skipped.grouped)),
           ("Failed", operation.failed == 0 ? nil : .text(operation.failed.grouped)),
           ("Time left", isRunning && operation.kind != .backfill ? .span(operation.estimate) : nil),
@@ -80,7 +84,9 @@ enum OperationPages {
   }
 
   private static func purpose(_ operation: Operation) -> HTML {
-    guard let range = operation.range else { return .excerpt(operation.description, bytes: 1_000) }
+    guard operation.kind == .backfill, let range = operation.range else {
+      return .excerpt(operation.description, bytes: 1_000)
+    }
     return """
       make up \(operation.subject) from \(HTML.time(range.startTime)) until \(HTML.time(range.endTime))
       """

@@ -5,13 +5,7 @@ extension HTML {
   /// What a job says of its own history.
   static func retention(_ retention: Retention?) -> HTML {
     func rule(_ name: String, _ rule: Retention.Rule?) -> String? {
-      guard let rule else { return nil }
-      let bounds = [
-        rule.age.flatMap { $0 > .zero ? "for \($0.brief)" : nil },
-        rule.count > 0 ? "at most \(rule.count.grouped)" : nil,
-        rule.bytes > 0 ? "at most \(ByteCount(rule.bytes))" : nil,
-      ].compactMap(\.self)
-      return bounds.isEmpty ? nil : "\(name) \(bounds.joined(separator: ", "))"
+      rule?.words.map { "\(name) \($0)" }
     }
     let parts = [
       rule("completed", retention?.completed), rule("failed", retention?.failed),
@@ -22,5 +16,16 @@ extension HTML {
     ].compactMap(\.self)
     return parts.isEmpty
       ? .muted("as in the cluster's settings") : .text(parts.joined(separator: "; "))
+  }
+}
+
+extension Retention.Rule {
+  /// Nil if it has no bound.
+  var words: String? {
+    let bounds = [
+      age.flatMap { $0 > .zero ? "for \($0.brief)" : nil },
+      count > 0 ? "at most \(count.grouped)" : nil, bytes > 0 ? "at most \(ByteCount(bytes))" : nil,
+    ].compactMap(\.self)
+    return bounds.isEmpty ? nil : bounds.joined(separator: ", ")
   }
 }

@@ -56,10 +56,8 @@ enum JobEditor {
 
   /// The job with what the person has changed.
   static func read(_ values: FormValues, into base: Job) throws(Failure) -> Job {
-    var job = base
-    let changed = values.changed
-    for row in JobRow.all where changed.contains(row.path) { try row.read(values, &job) }
-    guard changed.contains(where: waits.contains) else { return job }
+    var job = try JobRow.all.read(values, into: base)
+    guard values.changed.contains(where: waits.contains) else { return job }
     job.retry.orEmpty.jitterPercent = try values.number("retry.jitter_percent") ?? defaultJitter
     // A jitter of 0 is absent on the wire, so another field has to show that waits are meant.
     if !job.setsWaits { job.retry.orEmpty.backoff = .exponential }
@@ -75,10 +73,7 @@ enum JobEditor {
   }
 
   static func command(_ start: Command, _ values: FormValues) -> Command {
-    let changed = values.changed
-    return JobRow.all.filter { changed.contains($0.path) }.reduce(start) {
-      $1.adding(to: $0, values)
-    }
+    JobRow.all.command(start, values)
   }
 }
 

@@ -1,10 +1,10 @@
 import Messages
 import Units
 
-/// A field of a job in its form: how it is shown and read, and the flag of `clusterctl` for it.
-struct JobRow: Sendable {
-  typealias Path<Value> = WritableKeyPath<Job, Value> & Sendable
+typealias JobRow = FormRow<Job>
 
+/// The fields of a job in its form.
+extension FormRow<Job> {
   static let all =
     general + timing.under("Schedule") + attempts.under("Waits and lost attempts")
     + limits.under("Limits of an attempt") + retention.under("Retention")
@@ -107,56 +107,6 @@ struct JobRow: Sendable {
       number(
         "\(path).bytes", \.[rule: rule].bytes, "\(flag)-size", "Most bytes of \(outcome) ones"),
     ]
-  }
-
-  /// As in an update mask.
-  let path: String
-  private let flag: String
-  private(set) var field: @Sendable (Job) -> Field
-  let read: @Sendable (FormValues, inout Job) throws(Failure) -> Void
-
-  init(
-    _ path: String, _ flag: String, _ field: @escaping @Sendable (Job) -> Field,
-    read: @escaping @Sendable (FormValues, inout Job) throws(Failure) -> Void
-  ) {
-    (self.path, self.flag, self.field, self.read) = (path, flag, field, read)
-  }
-
-  func with(_ change: @escaping @Sendable (Field) -> Field) -> JobRow {
-    var row = self
-    row.field = { [field] in change(field($0)) }
-    return row
-  }
-
-  /// The command with the option that sets what the form holds.
-  func adding(to command: Command, _ values: FormValues) -> Command {
-    let text = values.text(path)
-    switch (path, field(Job()).kind) {
-    case (_, .checkbox): return command.flag(named: values.flag(path) ? flag : "no-\(flag)")
-    case (_, .choice): return command.option(named: flag, text.lowercased())
-    case ("labels", _), ("indexed_labels", _):
-      guard !text.isEmpty else { return command.flag(named: "no-\(flag)s") }
-      return ((try? values.labels(path)) ?? []).reduce(command) {
-        $0.option(
-          named: flag, $1.value.isEmpty && path != "labels" ? $1.key : "\($1.key)=\($1.value)")
-      }
-    case ("payload_schema", _):
-      return text.isEmpty
-        ? command.flag(named: "no-\(flag)") : command.option(named: flag, "SCHEMA.json")
-    default: return command.option(named: flag, text)
-    }
-  }
-}
-
-extension [JobRow] {
-  fileprivate func under(_ group: String) -> [JobRow] { map { $0.with { $0.under(group) } } }
-}
-
-extension Optional where Wrapped: WireMessage {
-  /// Lets a key path lead through a message that may be absent.
-  var orEmpty: Wrapped {
-    get { self ?? Wrapped() }
-    set { self = newValue == Wrapped() ? nil : newValue }
   }
 }
 

@@ -57,13 +57,13 @@ enum ModulePages {
   static func one(_ visit: Visit) async throws -> Page {
     let module = try await visit.module()
     let isEnabled = module.state == .enabled
-    var jobs = Table("handlers", ["Job", "Handler", .init("Runs", .wide)])
+    var jobs = Table("handlers", ["Job", "Handler", .init("Runs", .wide), .actions])
     for handler in module.handlers.prefix(200) {
       jobs.add(
         handler.name,
         [
           .link(handler.name, .job(handler.name)), .code(handler.path),
-          handler.schedule.isEmpty ? .muted("when asked") : .code(handler.schedule),
+          handler.schedule.isEmpty ? .muted("when asked") : .code(handler.schedule), "",
         ])
     }
     for listener in module.listeners.prefix(200) {
@@ -71,7 +71,11 @@ enum ModulePages {
         listener.job + " " + listener.event,
         [
           .link(listener.job, .job(listener.job)), .code(listener.handler),
-          "on \(HTML.link(listener.event, Link.events.with("name", listener.event)))",
+          .line(
+            "on \(HTML.selection(EventFilter(names: [listener.event], predicate: listener.predicate)))",
+            listener.coalesce ? "coalesces by key" : nil,
+            listener.reenter > 0 ? "a chain may come back \(listener.reenter.of("time"))" : nil),
+          isEnabled ? visit.button("Replay…", Link.replay.with("job", listener.job)) : "",
         ])
     }
     var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
@@ -108,8 +112,31 @@ enum ModulePages {
           aside: .link(
             "With their outcomes", Link.jobs.with("filter", FilterText.term("module", module.name))),
           jobs.html(ifEmpty: "It has none.")),
+        .section("Routes", routes(module)),
         .section("Earlier versions", history.html(ifEmpty: "This is its first version.")),
         .fold("Manifest", Payload(module.manifest).html()),
       ])
+  }
+
+  private static func routes(_ module: Module) -> HTML {
+    var table = Table(
+      "routes",
+      ["Route", .init("Publishes", .named), .init("Role", .named), .init("Address", .wide)])
+    for route in module.routes.prefix(200) {
+      let equal =
+        route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
+      let about = HTML.line(
+        .excerpt(route.description),
+        route.keyPointer.isEmpty ? nil : "key from \(HTML.code(route.keyPointer))",
+        route.dedupWindow.map { "one event in \(HTML.span($0)) for equal \(HTML.excerpt(equal))" })
+      table.add(
+        route.route,
+        [
+          .text(route.route), .link(route.event, Link.events.with("name", route.event)),
+          .text(route.role.word.lowercased()),
+          .line(.code("POST /api/v1/modules/\(module.name)/hooks/\(route.route)"), .muted(about)),
+        ])
+    }
+    return table.isEmpty ? "" : table.html
   }
 }

@@ -119,10 +119,10 @@ struct ExecutionSelection: ParsableArguments {
 
 extension Label {
   /// Reads the value of `--label`.
-  init(flag text: String) throws(Problem) {
+  init(flag text: String, of name: String = "--label") throws(Problem) {
     let scalars = text.unicodeScalars
     guard let sign = scalars.firstIndex(of: "="), sign != scalars.startIndex else {
-      throw Problem("--label '\(text)' is not key=value", hint: "as in rack=b4", status: .usage)
+      throw Problem("\(name) '\(text)' is not key=value", hint: "as in rack=b4", status: .usage)
     }
     self.init(String(scalars[..<sign]), String(scalars[sign...].dropFirst()))
   }

@@ -4,7 +4,8 @@ internal import Units
 
 struct OperationCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "operation", abstract: "Follow and stop work on many executions at once.",
+    commandName: "operation",
+    abstract: "Follow and stop work on many executions or events at once.",
     subcommands: [OperationList.self, OperationGet.self, OperationWait.self, OperationCancel.self],
     defaultSubcommand: OperationList.self, aliases: ["operations", "op"])
 }
@@ -21,7 +22,8 @@ struct OperationList: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @Option(help: "running, succeeded, failed or cancelled; may be repeated.") var state: [String] =
     []
-  @Option(help: "requeue, discard, cancel, purge, reprioritize or backfill; may be repeated.")
+  @Option(
+    help: "requeue, discard, cancel, purge, reprioritize, backfill or replay; may be repeated.")
   var kind: [String] = []
   @Option(help: "Only operations that match (AIP-160).") var filter = ""
   @Option(name: [.customShort("n"), .long], help: "The most operations to list, from 1.")
@@ -34,7 +36,7 @@ struct OperationList: ClusterCommand {
     }
     let kinds: [Operation.Kind] = try ChoiceText.split(kind).map {
       try ChoiceText.read(
-        $0, "kind", among: [.requeue, .discard, .cancel, .purge, .reprioritize, .backfill])
+        $0, "kind", among: [.requeue, .discard, .cancel, .purge, .reprioritize, .backfill, .replay])
     }
     let filter = FilterText.all([
       filter, FilterText.any("state", states.compactMap(\.protoName)),

@@ -8,7 +8,7 @@ struct ModuleCommand: AsyncParsableCommand {
     subcommands: [
       ModuleApply.self, ModuleList.self, ModuleGet.self, ModuleEnable.self, ModuleDisable.self,
       ModuleRollback.self, ModuleValidate.self, ModuleDelete.self, ModuleInit.self,
-      ModuleRun.self, ModuleTypes.self,
+      ModuleRun.self, ModuleTypes.self, ModuleHook.self,
     ], defaultSubcommand: ModuleList.self, aliases: ["modules"])
 }
 
@@ -27,6 +27,29 @@ enum ModuleText {
     let place = problem.line == 0 ? path : "\(path):\(problem.line):\(problem.column)"
     let reason = problem.reason.isEmpty ? "" : "  (\(problem.reason))"
     return "\(place): \(problem.message)\(reason)"
+  }
+
+  static func line(_ listener: Module.Listener) -> String {
+    let parts = [
+      listener.event, listener.handler, listener.job.isEmpty ? "" : "job \(listener.job)",
+      listener.predicate.isEmpty ? "" : "where \(listener.predicate)",
+      listener.coalesce ? "coalesces by key" : "",
+      listener.reenter > 0 ? "reenter \(listener.reenter)" : "",
+    ]
+    return "  listener  " + parts.filter { !$0.isEmpty }.joined(separator: "  ")
+  }
+
+  static func line(_ route: Module.Route, of module: String) -> String {
+    let equal =
+      route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
+    let parts = [
+      "POST /api/v1/modules/\(module)/hooks/\(route.route)", "publishes \(route.event)",
+      "role \(ChoiceText.name(route.role))",
+      route.keyPointer.isEmpty ? "" : "key \(route.keyPointer)",
+      route.dedupWindow.map { "once in \(SpanText.exact($0)) for equal \(equal)" } ?? "",
+      route.description,
+    ]
+    return "  route     " + parts.filter { !$0.isEmpty }.joined(separator: "  ")
   }
 
   /// The number of handlers, those of listeners included.
@@ -93,7 +116,8 @@ struct ModuleList: ClusterCommand {
 
 struct ModuleGet: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "get", abstract: "Show one module with its handlers, schedules and listeners.",
+    commandName: "get",
+    abstract: "Show one module with its handlers, schedules, listeners and routes.",
     discussion: """
       Examples:
         clusterctl module get datacenter
@@ -113,9 +137,8 @@ struct ModuleGet: ClusterCommand {
         let schedule = handler.schedule.isEmpty ? "" : "  (\(handler.schedule))"
         lines.append("  handler   \(handler.name)  \(handler.path)\(schedule)")
       }
-      for listener in module.listeners {
-        lines.append("  listener  \(listener.event)  \(listener.handler)")
-      }
+      lines += module.listeners.map(ModuleText.line)
+      lines += module.routes.map { ModuleText.line($0, of: module.name) }
       for emitter in module.emitters {
         lines.append("  emits     \(emitter.event)  \(emitter.description)")
       }

@@ -4,8 +4,11 @@ internal import Units
 
 struct EventCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "event", abstract: "List, publish and trace events.",
-    subcommands: [EventList.self, EventPublish.self, EventTrace.self],
+    commandName: "event", abstract: "List, publish, trace, replay and declare events.",
+    subcommands: [
+      EventList.self, EventPublish.self, EventCancel.self, EventTrace.self, EventReplay.self,
+      EventTypeCommand.self,
+    ],
     defaultSubcommand: EventList.self, aliases: ["events"])
 }
 
@@ -14,23 +17,37 @@ struct EventList: ClusterCommand {
     commandName: "list", abstract: "List events, newest first; with --follow, print new ones.",
     discussion: """
       Examples:
-        clusterctl event list --name 'vm.*'
+        clusterctl event list --name 'vm.*' --filter 'payload.cores > 8'
         clusterctl event list --follow -o json
       """, aliases: ["ls"])
 
   @OptionGroup var global: GlobalOptions
-  @Option(help: "A name, or a pattern such as vm.* or vm.**.") var name = ""
+  @Option(help: "A name, or a pattern such as vm.* or vm.**.", completion: EventType.completion)
+  var name = ""
+  @Option(help: "Only events of this source.") var source = ""
+  @Option(help: "Only events with this key.") var key = ""
+  @Option(help: "Only events that match (AIP-160), as in 'payload.size > 10'.") var filter = ""
   @Option(name: [.customShort("n"), .long], help: "The most events to list, from 1.") var limit = 30
   @Flag(name: [.short, .long], help: "Print new events as they are published.") var follow = false
   @Option(help: "With --follow: start at this offset.") var offset: UInt64?
   @Flag(help: "Include the runtime's own events.") var system = false
+  @Flag(help: "List the delayed events that wait for their time instead.") var delayed = false
+
+  func validate() throws {
+    if delayed && follow { throw ValidationError("--delayed cannot be used with --follow") }
+  }
 
   func run(on cluster: Cluster) async throws {
-    if follow { return try await followEvents(on: cluster) }
+    if follow {
+      return try await Problem.showing(filter: filter) { try await followEvents(on: cluster) }
+    }
     try Problem.check(rows: limit)
-    var request = ListEventsRequest(name: name)
-    if !system && name.isEmpty { request.filter = "system = false" }
-    let events = try await Listing<Event>(limit: limit) { size, token in
+    var request = ListEventsRequest(name: name, source: source, delayed: delayed)
+    request.filter = FilterText.all([
+      !system && name.isEmpty ? "system = false" : "",
+      key.isEmpty ? "" : FilterText.term("key", key), filter,
+    ])
+    let events = try await Listing<Event>(limit: limit, filter: request.filter) { size, token in
       request.pageSize = size
       request.pageToken = token
       let page: ListEventsResponse = try await cluster.read(
@@ -41,13 +58,14 @@ struct EventList: ClusterCommand {
       let now = TimeText.now()
       var table = Table(
         [
-          .init("OFFSET", .right), .init("EVENT"), .init("KEY"), .init("SOURCE"), .init("TIME"),
+          delayed ? .init("ID") : .init("OFFSET", .right), .init("EVENT"), .init("KEY"),
+          .init("SOURCE"), .init(delayed ? "DUE" : "TIME"),
           .init("PAYLOAD"),
         ], width: Terminal.width)
       for event in events {
         table.add([
-          "#\(event.offset)", event.name, event.key, event.source,
-          event.time.map { TimeText.moment($0, now: now) } ?? "",
+          delayed ? event.id : "#\(event.offset)", event.name, event.key, event.source,
+          (delayed ? event.notBeforeTime : event.time).map { TimeText.moment($0, now: now) } ?? "",
           Table.cut(JSONLine.payload(event.payload), to: 80),
         ])
       }
@@ -63,7 +81,9 @@ struct EventList: ClusterCommand {
       Methods.EventService.subscribe, giveUpAfter: .hours(24 * 365),
       start: {
         var request = SubscribeRequest(
-          filter: EventFilter(names: name.isEmpty ? [] : [name], includeSystem: system))
+          filter: EventFilter(
+            names: name.isEmpty ? [] : [name], source: source, key: key, predicate: filter,
+            includeSystem: system))
         if let next { request.start = .offset(next) }
         return request
       }, as: SubscribeResponse.self
@@ -84,34 +104,6 @@ struct EventList: ClusterCommand {
       case nil: break
       }
       return true
-    }
-  }
-}
-
-struct EventPublish: ClusterCommand {
-  static let configuration = CommandConfiguration(
-    commandName: "publish", abstract: "Publish an event.",
-    discussion: """
-      Examples:
-        clusterctl event publish vm.created --key vm-0911 --payload '{"name":"vm-0911"}'
-        clusterctl event publish deploy.done -o json
-      """)
-
-  @OptionGroup var global: GlobalOptions
-  @Argument(help: "The event's name: parts separated by dots, as in vm.created.") var name: String
-  @Option(help: "What it is about, such as a host; lists filter by it.") var key = ""
-  @Option(help: "JSON, or @file.") var payload = ""
-
-  func run(on cluster: Cluster) async throws {
-    let draft = EventDraft(name: name, payload: try Payload.read(payload), key: key)
-    let answer: PublishEventsResponse = try await cluster.write(
-      Methods.EventService.publishEvents, PublishEventsRequest(events: [draft]))
-    Printer(format: cluster.output).object(answer, name: answer.items.first?.id ?? "") {
-      answer.items.map { item in
-        let followers =
-          item.executions.isEmpty ? "" : ", started \(item.executions.joined(separator: ", "))"
-        return "event \(name) #\(item.offset)\(followers)"
-      }
     }
   }
 }

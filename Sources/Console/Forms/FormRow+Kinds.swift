@@ -2,21 +2,34 @@ import Messages
 import Units
 
 /// A row for each type of value.
-extension JobRow {
+extension FormRow {
   static func text(
     _ path: String, _ value: any Path<String>, _ flag: String, _ label: String,
     _ kind: Field.Kind = .text, hint: String = ""
-  ) -> JobRow {
-    JobRow(path, flag, { Field(path, label, kind, $0[keyPath: value], hint: hint) }) {
-      values, job throws(Failure) in job[keyPath: value] = values.text(path)
+  ) -> FormRow {
+    FormRow(path, flag, { Field(path, label, kind, $0[keyPath: value], hint: hint) }) {
+      values, record throws(Failure) in record[keyPath: value] = values.text(path)
+    }
+  }
+
+  /// Words with commas or spaces between them.
+  static func list(
+    _ path: String, _ value: any Path<[String]>, _ flag: String, _ label: String, hint: String = ""
+  ) -> FormRow {
+    FormRow(
+      path, flag,
+      { Field(path, label, .text, $0[keyPath: value].joined(separator: ", "), hint: hint) }
+    ) {
+      values, record throws(Failure) in record[keyPath: value] = values.list(path)
     }
   }
 
   static func span(
     _ path: String, _ value: any Path<Timeout?>, _ flag: String, _ label: String, hint: String = ""
-  ) -> JobRow {
-    JobRow(path, flag, { Field(path, label, .text, $0[keyPath: value]?.exact ?? "", hint: hint) }) {
-      values, job throws(Failure) in job[keyPath: value] = try values.span(path)
+  ) -> FormRow {
+    FormRow(path, flag, { Field(path, label, .text, $0[keyPath: value]?.exact ?? "", hint: hint) })
+    {
+      values, record throws(Failure) in record[keyPath: value] = try values.span(path)
     }
   }
 
@@ -24,8 +37,8 @@ extension JobRow {
   static func number<Value: FixedWidthInteger & Sendable>(
     _ path: String, _ value: any Path<Value>, _ flag: String, _ label: String, zero: String = "",
     hint: String = ""
-  ) -> JobRow {
-    JobRow(
+  ) -> FormRow {
+    FormRow(
       path, flag,
       {
         Field(
@@ -33,63 +46,65 @@ extension JobRow {
           hint: hint)
       }
     ) {
-      values, job throws(Failure) in job[keyPath: value] = try values.number(path) ?? 0
+      values, record throws(Failure) in record[keyPath: value] = try values.number(path) ?? 0
     }
   }
 
   /// For a number whose zero differs from none.
   static func count(
     _ path: String, _ value: any Path<UInt32?>, _ flag: String, _ label: String, hint: String = ""
-  ) -> JobRow {
-    JobRow(
+  ) -> FormRow {
+    FormRow(
       path, flag,
       { Field(path, label, .number, $0[keyPath: value].map { String($0) } ?? "", hint: hint) }
     ) {
-      values, job throws(Failure) in job[keyPath: value] = try values.number(path)
+      values, record throws(Failure) in record[keyPath: value] = try values.number(path)
     }
   }
 
   static func flag(
     _ path: String, _ value: any Path<Bool>, _ flag: String, _ label: String, hint: String = ""
-  ) -> JobRow {
-    JobRow(
+  ) -> FormRow {
+    FormRow(
       path, flag, { Field(path, label, .checkbox, $0[keyPath: value] ? "true" : "", hint: hint) }
     ) {
-      values, job throws(Failure) in job[keyPath: value] = values.flag(path)
+      values, record throws(Failure) in record[keyPath: value] = values.flag(path)
     }
   }
 
   static func json(
     _ path: String, _ value: any Path<Bytes>, _ flag: String, _ label: String, _ rows: Int,
     hint: String = ""
-  ) -> JobRow {
-    JobRow(
+  ) -> FormRow {
+    FormRow(
       path, flag,
       { Field(path, label, .lines(rows), Payload($0[keyPath: value]).text ?? "", hint: hint) }
     ) {
-      values, job throws(Failure) in job[keyPath: value] = values.bytes(path)
+      values, record throws(Failure) in record[keyPath: value] = values.bytes(path)
     }
   }
 
   static func labels(
     _ path: String, _ value: any Path<[Label]>, _ flag: String, _ label: String, hint: String = ""
-  ) -> JobRow {
-    JobRow(
+  ) -> FormRow {
+    FormRow(
       path, flag,
       { Field(path, label, .lines(2), FormValues.text(of: $0[keyPath: value]), hint: hint) }
     ) {
-      values, job throws(Failure) in job[keyPath: value] = try values.labels(path)
+      values, record throws(Failure) in record[keyPath: value] = try values.labels(path)
     }
   }
 
   static func choice<Value: WireEnum>(
     _ path: String, _ value: any Path<Value>, _ flag: String, _ label: String,
     _ choices: KeyValuePairs<Value, String>, usual: Value
-  ) -> JobRow {
+  ) -> FormRow {
     let kind = Field.Kind.choice(choices.map { ($0.key.word, $0.value) })
-    let field: @Sendable (Job) -> Field = {
+    let field: @Sendable (Record) -> Field = {
       Field(path, label, kind, ($0[keyPath: value].rawValue == 0 ? usual : $0[keyPath: value]).word)
     }
-    return JobRow(path, flag, field) { values, job in job[keyPath: value] = values.choice(path) }
+    return FormRow(path, flag, field) { values, record in
+      record[keyPath: value] = values.choice(path)
+    }
   }
 }

@@ -1,0 +1,212 @@
+import Gateway
+import Messages
+import Units
+
+/// `/consumers`: who is behind, and why?
+enum ConsumerPages {
+  private static let troubles = "dead_letters > 0 OR lost > 0"
+  private static let maxOnOverview = 8
+  private static let reasons = [
+    "HELD": "The cluster is held after a restore.", "JOB_MISSING": "Its job does not exist.",
+    "QUEUE_FULL": "The queue of its job is full.",
+    "DEAD_LETTERS_FULL": "It has no room for more dead letters. Requeue or discard some.",
+    "IN_FLIGHT_LIMIT": "It waits for acknowledgements.",
+    "WINDOW_FULL": "Too many events wait behind others that are not acknowledged.",
+  ]
+
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListConsumersResponse = try await listing.read(
+      Methods.ConsumerService.listConsumers,
+      ListConsumersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "consumers",
+      [
+        "Consumer", "State", .init("Events", .wide), .init("Lag", .number),
+        .init("Oldest", .number),
+        .init("In flight", .number), .init("Dead letters", .number), .init("Lost", .number),
+        .actions,
+      ])
+    for one in listing.sorted(list.consumers, more: list.nextPageToken, by: \.name) {
+      table.add(
+        one.name,
+        [
+          .link(one.name, one.link), badge(one),
+          .line(.selection(one.filter), .author(of: one.pause, bytes: 160)), lag(one),
+          .span(one.oldestPendingTime.map { visit.now - $0 }), .text(one.inFlight.grouped),
+          .count(one.deadLetters, one.link), .count(one.lost, one.link), pauseButton(one, visit),
+        ])
+    }
+    return Consumer.listPage(
+      "Consumers", tabs: EventsPage.tabs(.consumers), listing, table, next: list.nextPageToken,
+      example: "lag > 1000",
+      ifEmpty: "None yet. A consumer gets each of its events until it acknowledges it.", visit)
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let consumer = try await Consumer.find(visit)
+    let actions = [
+      consumer.pause == nil ? pauseButton(consumer, visit) : "",
+      visit.button("Seek…", consumer.link / "seek"),
+      visit.button("Replay…", Link.replay.with("consumer", consumer.name)),
+    ]
+    let figures = HTML.facts([
+      ("Lag", lag(consumer)), ("Oldest", .span(consumer.oldestPendingTime.map { visit.now - $0 })),
+      ("In flight", .text(consumer.inFlight.grouped)),
+      ("Acknowledged", .text(consumer.acknowledged.grouped)),
+      ("Delivered again", .text(consumer.redeliveries.grouped)),
+      ("Coalesced", consumer.coalesced == 0 ? nil : .text(consumer.coalesced.grouped)),
+      ("Dead letters", .text(consumer.deadLetters.grouped)),
+    ])
+    return Page(
+      "Consumer \(consumer.name)", refresh: visit.input["filter"].isEmpty ? 2 : Page.slowRefresh,
+      [
+        .heading(
+          "\(HTML.link("Consumer", .consumers)) \(consumer.name)",
+          about: .excerpt(consumer.description, bytes: 4_000),
+          actions: actions + consumer.editButtons(visit)),
+        standstill(consumer, visit), .callout(.warning, losses(consumer)),
+        #"<div class="figures">\#(figures)</div>"#, try await deadLetters(consumer, visit),
+        .section("Details", details(consumer)),
+      ])
+  }
+
+  /// Those with dead letters come first.
+  static func troubled(_ visit: Visit) async throws -> [Consumer] {
+    let list: ListConsumersResponse? = try await visit.readIfServed(
+      Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 200, filter: troubles))
+    let all = list?.consumers ?? []
+    return all.filter { $0.deadLetters > 0 } + all.filter { $0.deadLetters == 0 }
+  }
+
+  /// Their section of the overview.
+  static func attention(_ troubled: [Consumer], _ visit: Visit) -> HTML {
+    var table = Table(
+      "troubled", ["Consumer", .init("Why", .wide), .init("Lag", .number), .actions])
+    for one in troubled.prefix(maxOnOverview) {
+      let hasDead = one.deadLetters > 0
+      table.add(
+        one.name,
+        [
+          .link(one.name, one.link),
+          .line(
+            hasDead ? Badge.html(one.deadLetters.of("dead letter"), .warning) : nil, losses(one)),
+          lag(one), hasDead ? remedies(one, "", visit) : "",
+        ])
+    }
+    return .section(
+      "Consumers",
+      aside: .link("All with dead letters or losses", Link.consumers.with("filter", troubles)),
+      table.isEmpty ? "" : table.html)
+  }
+
+  private static func deadLetters(_ consumer: Consumer, _ visit: Visit) async throws -> HTML {
+    guard consumer.deadLetters > 0 else { return "" }
+    var listing = Listing(visit, searching: "reason")
+    let list: ListDeadLettersResponse
+    do {
+      list = try await listing.read(
+        Methods.ConsumerService.listDeadLetters,
+        ListDeadLettersRequest(
+          pageSize: 20, pageToken: listing.pageToken, filter: listing.filter,
+          consumer: consumer.name),
+        visit)
+    } catch let problem as HTTPProblem where problem.failure.code == .permissionDenied {
+      // A role may cover the consumer's name, and not its events.
+      return .section("Dead letters", .failure(problem.failure))
+    }
+    var table = Table(
+      "dead-letters", changes: .held,
+      [
+        "Event", .init("Key", .minor), .init("Why", .wide), .init("Deliveries", .number), "Since",
+        .actions,
+      ])
+    for letter in list.deadLetters {
+      let event = letter.event.orEmpty
+      table.add(
+        String(event.offset),
+        [
+          .link("\(event.name) #\(event.offset)", .event(event.id)), .excerpt(event.key, bytes: 40),
+          .line(.excerpt(letter.reason, bytes: 400), Payload(event.payload).excerpt),
+          .text(letter.deliveries.grouped), .time(letter.time),
+          remedies(consumer, "offset = \(event.offset)", visit),
+        ])
+    }
+    return .section(
+      "Dead letters",
+      aside: table.isEmpty ? "" : remedies(consumer, listing.filter, extent: " all", visit),
+      HTML([
+        listing.box(example: #"Words of the reason, or payload.rack = "b4""#),
+        table.html(ifEmpty: listing.nothing("dead letter", otherwise: "There is none.")),
+        listing.pager(list.nextPageToken),
+      ]))
+  }
+
+  private static func remedies(
+    _ consumer: Consumer, _ filter: String, extent: String = "", _ visit: Visit
+  )
+    -> HTML
+  {
+    let buttons = ["Requeue", "Discard"].map {
+      visit.button("\($0)\(extent)…", (consumer.link / $0.lowercased()).with("filter", filter))
+    }
+    return HTML(buttons, separator: " ")
+  }
+
+  private static func details(_ consumer: Consumer) -> HTML {
+    func limit(_ number: UInt32) -> HTML? { number == 0 ? nil : .text(number.grouped) }
+    let backoff = consumer.backoff.orEmpty
+    let first = HTML.span(backoff.delay ?? .seconds(1))
+    let waits = HTML.line(
+      backoff.backoff == .fixed
+        ? first : "\(first), doubled up to \(HTML.span(backoff.maxDelay ?? .minutes(5)))",
+      backoff.jitterPercent == 0 ? nil : "±\(backoff.jitterPercent) %")
+    let order = HTML.line(
+      Consumer.orders.first { $0.key == consumer.mode }.map { .text($0.value) },
+      consumer.coalesce ? "only the newest waiting event of a key" : nil)
+    let position: HTML = """
+      acknowledged up to offset \(consumer.acknowledgedOffset), delivered up to \(consumer.deliveredOffset)
+      """
+    return .facts([
+      ("Events", .selection(consumer.filter)), ("Order", order),
+      ("Job", .link(consumer.job, .job(consumer.job))), ("Position", position),
+      ("Oldest kept until", .time(consumer.cutTime)),
+      ("Most in flight", limit(consumer.maxInFlight)),
+      ("Most deliveries", limit(consumer.maxDeliveries)),
+      ("Acknowledge within", consumer.job.isEmpty ? .span(consumer.acknowledgeTimeout) : nil),
+      ("After a rejection", waits), ("Returns of a chain", limit(consumer.reenter)),
+      ("Labels", .labels(consumer.labels)),
+      ("Created", .author(of: Pause(author: consumer.creator, startTime: consumer.createTime))),
+    ])
+  }
+
+  private static func standstill(_ consumer: Consumer, _ visit: Visit) -> HTML {
+    if let pause = consumer.pause {
+      let about = HTML.line(pause.untilTime.map { "until \(HTML.time($0))" }, .author(of: pause))
+      return .callout(.paused, "\(badge(consumer)) \(about)", actions: pauseButton(consumer, visit))
+    }
+    guard !consumer.waiting.isEmpty else { return "" }
+    return .callout(.waiting, "\(badge(consumer)) \(reasons[consumer.waiting] ?? "")")
+  }
+
+  private static func losses(_ consumer: Consumer) -> HTML {
+    consumer.lost == 0
+      ? "" : "Retention has removed \(consumer.lost.of("event")) that it had not acknowledged."
+  }
+
+  private static func badge(_ consumer: Consumer) -> HTML {
+    if consumer.pause != nil { return Badge.html(state: "PAUSED") }
+    return consumer.waiting.isEmpty
+      ? Badge.html(state: "ACTIVE") : Badge.html(consumer.waiting, .waiting)
+  }
+
+  private static func lag(_ consumer: Consumer) -> HTML {
+    "\(consumer.lag.grouped)\(if: consumer.counting, "+")"
+  }
+
+  private static func pauseButton(_ consumer: Consumer, _ visit: Visit) -> HTML {
+    consumer.pause == nil
+      ? visit.button("Pause…", consumer.link / "pause")
+      : visit.post("Resume", consumer.link / "resume")
+  }
+}

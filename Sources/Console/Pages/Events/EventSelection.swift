@@ -1,0 +1,53 @@
+import Messages
+import Units
+
+/// A message that selects events.
+protocol EventSelection: WireMessage {
+  var filter: EventFilter? { get set }
+}
+
+extension Consumer: EventSelection {}
+extension ReplayEventsRequest: EventSelection {}
+
+extension FormRow where Record: EventSelection {
+  static var namesAndPredicate: [FormRow] {
+    [
+      list(
+        "filter.names", \.filter.orEmpty.names, "events", "Events",
+        hint: "Names or patterns, such as vm.*, host.down. Empty is all."),
+      text(
+        "filter.predicate", \.filter.orEmpty.predicate, "filter", "Filter",
+        hint: "Such as payload.size > 10."),
+    ]
+  }
+
+  static var origin: [FormRow] {
+    [
+      text("filter.source", \.filter.orEmpty.source, "source", "Only from the source"),
+      text("filter.key", \.filter.orEmpty.key, "key", "Only with the key"),
+      flag(
+        "filter.include_system", \.filter.orEmpty.includeSystem, "system",
+        "Also the runtime's own events"),
+    ]
+  }
+}
+
+extension HTML {
+  /// Its names, each a link to the events that it selects, and its conditions.
+  static func selection(_ filter: EventFilter?) -> HTML {
+    let filter = filter.orEmpty
+    let all = Link.events.with("source", filter.source).with("key", filter.key)
+      .with("filter", filter.predicate).with("system", filter.includeSystem ? "true" : "")
+    let shown = filter.names.prefix(5).map { link($0, all.with("name", $0)) }
+    let names = shown.isEmpty ? link("all events", all) : HTML(shown, separator: ", ")
+    let more = filter.names.count - shown.count
+    let condition = FilterText.all([
+      FilterText.term("source", filter.source), FilterText.term("key", filter.key),
+      filter.predicate,
+    ])
+    return """
+      \(names)\(if: more > 0, " and \(more) more")\(if: filter.includeSystem, ", also the runtime's own")\
+      \(if: !condition.isEmpty, " where <code>\(excerpt(condition, bytes: 400))</code>")
+      """
+  }
+}

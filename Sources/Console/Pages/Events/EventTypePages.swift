@@ -1,0 +1,80 @@
+import Messages
+import Units
+
+/// `/event-types`: which events are there, who emits them, and who listens?
+enum EventTypePages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListEventTypesResponse = try await listing.read(
+      Methods.EventService.listEventTypes,
+      ListEventTypesRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter),
+      visit)
+    var table = Table(
+      "types",
+      [
+        "Type", .init("Owner", .minor), .init("About", .wide), .init("Stored", .number),
+        .init("Emitters", .number), .init("Listeners", .number), .init("Consumers", .number),
+      ])
+    let types = listing.sorted(list.eventTypes, more: list.nextPageToken, by: \.name)
+    for type in types.filter({ !$0.system }) + types.filter(\.system) {
+      table.add(
+        type.name,
+        [
+          .link(type.name, type.link), owner(type), .muted(.excerpt(type.description)),
+          .count(type.count, events(type)), .count(type.emitters.count, type.link),
+          .count(type.listeners.count, type.link), .count(type.consumers.count, type.link),
+        ])
+    }
+    return EventType.listPage(
+      "Event types", tabs: EventsPage.tabs(.eventTypes), listing, table, next: list.nextPageToken,
+      example: "system = false", ifEmpty: "There is none that you may see.", visit)
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let type = try await EventType.find(visit)
+    func links(_ names: [String], _ target: (String) -> Link) -> HTML {
+      guard !names.isEmpty else { return .muted("none") }
+      let shown = HTML(names.prefix(200).map { .link($0, target($0)) }, separator: ", ")
+      return "\(shown)\(if: names.count > 200, " and \(names.count - 200) more")"
+    }
+    let emitters = links(type.emitters) { .module(String($0.prefix { $0 != "/" })) }
+    let users = HTML.facts([
+      ("Emitters", type.system ? "the runtime" : emitters),
+      ("Listeners", links(type.listeners, Link.job)),
+      ("Consumers", links(type.consumers, Link.consumer)),
+    ])
+    let stored = HTML.line(
+      .link(type.count.of("event"), events(type)), .text(ByteCount(type.bytes).description))
+    let retention = HTML.line(
+      type.retention?.words.map(HTML.text) ?? .muted("as in the cluster's settings"),
+      type.consumersWin ? "longer while a consumer needs them" : nil)
+    let details = HTML.facts([
+      ("Owner", owner(type)), ("Declared by", .link(type.module, .module(type.module))),
+      ("Stored", stored), ("Kept", retention),
+      ("Hard cap", type.hardCapBytes == 0 ? nil : .text(ByteCount(type.hardCapBytes).description)),
+      ("Labels", .labels(type.labels)), ("Changed", .time(type.updateTime)),
+    ])
+    let publish = visit.button(
+      "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
+    let actions = (type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)
+    return Page(
+      "Event type \(type.name)", refresh: 2,
+      [
+        .heading(
+          "\(HTML.link("Event type", .eventTypes)) \(type.name)",
+          about: .excerpt(type.description, bytes: 4_000), actions: type.system ? [] : actions),
+        .columns(.section("Who emits and who listens", users), .section("Details", details)),
+        .section(
+          "Schema of the payload",
+          type.schema.isEmpty ? #"<p class="empty">It has none.</p>"# : Payload(type.schema).html()),
+      ])
+  }
+
+  private static func owner(_ type: EventType) -> HTML {
+    type.system ? .muted("the runtime") : .excerpt(type.owner, bytes: 60)
+  }
+
+  private static func events(_ type: EventType) -> Link {
+    Link.events.with("name", type.name).with("system", type.system ? "true" : "")
+  }
+}

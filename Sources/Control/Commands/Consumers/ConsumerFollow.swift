@@ -1,0 +1,71 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct ConsumerFollow: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "follow",
+    abstract: "Print a consumer's events as they come, and acknowledge them.",
+    discussion: """
+      An event is acknowledged after it is written, so none is skipped, and one may be printed twice. Several
+      of these commands share a consumer's events. It goes on through changes of the leader, until Ctrl-C, -n
+      or --timeout; if the time ends before the count, the exit status is 75.
+
+      Examples:
+        clusterctl consumer follow cmdb -o json >> events.ndjson
+        clusterctl consumer follow cmdb -n 1 --timeout 10m
+      """, aliases: ["consume"])
+
+  private static let maxBatch = 100
+  /// A signal is noticed between fetches, so that no event stays in flight.
+  private static let maxWait = Timeout.seconds(1)
+  /// A long `--timeout` must not keep it at a silent node.
+  private static let callTimeout = Timeout.seconds(10)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
+  @Option(name: [.customShort("n"), .long], help: "End after so many events.") var count: Int?
+
+  func run(on cluster: Cluster) async throws {
+    var left = count ?? .max
+    try Problem.check(rows: left)
+    let end = cluster.limit.map { TimeText.now() + $0 }
+    func isOver() -> Bool { Interruption.hasCome || end.map { TimeText.now() >= $0 } == true }
+    // A wrong address fails here, instead of being tried for ever.
+    let stored = try await Consumer.get(consumer, on: cluster)
+    if stored.pause != nil { Terminal.printError("consumer \(stored.name) is \(stored.state)") }
+    var cluster = cluster
+    cluster.timeout = ConsumerFollow.callTimeout
+    let reader = ConsumerReader(consumer: stored.name, cluster: cluster)
+    Interruption.observe()
+    while left > 0, !isOver() {
+      let deliveries = try await retrying(until: isOver) {
+        try await reader.fetch(
+          UInt32(min(left, ConsumerFollow.maxBatch)), wait: ConsumerFollow.maxWait)
+      }
+      try reader.print(deliveries)
+      try await retrying(until: isOver) { try await reader.acknowledge(deliveries) }
+      left -= deliveries.count
+    }
+    if let count, left > 0 {
+      throw Problem("only \(count - left) of \(count) events have come", status: .tryAgain)
+    }
+  }
+
+  private func retrying<Value>(until isOver: () -> Bool, _ call: () async throws -> Value)
+    async throws -> Value
+  {
+    var hasWarned = false
+    while true {
+      do {
+        return try await call()
+      } catch let problem as Problem
+        where (problem.isUnanswered || problem.status == .tryAgain) && !isOver()
+      {
+        if !hasWarned { Terminal.printError("warning: \(problem.message); trying again") }
+        hasWarned = true
+        try await Task.sleep(for: .milliseconds(200))
+      }
+    }
+  }
+}

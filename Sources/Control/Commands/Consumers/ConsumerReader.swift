@@ -1,0 +1,43 @@
+internal import Messages
+internal import Units
+
+/// Fetches, prints and acknowledges the events of one consumer.
+struct ConsumerReader {
+  let consumer: String
+  let cluster: Cluster
+
+  /// It is not hedged: the events in the answer that loses would be in flight with nobody.
+  func fetch(_ count: UInt32, wait: Timeout?) async throws -> [Delivery] {
+    let answer: FetchResponse = try await cluster.change(
+      Methods.ConsumerService.fetch, FetchRequest(consumer: consumer, count: count, wait: wait),
+      timeout: cluster.timeout + min(wait ?? .zero, .hours(1)))
+    if let gap = answer.gap {
+      Terminal.printError(
+        "warning: \(consumer) has lost \(NumberText.count(gap.count, "event")) between "
+          + "#\(gap.firstOffset) and #\(gap.lastOffset): \(gap.reason)")
+    }
+    return answer.deliveries
+  }
+
+  /// Throws unless all was written, so that a full disk acknowledges nothing.
+  func print(_ deliveries: [Delivery]) throws {
+    let lines = deliveries.flatMap { delivery -> [String] in
+      switch cluster.output {
+      case .table, .wide: [EventText.line(delivery)]
+      case .json: [delivery.jsonLine]
+      case .yaml:
+        ["---"] + ((try? JSON(parsing: delivery.json)).map(YAMLText.lines) ?? [delivery.jsonLine])
+      case .name: [delivery.mark.text]
+      }
+    }
+    try Terminal.printData(Array(lines.map { LogText.printableLines($0) + "\n" }.joined().utf8))
+  }
+
+  func acknowledge(_ deliveries: [Delivery]) async throws {
+    guard !deliveries.isEmpty else { return }
+    let answer: AcknowledgeResponse = try await cluster.write(
+      Methods.ConsumerService.acknowledge,
+      AcknowledgeRequest(consumer: consumer, marks: deliveries.map(\.mark)))
+    DeliveryMark.warn(unknown: answer.unknown)
+  }
+}
