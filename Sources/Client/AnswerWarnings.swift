@@ -10,6 +10,7 @@ extension WireMessage {
     case let answer as Execution: answer.warnings
     case let answer as Operation: answer.warnings
     case let answer as Settings: answer.warnings
+    case let answer as EventType: answer.warnings
     case let answer as EnqueueResponse: answer.warnings
     case let answer as ApplyModuleResponse: answer.warnings
     case let answer as FollowExecutionResponse: answer.warnings
