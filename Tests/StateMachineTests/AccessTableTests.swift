@@ -13,7 +13,7 @@ import Units
       ("bob", .worker, Binding(queues: ["ours", "nowhere"]), "binding.queues[1]"),
       ("bob", .viewer, Binding(names: ["a b"]), "binding.names[0]"),
       ("bob", .viewer, Binding(names: Array(repeating: "a", count: 65)), "binding.names"),
-      ("bob", .publisher, Binding(modules: ["ours"]), "binding.modules"),
+      ("bob", .publisher, Binding(queues: ["ours"]), "binding.queues"),
       ("bob", .viewer, Binding(quota: .init(bytesPerSecond: 1)), "binding.quota.bytes_per_second"),
       ("bob", .anyone, Binding(), "binding.role"),
       ("anonymous", .viewer, Binding(), "token.principal"),

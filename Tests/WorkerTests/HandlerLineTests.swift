@@ -34,11 +34,12 @@ import Units
       (#"{"name":"a\u0000"}"#, "name holds a NUL character"),
       (
         #"{"name":"capacity.low","key":"A01","paylod":{"percent":97}}"#,
-        "'paylod' is not known here; allowed are name, key, payload"
+        "'paylod' is not known here; allowed are name, key, payload, not_before"
       ),
       (#"{"progress":1,"final":true}"#, "'final' is not known here; allowed are progress, message"),
       (#"{"name":"a..b"}"#, "'a..b' is no event name"), (#"{"name":""}"#, "is no event name"),
       (#"{"name":"a","key":7}"#, "key is a text"),
+      (#"{"name":"a","not_before":"2027-03-01T08:00:00"}"#, "not_before is a time with its zone"),
       (#"{"progress":-0.5}"#, "progress is a number from 0 to 100"),
       (#"{"progress":"40"}"#, "progress is a number from 0 to 100"),
       (#"{"retry_after":1e300}"#, "retry_after is a number of seconds from 0 to 2678400"),

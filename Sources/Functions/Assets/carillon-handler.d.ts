@@ -12,6 +12,10 @@ declare module "carillon-handler" {
     source: string;
     /** Empty if it has none. */
     key: string;
+    /** How many events it stands for: more than 1 only if the listener coalesces. */
+    count: number;
+    /** Whether a replay gives it to the job again. */
+    replayed: boolean;
     payload: Payload;
   }
 
@@ -43,7 +47,7 @@ declare module "carillon-handler" {
     /** `percent` is from 0 to 100. */
     progress(percent: number, message?: string): void;
     /** Publishes an event when the attempt completes. A failed attempt publishes none. */
-    emit(name: string, payload?: unknown, options?: { key?: string }): void;
+    emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
     /** If this attempt fails, the next one starts after so many seconds at the earliest. */
     retryAfter(seconds: number): void;
     /** If this attempt fails, there is no further one. */

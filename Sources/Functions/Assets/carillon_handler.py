@@ -33,6 +33,10 @@ class Event:
     source: str
     key: str
     payload: Any
+    #: How many events it stands for: more than 1 only if the listener coalesces.
+    count: int = 1
+    #: Whether a replay gives it to the job again.
+    replayed: bool = False
 
 
 class Context:
@@ -74,13 +78,19 @@ class Context:
             raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
         _report({"progress": percent, "message": str(message)})
 
-    def emit(self, name: str, payload: Any = None, *, key: str = "") -> None:
+    def emit(
+        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+    ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes none."""
         if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
             raise ValueError(
                 f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
             )
         line = {"name": name, "key": str(key)}
+        if not_before is not None:
+            if not isinstance(not_before, datetime):
+                raise TypeError(f"not_before is a datetime, not {not_before!r}")
+            line["not_before"] = not_before.astimezone(timezone.utc).isoformat()
         try:
             _report(line if payload is None else {**line, "payload": payload})
         except (TypeError, ValueError) as error:
@@ -135,4 +145,6 @@ def _event(payload: Any) -> Event | None:
         source=payload["source"],
         key=payload.get("key", ""),
         payload={} if inner is None else inner,
+        count=payload.get("count", 1),
+        replayed=payload.get("replayed", False),
     )

@@ -59,7 +59,9 @@ function readInput() {
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
   const inner = base64 === undefined ? (payload.payload ?? {}) : Buffer.from(base64, "base64");
-  return { payload: inner, event: { name, id, offset, time: new Date(time), source, key, payload: inner } };
+  const { count = 1, replayed = false } = payload;
+  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, payload: inner };
+  return { payload: inner, event };
 }
 
 function seconds(value, method) {
@@ -90,14 +92,17 @@ export function makeContext(signal) {
       }
       report({ progress: percent, message: String(message) });
     },
-    emit(name, payload, { key = "" } = {}) {
+    emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
           `${format("%o", name)} is no event name: dotted parts of letters, digits, '_' and '-'`,
         );
       }
+      if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
+        throw new TypeError(`notBefore is a Date, not ${format("%o", notBefore)}`);
+      }
       const json = toJSON(payload, `the payload of ${name}`);
-      report({ name, key: String(key), payload: json && JSON.parse(json) });
+      report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
     noRetry: () => report({ final: true }),

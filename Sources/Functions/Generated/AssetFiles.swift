@@ -19,6 +19,10 @@ declare module "carillon-handler" {
     source: string;
     /** Empty if it has none. */
     key: string;
+    /** How many events it stands for: more than 1 only if the listener coalesces. */
+    count: number;
+    /** Whether a replay gives it to the job again. */
+    replayed: boolean;
     payload: Payload;
   }
 
@@ -50,7 +54,7 @@ declare module "carillon-handler" {
     /** `percent` is from 0 to 100. */
     progress(percent: number, message?: string): void;
     /** Publishes an event when the attempt completes. A failed attempt publishes none. */
-    emit(name: string, payload?: unknown, options?: { key?: string }): void;
+    emit(name: string, payload?: unknown, options?: { key?: string; notBefore?: Date }): void;
     /** If this attempt fails, the next one starts after so many seconds at the earliest. */
     retryAfter(seconds: number): void;
     /** If this attempt fails, there is no further one. */
@@ -100,6 +104,10 @@ class Event:
     source: str
     key: str
     payload: Any
+    #: How many events it stands for: more than 1 only if the listener coalesces.
+    count: int = 1
+    #: Whether a replay gives it to the job again.
+    replayed: bool = False
 
 
 class Context:
@@ -141,13 +149,19 @@ class Context:
             raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
         _report({"progress": percent, "message": str(message)})
 
-    def emit(self, name: str, payload: Any = None, *, key: str = "") -> None:
+    def emit(
+        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+    ) -> None:
         """Publishes an event when the attempt completes. A failed attempt publishes none."""
         if not isinstance(name, str) or not re.fullmatch(r"[\w-]+(\.[\w-]+)*", name, re.ASCII):
             raise ValueError(
                 f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
             )
         line = {"name": name, "key": str(key)}
+        if not_before is not None:
+            if not isinstance(not_before, datetime):
+                raise TypeError(f"not_before is a datetime, not {not_before!r}")
+            line["not_before"] = not_before.astimezone(timezone.utc).isoformat()
         try:
             _report(line if payload is None else {**line, "payload": payload})
         except (TypeError, ValueError) as error:
@@ -202,6 +216,8 @@ def _event(payload: Any) -> Event | None:
         source=payload["source"],
         key=payload.get("key", ""),
         payload={} if inner is None else inner,
+        count=payload.get("count", 1),
+        replayed=payload.get("replayed", False),
     )
 
 """###),
@@ -593,7 +609,9 @@ function readInput() {
   if (!isEvent) return { payload };
   const { event: name, id, offset, time, source, key = "", payload_base64: base64 } = payload;
   const inner = base64 === undefined ? (payload.payload ?? {}) : Buffer.from(base64, "base64");
-  return { payload: inner, event: { name, id, offset, time: new Date(time), source, key, payload: inner } };
+  const { count = 1, replayed = false } = payload;
+  const event = { name, id, offset, time: new Date(time), source, key, count, replayed, payload: inner };
+  return { payload: inner, event };
 }
 
 function seconds(value, method) {
@@ -624,14 +642,17 @@ export function makeContext(signal) {
       }
       report({ progress: percent, message: String(message) });
     },
-    emit(name, payload, { key = "" } = {}) {
+    emit(name, payload, { key = "", notBefore } = {}) {
       if (typeof name !== "string" || !EVENT_NAME.test(name)) {
         throw new TypeError(
           `${format("%o", name)} is no event name: dotted parts of letters, digits, '_' and '-'`,
         );
       }
+      if (notBefore !== undefined && !(notBefore instanceof Date && Number.isFinite(notBefore.getTime()))) {
+        throw new TypeError(`notBefore is a Date, not ${format("%o", notBefore)}`);
+      }
       const json = toJSON(payload, `the payload of ${name}`);
-      report({ name, key: String(key), payload: json && JSON.parse(json) });
+      report({ name, key: String(key), payload: json && JSON.parse(json), not_before: notBefore?.toISOString() });
     },
     retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
     noRetry: () => report({ final: true }),

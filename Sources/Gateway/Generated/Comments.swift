@@ -417,7 +417,7 @@ enum Comments {
     carillon.v1.ApplyModuleRequest.functions The leader reads this from the bundle. What a client says counts only in a dry run before the upload.
     carillon.v1.BundleFunctions Present if the bundle has `.ts`, `.mts` or `.mjs` files whose default export is called.
     carillon.v1.BundleFunctions.scripts The files with these endings that run as scripts instead: they are executable and begin with `#!`.
-    carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `event_type`.
+    carillon.v1.ApplyModuleResponse.Change.kind `job`, `schedule`, `listener`, `route`, `event_type`.
     carillon.v1.ApplyModuleResponse.Change.change `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.
     carillon.v1.ApplyModuleResponse.Change.changed_fields Which differ from before.
     carillon.v1.ApplyModuleResponse.Change.kept_fields Which stay as somebody set them, although the manifest says otherwise.

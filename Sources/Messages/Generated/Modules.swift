@@ -327,7 +327,7 @@ public struct BundleFunctions: WireMessage {
 
 public struct ApplyModuleResponse: WireMessage {
   public struct Change: WireMessage {
-    /// `job`, `schedule`, `listener`, `event_type`.
+    /// `job`, `schedule`, `listener`, `route`, `event_type`.
     public var kind: String = ""
     public var name: String = ""
     /// `created`, `updated`, `unchanged`, `deleted`; of a listener `registered`.

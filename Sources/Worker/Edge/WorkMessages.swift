@@ -34,7 +34,9 @@ extension EndReport {
     let report = AttemptReport(
       duration: usage.wall, cpuTime: usage.cpu, peakMemoryBytes: usage.peakMemory.rawValue,
       unenforced: usage.unenforced, logBytes: usage.logBytes, logDroppedBytes: usage.logDropped)
-    let drafts = events.map { EventDraft(name: $0.name, payload: $0.payload, key: $0.key) }
+    let drafts = events.map {
+      EventDraft(name: $0.name, payload: $0.payload, key: $0.key, notBeforeTime: $0.notBefore)
+    }
     guard let failure else {
       return .complete(
         Complete(

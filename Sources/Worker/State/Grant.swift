@@ -59,6 +59,7 @@ struct EmittedEvent: Hashable, Sendable {
   var key = ""
   /// JSON.
   var payload: Bytes = []
+  var notBefore: Instant?
   /// The line on descriptor 4.
   var line = 0
 }

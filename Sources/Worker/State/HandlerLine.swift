@@ -21,7 +21,8 @@ enum HandlerLine: Hashable, Sendable {
 
   /// The member that identifies the kind of a line, and the members that may accompany it.
   private static let kinds: [(String, [String])] = [
-    ("name", ["key", "payload"]), ("progress", ["message"]), ("retry_after", []), ("final", []),
+    ("name", ["key", "payload", "not_before"]), ("progress", ["message"]), ("retry_after", []),
+    ("final", []),
     ("snooze", []), ("error", []), ("unfinished", []), ("hold", []),
   ]
 
@@ -98,6 +99,12 @@ enum HandlerLine: Hashable, Sendable {
     }
     event.key = try readText(line["key"], "key", most: ReportRules.longestEventKey)
     if let payload = line["payload"] { event.payload = Bytes(payload.encoded.utf8) }
+    if let time = line["not_before"] {
+      event.notBefore = time.text.flatMap { Instant(rfc3339: $0) }
+      guard let notBefore = event.notBefore, notBefore >= .epoch else {
+        throw Problem("not_before is a time with its zone, as '2027-03-01T08:00:00Z'")
+      }
+    }
     event.line = number
     return event
   }

@@ -10,6 +10,7 @@ class ContextTests(Case):
     def check(self, end):
         self.assertEqual(end["result"].pop("due")[:19], "2027-01-02T03:04:05", end)
         self.assertEqual(end["result"], self.SEEN)
+        self.assertEqual(end["events"][0].pop("notBeforeTime")[:19], "2027-01-02T03:04:05")
         self.assertEqual(end["events"], [{"name": "a.b", "payload": [1], "key": "k"}])
         self.assertIn("40 %  half", end["log"])
 
@@ -18,7 +19,7 @@ class ContextTests(Case):
             enum Percent { Some = 40 }
             export default async function ({ payload, config, event, attempt, job, due, ...rest }: any) {
               rest.progress(Percent.Some, "half");
-              rest.emit("a.b", [1], { key: "k" });
+              rest.emit("a.b", [1], { key: "k", notBefore: due });
               return { payload, config, event: event ?? null, attempt, job, due };
             }
             """
@@ -28,7 +29,7 @@ class ContextTests(Case):
         source = """
             async def go(c):
                 c.progress(40, "half")
-                c.emit("a.b", [1], key="k")
+                c.emit("a.b", [1], key="k", not_before=c.due)
                 names = ("payload", "config", "event", "attempt", "job")
                 return {name: getattr(c, name) for name in names} | {"due": c.due.isoformat()}
             """
