@@ -50,6 +50,8 @@ import Units
     case .getModule: [GetModuleRequest(module: team.name)]
     case .rollback: [RollbackModuleRequest(module: team.name)]
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
+    // `ConsumerTests` has these.
+    case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
     // `OperationTests` has these.
     case .getOperation, .listOperations, .operationCount: []
     // It leaves out what it does not find, and comes after `requeueSource`.

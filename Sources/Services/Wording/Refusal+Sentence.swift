@@ -53,6 +53,8 @@ extension Refusal {
     case .exclusive(_, let other): "give it or \(other), not both"
     case .endsBeforeStart: "it lies before the start"
     case .emptyExpression: "the expression is empty"
+    case .notUpdatable(.consumer, "job"):
+      "a consumer serves either clients or a job for all its life: create another one"
     case .notUpdatable(let kind, let path): sentence(kind, notUpdatable: path)
     case .reservedSource:
       "'carillon' is the source of the runtime's own events: take another"
@@ -79,7 +81,7 @@ extension Refusal {
       "#\(offset) is outside the log: "
         + (first > last
           ? "it is empty, and the next event is #\(first)" : "it has #\(first) to #\(last)")
-    case .needsSetting(_, let setting): "it acts only on a consumer with \(setting)"
+    case .needsSetting(_, let setting): "it acts only on a consumer that has '\(setting)'"
     case .notDelivered(_, let offset):
       "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
         + "delivery; nothing was changed"
@@ -229,6 +231,9 @@ extension Refusal {
       case .job:
         "module, handler, enabled, description, queue, priority, config, retry, timeouts, concurrency, "
           + "schedule, zone, labels, resources, payload_schema, indexed_labels"
+      case .consumer:
+        "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
+          + "coalesce, reenter, labels; a seek moves it"
       case .queue: "description, labels, concurrency, depth_limit"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
