@@ -126,10 +126,11 @@ step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
 describe handlers "handlers in TypeScript, JavaScript and Python on real nodes"
 step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
 
-describe console "each page in Chromium, and the actions on jobs, modules, members and access" \
+describe console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
   "schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
-  local cases=(test_access test_cluster test_jobs test_pages.Routes test_pages.Pages.test_without_scripts)
+  local cases=(test_access test_cluster test_commands test_events test_jobs)
+  cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
   [ "$full" = no ] || cases=()
   tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
 }
