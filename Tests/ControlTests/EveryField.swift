@@ -30,12 +30,13 @@ enum EveryField {
     case .time: ("2033-05-18T03:33:20Z", .string("2033-05-18T03:33:20Z"))
     case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
     case .labels: ("a=b", .object([.init("a", .string("b"))]))
+    case .texts: ("seven", .array([.string("seven")]))
     case .list:
       ("a=/b", .array([.object([.init("key", .string("a")), .init("pointer", .string("/b"))])]))
     case .choice(let choices):
       (
-        choices[leaf.path == "retry.backoff" ? 0 : choices.count - 1].name,
-        .string(choices[leaf.path == "retry.backoff" ? 0 : choices.count - 1].name)
+        choices[leaf.field.name == "backoff" ? 0 : choices.count - 1].name,
+        .string(choices[leaf.field.name == "backoff" ? 0 : choices.count - 1].name)
       )
     case .text, .message, .other: ("seven", .string("seven"))
     }

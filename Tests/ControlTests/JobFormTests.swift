@@ -9,13 +9,7 @@ import Units
 /// The console's form has every field of a job, and the command beside it does the same.
 @Suite struct JobFormTests {
   private func posted(_ job: Job, _ typed: [String: String]) -> FormValues {
-    let fields = JobEditor.fields(job)
-    var input = Parameters()
-    for field in fields {
-      input.set(FormValues.fingerprintName(field.name), FormValues.fingerprint(field.initial))
-      input.set(field.name, typed[field.name] ?? field.initial)
-    }
-    return FormValues(fields: fields, input: input, isPosted: true)
+    FormValues(posting: typed, to: JobEditor.fields(job))
   }
 
   @Test func everyFieldIsSetShownAndSpeltAsAFlag() async throws {

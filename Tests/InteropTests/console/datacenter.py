@@ -80,7 +80,12 @@ JOBS = [
     {"name": "replay-log", "handler": "print.py", "description": "Prints numbered lines"},
 ]
 LISTENERS = [{"event": "vm.created", "handler": "done.sh", "name": "register-dns"}]
+ROUTES = [{"name": "alerts", "event": "alert.changed", "description": "For the Alertmanager"}]
 ENDED = {"COMPLETED", "FAILED", "TIMEOUT", "CANCELLED", "EXPIRED"}
+
+
+def next_week():
+    return (datetime.now(UTC) + timedelta(days=7)).isoformat()
 
 
 def module(name, version, jobs, listeners=(), folder=""):
@@ -91,6 +96,8 @@ def module(name, version, jobs, listeners=(), folder=""):
         "description": "Chores of the Frankfurt site",
         "capabilities": {"jobs": {"handlers": jobs}, "events": {"listeners": list(listeners)}},
     }
+    if name == "datacenter":
+        manifest["capabilities"]["routes"] = ROUTES
     files = HANDLERS | {"module.json": json.dumps(manifest)}
     return manifest, tar({folder + path: text.encode() for path, text in files.items()})
 
@@ -190,6 +197,24 @@ class Datacenter(Cluster):
     def executions(self, condition):
         return self.get("/executions", filter=condition).get("executions", [])
 
+    def publish(self, name, count):
+        """The offsets of new events with the payloads {"n": 0} and so on."""
+        events = [{"name": name, "payload": {"n": n}} for n in range(count)]
+        return [item["offset"] for item in self.post("/events", events=events)["items"]]
+
+    def consumer(self, name, pattern, **more):
+        return self.post("/consumers", name=name, filter={"names": [pattern]}, **more)
+
+    def fetch(self, consumer):
+        return self.post(f"/consumers/{consumer}:fetch", wait="10s")["deliveries"]
+
+    def give_up(self, consumer, reason):
+        """Makes dead letters of the consumer's next events."""
+        marks = [
+            {"offset": d["event"]["offset"], "token": d["token"]} for d in self.fetch(consumer)
+        ]
+        self.post(f"/consumers/{consumer}:reject", marks=marks, reason=reason, final=True)
+
     def print_lines(self, lines, rate=10**9, batch=100, width=0, stops=()):
         """Runs a handler that prints `line 0` and so on. It waits before each line in `stops`
         until the file for it, which follows the execution's id in the result, is there."""
@@ -230,6 +255,13 @@ class Datacenter(Cluster):
         eventually("progress", lambda: self.get(f"/executions/{made['running']}").get("progress"))
         self.post("/events", name="power.restored", source="ups-2", payload={"minutes": 4})
         made["event"] = self.get("/events/vm.created")["events"][0]["id"]
+        made["delayed"] = self.post("/events", name="lease.ended", notBeforeTime=next_week())["id"]
+        schema = {"type": "object", "required": ["address"]}
+        self.post("/eventTypes", name="vm.created", description="A machine is up", schema=schema)
+        self.consumer("cmdb", "vm.*", startOffset=1, description="Keeps the inventory current")
+        self.give_up("cmdb", "the address belongs to another host")
+        self.consumer("billing", "vm.created", startOffset=1, mode="STRICT")
+        self.post("/consumers/billing:pause", note="until the month is closed")
         past = {"startTime": "2025-03-01T00:00:00Z", "endTime": "2025-03-08T00:00:00Z"}
         backfill = self.post("/schedules/sync-inventory/twice-a-day:backfill", range=past)
         made["operation"] = backfill["id"]

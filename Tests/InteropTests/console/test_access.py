@@ -23,6 +23,9 @@ class Access(ConsoleTest):
         cls.site.job("export", "complain.sh")
         cls.failed = cls.site.enqueue("export", "FAILED")
         cls.site.schedule("report", "yearly", "0 2 1 7 *")
+        cls.site.consumer("racks", "rack.*")
+        cls.site.publish("rack.moved", 1)
+        cls.site.give_up("racks", "no such room")
         cls.admin = token_in(cls.site.ctl("access", "enable"))
         for api in cls.site.nodes.values():
             eventually("access control", lambda api=api: api.ask("GET", "/jobs").status == 401)
@@ -99,6 +102,7 @@ class Access(ConsoleTest):
         actions = self.main.locator("form[method=post], a.button:has-text('…')")
         paths = "/ /jobs /jobs/export /executions?filter=export /schedules /schedules/report/yearly"
         paths += " /events /queues /queues/default /workers /modules /modules/datacenter /cluster"
+        paths += " /consumers /consumers/racks /event-types /event-types/alert.changed"
         for path in [*paths.split(), f"/executions/{self.failed}"]:
             with self.subTest(path):
                 self.assertEqual(self.open(path).status, 200)

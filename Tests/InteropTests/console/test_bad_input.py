@@ -43,6 +43,12 @@ class BadInput(ConsoleTest):
         site.post("/schedules/nasty/yearly:pause", note=NASTY)
         site.post("/queues/backups:pause", note=NASTY)
         event = site.post("/events", name="nasty", key=NASTY, source=NASTY, payload=NASTY)["id"]
+        site.post("/eventTypes", name="nasty", description=NASTY, owner=NASTY)
+        site.post(
+            "/consumers", name="nasty", description=NASTY, filter={"key": NASTY}, startOffset=1
+        )
+        site.give_up("nasty", NASTY)
+        site.post("/consumers/nasty:pause", note=NASTY)
         for path, times in [
             ("/", 1),
             ("/jobs", 1),
@@ -56,6 +62,10 @@ class BadInput(ConsoleTest):
             ("/queues/backups", 1),
             ("/events", 0),
             (f"/events/{event}", 2),
+            ("/event-types", 1),
+            ("/event-types/nasty", 1),
+            ("/consumers", 1),
+            ("/consumers/nasty", 3),
             ("/search?q=" + quote(NASTY), 0),
             ("/executions?filter=" + quote(NASTY), 0),
         ]:

@@ -25,6 +25,12 @@ PAGES = [
     ("schedule", "/schedules/report/nightly", "For the morning meeting"),
     ("events", "/events", "power.restored"),
     ("event", "/events/{event}", "register-dns"),
+    ("events-delayed", "/events?delayed=true", "lease.ended"),
+    ("event-delayed", "/events/{delayed}", "DELAYED"),
+    ("event-types", "/event-types", "A machine is up"),
+    ("event-type", "/event-types/vm.created", "register-dns"),
+    ("consumers", "/consumers", "until the month is closed"),
+    ("consumer", "/consumers/cmdb", "belongs to another host"),
     ("queues", "/queues", "until the tape library is repaired"),
     ("queue", "/queues/backups", "QUEUE_PAUSED"),
     ("freezes", "/freezes", "a power test"),
@@ -58,6 +64,19 @@ FORMS = [
     ("schedule-backfill", "/schedules/report/nightly/backfill", "due time"),
     ("schedule-delete", "/schedules/report/nightly/delete", "clusterctl schedule delete"),
     ("event-publish", "/events/-/publish", "clusterctl event publish"),
+    ("event-cancel", "/events/{delayed}/cancel", "clusterctl event cancel"),
+    ("event-replay", "/events/-/replay?job=register-dns", "3 events"),
+    ("event-type-new", "/event-types/-/new", "clusterctl event type create"),
+    ("event-type-edit", "/event-types/vm.created/edit", "clusterctl event type update"),
+    ("event-type-delete", "/event-types/vm.created/delete", "clusterctl event type delete"),
+    ("consumer-new", "/consumers/-/new", "clusterctl consumer create"),
+    ("consumer-edit", "/consumers/cmdb/edit", "clusterctl consumer update cmdb"),
+    ("consumer-delete", "/consumers/cmdb/delete", "its 1 dead letter"),
+    ("consumer-pause", "/consumers/cmdb/pause", "clusterctl consumer pause cmdb"),
+    ("consumer-resume", "/consumers/billing/resume", "clusterctl consumer resume billing"),
+    ("consumer-seek", "/consumers/cmdb/seek", "2 events behind"),
+    ("consumer-requeue", "/consumers/cmdb/requeue", "1 dead letter"),
+    ("consumer-discard", "/consumers/cmdb/discard", "1 dead letter"),
     ("queue-edit", "/queues/backups/edit", "Holds at most"),
     ("queue-pause", "/queues/default/pause", "clusterctl queue pause default"),
     ("queue-resume", "/queues/backups/resume", "clusterctl queue resume backups"),
@@ -210,7 +229,7 @@ class Pages(ConsoleTest):
 
     def test_overview_leads_to_the_reason_of_a_failure(self):
         self.open("/")
-        expect(self.heading).to_have_text("3 jobs need you")
+        expect(self.heading).to_have_text("3 jobs and 1 consumer need you")
         self.press("report", within=self.row("disk quota", "#attention"))
         self.sees("after 4 attempts", "disk quota", within=self.main.locator(".verdict"))
         log = self.main.get_by_role("region", name="Log lines")
