@@ -4,6 +4,7 @@ import GRPC
 import Messages
 import NetworkTestKit
 import NodeTestKit
+import StateMachine
 import Telemetry
 import TestKit
 import Testing
@@ -15,6 +16,10 @@ import Units
 @Suite struct MetricsTests {
   struct Page {
     var lines: [String]
+
+    init(_ bytes: Bytes) {
+      lines = bytes.split(separator: 10).map { String(decoding: $0, as: UTF8.self) }
+    }
 
     /// The sum of the series that begin with `start`; nil if there is none.
     subscript(start: String) -> Double? {
@@ -47,7 +52,7 @@ import Units
           continuation.resume(returning: text.bytes)
         }
       }
-      return Page(lines: bytes.split(separator: 10).map { String(decoding: $0, as: UTF8.self) })
+      return Page(bytes)
     }
 
     /// A value at each node.
@@ -84,6 +89,19 @@ import Units
     func enqueueAndCancel(_ job: String, at node: Int = 0) async throws {
       let request = CancelExecutionRequest(execution: try await enqueue(job, at: node))
       try await send(Methods.ExecutionService.cancelExecution, request, to: node)
+    }
+
+    /// Creates the consumer `c`, and waits until its events are counted.
+    func leaveEventsPending(_ count: Int) async throws {
+      try await eventually("the machine version has consumers") {
+        await page(0)["machine_version "] ?? 0 >= 9
+      }
+      try await send(
+        Methods.ConsumerService.createConsumer, CreateConsumerRequest(consumer: Consumer(name: "c"))
+      )
+      let events = Array(repeating: EventDraft(name: "a.b"), count: count)
+      try await send(Methods.EventService.publishEvents, PublishEventsRequest(events: events))
+      try await eventually("the lag is counted") { await page(0)["consumer_lag"] == Double(count) }
     }
 
     func waitUntilApplied() async throws {
@@ -194,6 +212,58 @@ import Units
     try await cluster.services.stop()
   }
 
+  @Test func figuresOfAConsumerMoveWithTheLeadership() async throws {
+    let cluster = try await Cluster(3)
+    try await cluster.leaveEventsPending(10)
+    let fetched: FetchResponse = try await cluster.services.ask(
+      0, Methods.ConsumerService.fetch, FetchRequest(consumer: "c", count: 6))
+    let marks = fetched.deliveries.map {
+      DeliveryMark(offset: $0.event?.offset ?? 0, token: $0.token)
+    }
+    try await cluster.send(
+      Methods.ConsumerService.acknowledge,
+      AcknowledgeRequest(consumer: "c", marks: Array(marks.prefix(2))))
+    try await cluster.send(
+      Methods.ConsumerService.reject,
+      RejectRequest(consumer: "c", marks: marks.suffix(1), final: true))
+    try await cluster.send(
+      Methods.ClusterService.transferLeadership, TransferLeadershipRequest(member: "n2"))
+    let delayed = EventDraft(
+      name: "a.b", notBeforeTime: fetched.deliveries.first?.deadlineTime.map { $0 + .hours(1) })
+    try await cluster.send(
+      Methods.EventService.publishEvents, PublishEventsRequest(events: [delayed]))
+    for (name, value) in [("lag", 7.0), ("in_flight", 3), ("acknowledged", 2), ("dead_letters", 1)]
+    {
+      #expect(await cluster.each("consumer_\(name)") == [nil, value, nil], "\(name)")
+    }
+    let page = await cluster.page(1)
+    let age = try #require(page["consumer_oldest_age"])
+    let timeToCut = try #require(page["consumer_time_to_cut"])
+    #expect(age > 0 && (age + timeToCut).rounded() == 604_800)
+    #expect(page["delayed_events"] == 1)
+    try await cluster.services.stop()
+  }
+
+  @Test func consumersBeyondTheLimitShareTheirWorstFigures() {
+    let consumers = (1...4 as ClosedRange<Int64>).map { number in
+      var figures = ConsumerFigures()
+      (figures.name, figures.lost, figures.isPaused) = ("c\(number)", UInt64(number), number == 2)
+      figures.oldestPending = Instant(seconds: number)
+      figures.cutTime = Instant(seconds: 6 * number)
+      return figures
+    }
+    var text = MetricsText()
+    ConsumerMetrics(consumers, maxNamed: 1).write(to: &text, at: Instant(seconds: 10))
+    let page = Page(text.bytes)
+    func values(_ name: String) -> [Double?] {
+      ["c1", "c2", "(other)"].map { page["consumer_\(name){consumer=\"\($0)\"}"] }
+    }
+    #expect(page["consumers "] == 4)
+    #expect(values("lost_events") == [1, nil, 9])
+    #expect(values("oldest_age_seconds") == [9, nil, 7])
+    #expect(values("time_to_cut_seconds") == [0, nil, 2])
+  }
+
   @Test func callThatIsAnsweredInOneTurnTakesTime() async throws {
     let cluster = try await Cluster(1)
     let answer = try await cluster.services.call(
@@ -214,6 +284,7 @@ import Units
     }
     try await cluster.create("a")
     try await cluster.enqueue("a")
+    try await cluster.leaveEventsPending(1)
     try await eventually("the disk is measured") { await cluster.page(0)["disk_free"] != nil }
     let lines = await cluster.page(0).lines
     var printed: [String] = []

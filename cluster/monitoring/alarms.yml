@@ -234,3 +234,51 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: failed executions wait to be requeued or discarded: {{ $value }}"
           runbook: docs/alarms.md#carillondeadletters
+
+  - name: carillon-consumers
+    rules:
+      # By age, since a count says nothing without the consumer's rate. A pause is somebody's decision.
+      - alert: CarillonConsumerLags
+        expr: |
+          max by (job, consumer) (last_over_time(carillon_consumer_oldest_age_seconds[2m])) > 10 * 60
+          unless max by (job, consumer) (last_over_time(carillon_consumer_paused[2m])) == 1
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: an event has waited {{ $value | humanizeDuration }} for {{ $labels.consumer }}"
+          runbook: docs/alarms.md#carillonconsumerlags
+
+      # Half of the event's time is over. The times of (other) may be those of different consumers.
+      - alert: CarillonConsumerNearsCut
+        expr: |
+          min by (job, consumer) (last_over_time(carillon_consumer_time_to_cut_seconds[2m]))
+          < max by (job, consumer) (last_over_time(carillon_consumer_oldest_age_seconds[2m]))
+        for: 3m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: {{ $labels.consumer }} loses events in {{ $value | humanizeDuration }}"
+          runbook: docs/alarms.md#carillonconsumernearscut
+
+      # The total moves with the leadership, and increase() would miss a loss during the move.
+      - alert: CarillonConsumerLosesEvents
+        expr: |
+          min by (job, consumer) (last_over_time(carillon_consumer_lost_events[2m]))
+          - min by (job, consumer) (min_over_time(carillon_consumer_lost_events[10m])) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.job }}: retention removed events that {{ $labels.consumer }} still needed: {{ $value }}"
+          runbook: docs/alarms.md#carillonconsumerlosesevents
+
+      - alert: CarillonConsumerDeadLetters
+        expr: |
+          max by (job, consumer) (last_over_time(carillon_consumer_dead_letters[2m])) > 0
+        for: 15m
+        labels:
+          severity: info
+        annotations:
+          summary: "{{ $labels.job }}: events of {{ $labels.consumer }} wait to be requeued or discarded: {{ $value }}"
+          runbook: docs/alarms.md#carillonconsumerdeadletters

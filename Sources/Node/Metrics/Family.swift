@@ -85,6 +85,39 @@ enum Family {
     "carillon_held", .gauge, "1 while the cluster is held after a restore.")
   static let freezes = MetricFamily("carillon_freezes", .gauge, "Freezes in force.")
 
+  // MARK: Events
+
+  static let delayedEvents = MetricFamily(
+    "carillon_delayed_events", .gauge, "Delayed events that wait for their time.")
+  static let consumers = MetricFamily(
+    "carillon_consumers", .gauge, "Consumers that exist.")
+  static let consumerLag = MetricFamily(
+    "carillon_consumer_lag_events", .gauge, labels: ["consumer"],
+    "Events of a consumer that are neither acknowledged nor dead letters.")
+  static let consumerOldestAge = MetricFamily(
+    "carillon_consumer_oldest_age_seconds", .gauge, labels: ["consumer"],
+    "Age of a consumer's oldest pending event; 0 if there is none.")
+  static let consumerTimeToCut = MetricFamily(
+    "carillon_consumer_time_to_cut_seconds", .gauge, labels: ["consumer"],
+    "Time until retention by age may remove a pending event; absent if it cannot.")
+  static let consumerInFlight = MetricFamily(
+    "carillon_consumer_in_flight_events", .gauge, labels: ["consumer"],
+    "Deliveries that wait for their acknowledgement.")
+  static let consumerDeadLetters = MetricFamily(
+    "carillon_consumer_dead_letters", .gauge, labels: ["consumer"],
+    "Events that wait to be requeued or discarded.")
+  static let consumerPaused = MetricFamily(
+    "carillon_consumer_paused", .gauge, labels: ["consumer"], "1 while a consumer is paused.")
+  static let consumerAcknowledged = MetricFamily(
+    "carillon_consumer_acknowledged_events", .gauge, labels: ["consumer"],
+    "Events acknowledged since the consumer was created.")
+  static let consumerRedeliveries = MetricFamily(
+    "carillon_consumer_redeliveries", .gauge, labels: ["consumer"],
+    "Deliveries after an event's first, since the consumer was created.")
+  static let consumerLost = MetricFamily(
+    "carillon_consumer_lost_events", .gauge, labels: ["consumer"],
+    "Events that retention removed unacknowledged, since the consumer was created.")
+
   // MARK: The cluster
 
   static let isLeader = MetricFamily("carillon_is_leader", .gauge, "1 if this node leads.")

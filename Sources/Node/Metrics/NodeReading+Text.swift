@@ -11,6 +11,8 @@ extension NodeReading {
     if let work {
       writeTotals(work, to: &text)
       writeQueues(work.queues, to: &text)
+      text.add(Family.delayedEvents, count: delayedEvents)
+      ConsumerMetrics(consumers).write(to: &text, at: clock)
       writeMembers(to: &text)
     }
     writeConsensus(to: &text)

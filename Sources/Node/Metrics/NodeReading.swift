@@ -18,6 +18,8 @@ struct NodeReading: Sendable {
   var namedJobs: [(id: RecordID, name: String)]
   /// The rest only at the leader.
   var work: WorkFigures?
+  var consumers: [ConsumerFigures] = []
+  var delayedEvents = 0
   var members: [MemberReading] = []
 
   struct MemberReading: Sendable {
@@ -41,6 +43,8 @@ extension Node {
       namedJobs: replicaBox?.read { $0.machine.oldestJobs(outcomes.limit) } ?? [])
     guard isLeading, end == nil, let replicaBox else { return reading }
     reading.work = replicaBox.read { $0.machine.workFigures() }
+    reading.consumers = replicaBox.read { $0.machine.consumerFigures() }
+    reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
     reading.members = reading.status.members.map { read($0, in: reading.status) }
     return reading
   }

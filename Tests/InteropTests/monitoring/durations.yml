@@ -227,3 +227,58 @@ tests:
       - eval_time: 6m
         expr: *firing
         exp_samples: [{labels: '{alertname="CarillonIdempotencyKeysFill", job="carillon-a"}', value: 1}]
+
+  - name: a consumer that stands across a change of leader, one that is paused, and one that keeps its distance
+    interval: 1m
+    input_series:
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="stands", instance="n1"}', values: 600+60x3 stale}
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="stands", instance="n2"}', values: _x5 900+60x3}
+      - {series: 'carillon_consumer_paused{consumer="stands", instance="n1"}', values: 0x3 stale}
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="paused", instance="n1"}', values: 900+60x8}
+      - {series: 'carillon_consumer_paused{consumer="paused", instance="n1"}', values: 1x8}
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="busy", instance="n1"}', values: 600x8}
+    promql_expr_test:
+      - {eval_time: 5m30s, expr: *firing}
+      - eval_time: 6m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonConsumerLags", consumer="stands"}', value: 1}]
+
+  - name: a pause does not hide that half of an event's retention is over
+    interval: 1m
+    input_series:
+      - {series: 'carillon_consumer_oldest_age_seconds{consumer="a", instance="n1"}', values: 3600+60x5 0}
+      - {series: 'carillon_consumer_time_to_cut_seconds{consumer="a", instance="n1"}', values: 3600-60x5 stale}
+      - {series: 'carillon_consumer_paused{consumer="a", instance="n1"}', values: 1x6}
+    promql_expr_test:
+      - {eval_time: 3m30s, expr: *firing}
+      - eval_time: 4m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonConsumerNearsCut", consumer="a"}', value: 1}]
+      - {eval_time: 6m, expr: *firing}
+
+  - name: a loss during a change of leader is new, and a total that only moves or begins again is not
+    interval: 1m
+    input_series:
+      - {series: 'carillon_consumer_lost_events{consumer="loses", instance="n1"}', values: 5x2 stale}
+      - {series: 'carillon_consumer_lost_events{consumer="loses", instance="n2"}', values: _x3 6x12}
+      - {series: 'carillon_consumer_lost_events{consumer="moves", instance="n1"}', values: 5x2 stale}
+      - {series: 'carillon_consumer_lost_events{consumer="moves", instance="n2"}', values: _x3 5x12}
+      - {series: 'carillon_consumer_lost_events{consumer="recreated", instance="n1"}', values: 5x2 stale}
+      - {series: 'carillon_consumer_lost_events{consumer="recreated", instance="n2"}', values: _x3 0x12}
+    promql_expr_test:
+      - {eval_time: 4m, expr: *firing}
+      - eval_time: 6m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonConsumerLosesEvents", consumer="loses"}', value: 1}]
+      - {eval_time: 13m, expr: *firing}
+
+  - name: dead letters of a consumer that stay, and some that are requeued in time
+    interval: 1m
+    input_series:
+      - {series: 'carillon_consumer_dead_letters{consumer="a", instance="n1"}', values: 1x15}
+      - {series: 'carillon_consumer_dead_letters{consumer="b", instance="n1"}', values: 1x14 0}
+    promql_expr_test:
+      - {eval_time: 14m30s, expr: *firing}
+      - eval_time: 15m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonConsumerDeadLetters", consumer="a"}', value: 1}]

@@ -1,7 +1,7 @@
-"""One healthy cluster, and four with real faults. They run at the same time."""
+"""One healthy cluster, and five with real faults. They run at the same time."""
 
 from clusters import MIB, Cluster
-from nodes import BIN
+from nodes import BIN, eventually
 
 
 class Healthy(Cluster):
@@ -21,6 +21,10 @@ class Healthy(Cluster):
         self.ctl("queue", "update", "later", "--concurrency", "1")
         self.enqueue("disabled", queue="later", delay="10s")
         self.ctl("job", "disable", "disabled")
+        self.ctl("consumer", "create", "idle", "--events", "host.*")
+        self.ctl("consumer", "create", "paused", "--events", "vm.*")
+        self.ctl("consumer", "pause", "paused")
+        self.ctl("event", "publish", "vm.created")
 
     def story(self):
         for node in self.nodes:
@@ -187,4 +191,43 @@ class Work(Cluster):
         self.ends(*self.alarms)
 
 
-FAULTY = [Quorum, Members, Disk, Work]
+class Consumers(Cluster):
+    """One consumer's program rejects an event and dies. Another is paused beyond its retention."""
+
+    size = 1
+    alarms = (
+        "CarillonConsumerNearsCut",
+        "CarillonConsumerLosesEvents",
+        "CarillonConsumerLags",
+        "CarillonConsumerDeadLetters",
+    )
+
+    def furnish(self):
+        api = self.nodes[0].api
+        consumer = {"name": "cmdb", "filter": {"names": ["vm.*"]}}
+        # A new cluster raises its machine version a moment after its start.
+        eventually("a consumer", lambda: api.ask("POST", "/consumers", consumer).status == 200)
+        for _ in range(2):
+            self.ctl("event", "publish", "vm.created")
+        reject = "clusterctl consumer reject cmdb --final"
+        self.run(["sh", "-c", f"{reject} $(clusterctl consumer fetch cmdb -n 1 -o name)"])
+        self.ctl("event", "type", "create", "cpu.measured", "--keep", "12s")
+        self.ctl("consumer", "create", "graphs", "--events", "cpu.*")
+        self.ctl("consumer", "pause", "graphs")
+
+    def story(self):
+        self.fires("CarillonConsumerNearsCut", consumer="graphs")
+        self.fires("CarillonConsumerLosesEvents", consumer="graphs")
+        self.ctl("consumer", "resume", "graphs")
+        self.spawn("graphs", ["clusterctl", "consumer", "follow", "graphs"])
+        self.fires("CarillonConsumerLags", consumer="cmdb")
+        self.fires("CarillonConsumerDeadLetters", consumer="cmdb")
+        self.mend_by_page("CarillonConsumerDeadLetters")
+        self.ctl("consumer", "follow", "cmdb", "-n", "2")
+        self.ends(*self.alarms)
+
+    def meanwhile(self):
+        self.nodes[0].api.ok("POST", "/events", {"name": "cpu.measured"})
+
+
+FAULTY = [Quorum, Members, Disk, Work, Consumers]

@@ -1,0 +1,53 @@
+import StateMachine
+import Telemetry
+import Units
+
+/// The series of consumers. The oldest get their own, because a choice by lag would move consumers in
+/// and out of the sum, which would look like lost events.
+struct ConsumerMetrics {
+  private let count: Int
+  private var series: [ConsumerFigures]
+
+  /// - Parameter consumers: the oldest first.
+  init(_ consumers: [ConsumerFigures], maxNamed: Int = 200) {
+    count = consumers.count
+    series = Array(consumers.prefix(maxNamed))
+    if count > maxNamed { series.append(ConsumerMetrics.sum(of: consumers[maxNamed...])) }
+  }
+
+  /// Has the worst of the times. A paused consumer's age is left out, since it must raise no alarm.
+  private static func sum(of consumers: ArraySlice<ConsumerFigures>) -> ConsumerFigures {
+    var sum = ConsumerFigures()
+    sum.name = JobOutcomes.other
+    for (_, path) in counts { sum[keyPath: path] = consumers.reduce(0) { $0 + $1[keyPath: path] } }
+    sum.oldestPending = consumers.filter { !$0.isPaused }.compactMap(\.oldestPending).min()
+    sum.cutTime = consumers.compactMap(\.cutTime).min()
+    return sum
+  }
+
+  private static var counts: [(MetricFamily, WritableKeyPath<ConsumerFigures, UInt64>)] {
+    [
+      (Family.consumerLag, \.lag), (Family.consumerInFlight, \.inFlight),
+      (Family.consumerDeadLetters, \.deadLetters), (Family.consumerAcknowledged, \.acknowledged),
+      (Family.consumerRedeliveries, \.redeliveries), (Family.consumerLost, \.lost),
+    ]
+  }
+
+  func write(to text: inout MetricsText, at now: Instant) {
+    text.add(Family.consumers, count: count)
+    for (family, path) in ConsumerMetrics.counts {
+      for consumer in series { text.add(family, [consumer.name], count: consumer[keyPath: path]) }
+    }
+    for consumer in series {
+      text.add(Family.consumerPaused, [consumer.name], flag: consumer.isPaused)
+    }
+    for consumer in series {
+      let age = now - (consumer.oldestPending ?? now)
+      text.add(Family.consumerOldestAge, [consumer.name], span: max(.zero, age))
+    }
+    for consumer in series {
+      guard let cut = consumer.cutTime else { continue }
+      text.add(Family.consumerTimeToCut, [consumer.name], span: max(.zero, cut - now))
+    }
+  }
+}
