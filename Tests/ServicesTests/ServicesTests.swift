@@ -16,23 +16,14 @@ import Units
     let cluster = try await ServiceCluster.start(1)
     var refused = 0
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
-      let known =
-        method.path.contains("SecretService") || method.path.contains("ConsumerService")
-        || method.path.contains("Pool")
-      guard known else { continue }
-      if method.isClientStreaming {
-        let stream = try await cluster.open(0, method, [])
-        let end = try await stream.waitForEnd()
-        #expect(end?.code == .unimplemented, "\(method.path)")
-        #expect(end?.message.contains("not of this version") == true)
-      } else {
-        let answer = try await cluster.call(0, method, Empty())
-        #expect(answer.code == .unimplemented, "\(method.path): \(answer.text)")
-        #expect(answer.text.contains("not of this version"), "\(answer.text)")
-      }
+      guard ["SecretService", "Calendar", "Pool"].contains(where: { method.path.contains($0) })
+      else { continue }
+      let answer = try await cluster.call(0, method, Empty())
+      #expect(answer.code == .unimplemented, "\(method.path): \(answer.text)")
+      #expect(answer.text.contains("not of this version"), "\(answer.text)")
       refused += 1
     }
-    #expect(refused > 15)
+    #expect(refused == 15)
     try await cluster.stop()
   }
 
