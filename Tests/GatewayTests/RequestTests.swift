@@ -77,6 +77,11 @@ import Units
       UpdateScheduleRequest(
         schedule: Schedule(name: "b", job: "a"), updateMask: ["name", "payload"]),
       #"PATCH /schedules/a/b {"payload":null}"#)
+    for body in [#"{"module": "x", "key":1.50}"#, "[1]", "null", ""] {
+      add(
+        CallHookRequest(module: "m", route: "r", payload: Bytes(body.utf8), key: "k"),
+        "POST /modules/m/hooks/r?key=k \(body)")
+    }
     // The job, its resources, and field 8 with 0.
     all.append(
       (#"POST /jobs {"resources":{"network":false,"strict":false}}"#, [10, 5, 0xC2, 1, 2, 64, 0]))
