@@ -86,6 +86,12 @@ class API:
         assert answer.status == 200, f"{method} {path}: {answer.status} {answer.body!r}"
         return answer.json
 
+    def wait_for_version(self, version):
+        eventually(
+            f"machine version {version}",
+            lambda: int(self.ask("GET", "/cluster").json.get("machineVersion", 0)) >= version,
+        )
+
     def events(self, path, headers=None):
         """The server-sent events of a stream, each as its fields, with `data` parsed."""
         response = self.open("GET", path, headers={"Accept": "text/event-stream"} | (headers or {}))
