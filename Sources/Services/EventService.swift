@@ -12,7 +12,8 @@ struct EventService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.EventService
-    context.registerWrite(&router, Method.publishEvents, .publishEvents) { (body) throws(Failure) in
+    context.registerWrite(&router, Method.publishEvents, .publishEvents) {
+      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       let events = try PublishEventsRequest(decoding: body).events
       guard (1...EventService.publishLimit).contains(events.count) else {
         throw Failure.field(
@@ -21,6 +22,8 @@ struct EventService {
       for (place, event) in events.enumerated() {
         try Checks.json(event.payload, event.contentType, at: "events[\(place)].payload")
       }
+      return ServiceContext.ConvertedRequest(
+        kind: .publishEvents, body: body, payloads: Payloads(events: events))
     }
     context.registerRead(&router, Method.getEvent, .getEvent)
     context.registerRead(&router, Method.listEvents, .listEvents)

@@ -17,6 +17,7 @@ public enum Services {
     OperationService(context: context).register(into: &router)
     WorkerService(context: context).register(into: &router)
     EventService(context: context).register(into: &router)
+    EventTypeService(context: context).register(into: &router)
     ConsumerService(context: context).register(into: &router)
     ModuleService(context: context).register(into: &router)
     ClusterService(context: context).register(into: &router)

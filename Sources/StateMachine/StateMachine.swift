@@ -38,6 +38,7 @@ public struct StateMachine: Sendable {
   var sessions = SessionTable()
   var modules = ModuleTable()
   var events = EventState()
+  var eventTypes = EventTypeTable()
   var delayedEvents = DelayedEvents()
   var coalesced = CoalescedEvents()
   var hookCalls = HookCalls()
@@ -47,6 +48,7 @@ public struct StateMachine: Sendable {
   var roots = RootTable()
   var searchIndex = ExecutionIndex()
   var ledger = Ledger()
+  var eventLedger = EventLedger()
   public internal(set) var operations = OperationTable()
   /// Of the whole cluster.
   var outcomes = OutcomeMinute()

@@ -184,8 +184,8 @@ import Units
     let members = (0..<50).map { #""\#(name)\#($0)":{"\#(name)":{"\#(name)":{"\#(name)":0}}}"# }
     let source =
       ##"{"additionalProperties":{"$ref":"#"},"if":{"type":"number"},"then":{"const":"\##(name)"}}"##
-    var budget = JobSchema.budget
-    let failure = JobSchema(job: "boot", source: Bytes(source.utf8)).finalRefusal(
+    var budget = PayloadSchema.budget
+    let failure = PayloadSchema(job: "boot", source: Bytes(source.utf8)).finalRefusal(
       of: Payload(bytes: Bytes("{\(members.joined(separator: ","))}".utf8), contentType: ""),
       &budget)
     #expect(failure?.reason == .schemaMismatch && failure?.violations.count ?? 0 > 1)

@@ -7,7 +7,7 @@ import Units
 
 @Suite struct SchemaDefinitionTests {
   private func refusal(_ text: String, at version: MachineVersion) -> String? {
-    JobSchema(job: "j", source: Bytes(text.utf8)).definitionRefusal(
+    PayloadSchema(job: "j", source: Bytes(text.utf8)).definitionRefusal(
       at: "s", version: version.rawValue)?.message
   }
 
@@ -21,8 +21,8 @@ import Units
   @Test func storedSchemaOfAnotherDialectIsStillEnforced() {
     let text = #"{"$schema":"https://example.com/own","required":["a"]}"#
     #expect(refusal(text, at: .functions)?.hasPrefix("s/$schema: ") == true)
-    var budget = JobSchema.budget
-    let stored = JobSchema(job: "j", source: Bytes(text.utf8))
+    var budget = PayloadSchema.budget
+    let stored = PayloadSchema(job: "j", source: Bytes(text.utf8))
     #expect(
       stored.finalRefusal(of: Payload(bytes: Bytes(#"{"a":1}"#.utf8), contentType: ""), &budget)
         == nil)

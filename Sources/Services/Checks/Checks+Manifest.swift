@@ -53,6 +53,17 @@ extension Checks {
         for (field, failure) in failures { add(field, failure.reason, failure.message) }
       }
     }
+    if version >= .functions, case .array(let items) = tree["capabilities"]?["events"]?["emitters"]
+    {
+      for (place, emitter) in items.prefix(ManifestCheck.maxItems).enumerated() {
+        guard let schema = emitter["schema"], schema != .null else { continue }
+        let failure = PayloadSchema(eventType: "", source: Bytes(schema.encoded.utf8))
+          .definitionRefusal(at: "/capabilities/events/emitters/\(place)/schema", version: version)
+        if let failure, let found = failure.violations.first {
+          add(found.field, failure.reason, found.description)
+        }
+      }
+    }
     if response.problems.isEmpty { response.module = check.module }
     return response
   }
@@ -111,7 +122,7 @@ extension Checks {
     guard version >= .lists, let schema = handler["payloadSchema"] else {
       return nil
     }
-    return JobSchema(job: "", source: Bytes(schema.encoded.utf8))
+    return PayloadSchema(job: "", source: Bytes(schema.encoded.utf8))
       .definitionRefusal(at: "\(path)/payloadSchema", version: version)
   }
 }

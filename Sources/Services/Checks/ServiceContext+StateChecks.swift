@@ -13,7 +13,9 @@ extension ServiceContext {
   /// The check of a command whose body says all that is to be checked; nil if it needs none.
   func stateCheck(of command: Command) -> StateCheck? {
     switch command.header.kind {
-    case .createJob, .updateJob, .applyJobs, .applyModule: schemaChangeCheck(of: command)
+    case .createJob, .updateJob, .applyJobs: schemaChangeCheck(of: command)
+    case .applyModule: eventSchemaCheck(of: command, then: schemaChangeCheck(of: command))
+    case .createEventType, .updateEventType: eventSchemaCheck(of: command)
     case .createSchedule, .updateSchedule, .triggerSchedule: schedulePayloadCheck(of: command)
     case .skipDueTimes: dueTimeCheck(of: command)
     default: nil

@@ -11,9 +11,10 @@ struct Payload: Sendable {
   var path = ""
 }
 
-/// The payload schema of a job. Usable on any thread; the first one that needs it compiles it.
-final class JobSchema: Sendable {
-  let job: String
+/// The payload schema of a job or an event type. Usable on any thread; the first one that needs it compiles it.
+final class PayloadSchema: Sendable {
+  let name: String
+  private let isOfJob: Bool
   let source: Bytes
   private let compiled = Mutex<Result<Schema, SchemaError>?>(nil)
 
@@ -24,9 +25,16 @@ final class JobSchema: Sendable {
   private static let unitsPerByte = 4
 
   init(job: String, source: Bytes) {
-    self.job = job
+    (name, isOfJob) = (job, true)
     self.source = source
   }
+
+  init(eventType: String, source: Bytes) {
+    (name, isOfJob) = (eventType, false)
+    self.source = source
+  }
+
+  private var owner: String { "\(isOfJob ? "job" : "event type") '\(name)'" }
 
   var isCompiled: Bool { compiled.withLock { $0 != nil } }
 
@@ -50,7 +58,7 @@ final class JobSchema: Sendable {
     } catch {
       return Failure(
         .failedPrecondition, .schemaMismatch,
-        "this build cannot enforce the payload schema of job '\(job)', so change that first: "
+        "this build cannot enforce the payload schema of \(owner), so change that first: "
           + "\(error.pointer): \(error.message)")
     }
     var value = JSON.object([])
@@ -58,9 +66,9 @@ final class JobSchema: Sendable {
       guard payload.contentType.isEmpty || payload.contentType == "application/json" else {
         return .field(
           "\(payload.path)content_type", .schemaMismatch,
-          "job '\(job)' has a payload schema, so its payloads are application/json")
+          "\(owner) has a payload schema, so its payloads are application/json")
       }
-      try budget.spend(payload.bytes.count * JobSchema.unitsPerByte)
+      try budget.spend(payload.bytes.count * PayloadSchema.unitsPerByte)
       do throws(JSON.SyntaxError) {
         // Also refuses a repeated key, of which the handler might read the unchecked value.
         value = try JSON(parsing: payload.bytes)
@@ -85,7 +93,7 @@ final class JobSchema: Sendable {
         }
       return .field(
         "\(payload.path)payload", .schemaMismatch,
-        "its check against the schema of job '\(job)' \(why)")
+        "its check against the schema of \(owner) \(why)")
     }
   }
 
@@ -107,8 +115,8 @@ final class JobSchema: Sendable {
     let subject = payload.bytes.isEmpty ? "an empty payload counts as {}, which does" : "it does"
     return Failure(
       .invalidArgument, .schemaMismatch,
-      "\(field): \(subject) not satisfy the schema of job '\(job)': "
+      "\(field): \(subject) not satisfy the schema of \(owner): "
         + sentences.joined(separator: "; "),
-      violations: violations, metadata: [Failure.Entry("job", job)])
+      violations: violations, metadata: [Failure.Entry(isOfJob ? "job" : "event_type", name)])
   }
 }

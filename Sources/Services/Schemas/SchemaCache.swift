@@ -2,11 +2,11 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The schemas of jobs by their version, and which jobs have none. On the node's event loop.
+/// The schemas of jobs and event types by their version, and which jobs have none. On the node's event loop.
 final class SchemaCache {
   private struct Entry {
     var number: UInt64
-    var schema: JobSchema?
+    var schema: PayloadSchema?
   }
 
   private var entries: [RecordID: Entry] = [:]
@@ -17,17 +17,29 @@ final class SchemaCache {
   private static let mostWeight = 128 << 20
 
   /// Nil if the job has no schema, or does not exist.
-  func schema(of job: JobReference, at node: Node) -> JobSchema? {
+  func schema(of job: JobReference, at node: Node) -> PayloadSchema? {
     guard let stamp = node.stamp(of: job) else { return nil }
     let known = entries[stamp.job]
     if let known, known.number == stamp.number { return known.schema }
     let schema = node.readMachine { $0.payloadSchema(ofJob: stamp.job) }.map { found in
       known?.schema.flatMap { $0.source == found.schema ? $0 : nil }
-        ?? JobSchema(job: found.job, source: found.schema)
+        ?? PayloadSchema(job: found.job, source: found.schema)
     }
+    store(schema, of: stamp.job, number: stamp.number)
+    return schema
+  }
+
+  func schema(ofEvent name: String, at node: Node) -> PayloadSchema? {
+    guard let found = node.readMachine({ $0.schema(ofEvent: name) }) else { return nil }
+    if let known = entries[found.id], known.number == found.version { return known.schema }
+    let schema = PayloadSchema(eventType: found.type, source: found.source)
+    store(schema, of: found.id, number: found.version)
+    return schema
+  }
+
+  private func store(_ schema: PayloadSchema?, of id: RecordID, number: UInt64) {
     if weight > SchemaCache.mostWeight { (entries, weight) = ([:], 0) }
     weight += 256 + (schema.map { 8_192 + 16 * $0.source.count } ?? 0)
-    entries[stamp.job] = Entry(number: stamp.number, schema: schema)
-    return schema
+    entries[id] = Entry(number: number, schema: schema)
   }
 }

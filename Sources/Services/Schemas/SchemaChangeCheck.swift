@@ -16,11 +16,11 @@ struct SchemaChangeCheck {
   /// Continues with the schedules of the first change from the id `from` on.
   /// - Parameter budget: what is left for the whole request.
   func run(
-    _ changes: ArraySlice<SchemaChange>, _ known: JobSchema? = nil, from: RecordID = .none,
-    budget: WorkBudget = JobSchema.budget
+    _ changes: ArraySlice<SchemaChange>, _ known: PayloadSchema? = nil, from: RecordID = .none,
+    budget: WorkBudget = PayloadSchema.budget
   ) {
     guard let change = changes.first else { return done(nil) }
-    let schema = known ?? JobSchema(job: change.name, source: change.schema)
+    let schema = known ?? PayloadSchema(job: change.name, source: change.schema)
     let part = change.changedJob.flatMap { job in
       context.node.readMachine {
         $0.schedulePayloads(ofJob: job, from: from, limit: SchemaChangeCheck.partSize)
@@ -48,7 +48,7 @@ struct SchemaChangeCheck {
   }
 
   private static func refusal(
-    of change: SchemaChange, _ schema: JobSchema, _ payloads: [SchedulePayload],
+    of change: SchemaChange, _ schema: PayloadSchema, _ payloads: [SchedulePayload],
     newAt version: UInt32?,
     _ budget: inout WorkBudget
   ) -> Failure? {
@@ -79,7 +79,7 @@ struct SchemaChangeCheck {
   }
 }
 
-extension JobSchema {
+extension PayloadSchema {
   /// Why the schema cannot be enforced as it is meant, by every node that may lead; nil if it can.
   func definitionRefusal(at field: String, version: UInt32) -> Failure? {
     do throws(SchemaError) {
@@ -101,7 +101,7 @@ extension JobSchema {
     var failure = Failure.field(
       field, .schemaMismatch,
       "this schedule has no payload, so create one with a payload instead: \(refusal.message)")
-    failure.metadata = [Failure.Entry("job", job), Failure.Entry("schedule", "\(job)/default")]
+    failure.metadata = [Failure.Entry("job", name), Failure.Entry("schedule", "\(name)/default")]
     return failure
   }
 }

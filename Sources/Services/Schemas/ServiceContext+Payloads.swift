@@ -4,7 +4,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The payloads of a request. They are only listed if one of the jobs has a schema.
+/// The payloads of a request. They are only listed if one of its jobs or events has a schema.
 struct Payloads: Sendable {
   typealias Item = (job: JobReference, payload: Payload)
 
@@ -12,8 +12,11 @@ struct Payloads: Sendable {
   /// About the bytes that `list` reads.
   var size: Int
   var list: @Sendable () -> [Item]
-  /// The report whose follow-ups they are.
+  /// The report whose follow-ups and events they are.
   var report: Complete? = nil
+  var events: [EventDraft] = []
+  /// Of the list of events; nil if the request itself holds the payload.
+  var eventPath: String? = nil
 }
 
 extension Payloads {
@@ -21,13 +24,38 @@ extension Payloads {
     self.init(jobs: jobs, size: payload.bytes.count, list: { jobs.map { ($0, payload) } })
   }
 
-  /// Nil if it has none.
-  init?(followUpsOf report: Complete) {
-    guard !report.enqueues.isEmpty else { return nil }
+  init(events: [EventDraft], at path: String? = "events") {
+    self.init(jobs: [], size: 0, list: { [] }, events: events, eventPath: path)
+  }
+
+  init(event name: String, _ payload: Payload) {
+    var draft = EventDraft(name: name)
+    (draft.payload, draft.contentType) = (payload.bytes, payload.contentType)
+    self.init(events: [draft], at: nil)
+  }
+
+  /// Nil if it has neither follow-ups nor events.
+  init?(of report: Complete) {
+    guard !report.enqueues.isEmpty || !report.events.isEmpty else { return nil }
     self.init(
       jobs: report.enqueues.map { .nameOrID($0.job) },
       size: report.enqueues.reduce(0) { $0 + 64 + $1.payload.count },
-      list: { Payloads.items(report.enqueues, at: "complete.enqueues") }, report: report)
+      list: { Payloads.items(report.enqueues, at: "complete.enqueues") }, report: report,
+      events: report.events, eventPath: "complete.events")
+  }
+
+  /// The payloads that have a schema, each with it.
+  fileprivate func paired(
+    _ byJob: [JobReference: PayloadSchema], _ byEvent: [String: PayloadSchema]
+  ) -> [(PayloadSchema, Payload)] {
+    var pairs = list().compactMap { job, payload in byJob[job].map { ($0, payload) } }
+    for (place, event) in events.enumerated() {
+      guard let schema = byEvent[event.name] else { continue }
+      let path = eventPath.map { "\($0)[\(place)]." } ?? ""
+      pairs.append(
+        (schema, Payload(bytes: event.payload, contentType: event.contentType, path: path)))
+    }
+    return pairs
   }
 
   /// - Parameter path: of the list of requests.
@@ -40,33 +68,37 @@ extension Payloads {
   }
 }
 
-/// Checks payloads against the schemas of their jobs, at the leader and before the log.
+/// Checks payloads against the schemas of their jobs and event types, at the leader and before the log.
 extension ServiceContext {
   /// Larger payloads are checked by another thread.
   private static let largePayloadsSize = 16 << 10
 
-  /// Nil if none of the jobs has a schema.
+  /// Nil if none of them has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
-    var found: [JobReference: JobSchema] = [:]
+    var found: [JobReference: PayloadSchema] = [:]
     for job in payloads.jobs {
       if let schema = schemas.schema(of: job, at: node) { found[job] = schema }
     }
-    guard !found.isEmpty else { return nil }
+    let byEvent = eventSchemas(of: payloads.events)
+    guard !found.isEmpty || !byEvent.isEmpty else { return nil }
+    let size = payloads.events.reduce(payloads.size) { $0 + 64 + $1.payload.count }
     // The repeat of a report creates nothing, and gets its first answer whatever the schemas say.
     if let report = payloads.report, node.readMachine({ $0.isRunning(report) }) != true {
       return nil
     }
     return { [found] done in
-      if payloads.size <= ServiceContext.largePayloadsSize, found.values.allSatisfy(\.isCompiled) {
-        switch ServiceContext.checkOnLoop(payloads, found) {
+      if size <= ServiceContext.largePayloadsSize, found.values.allSatisfy(\.isCompiled),
+        byEvent.values.allSatisfy(\.isCompiled)
+      {
+        switch ServiceContext.checkOnLoop(payloads.paired(found, byEvent)) {
         case .success(let refusal): return done(refusal)
         case .failure: break
         }
       }
-      checkOffLoop(bytes: payloads.size, then: done) {
-        var budget = JobSchema.budget
-        for (job, payload) in payloads.list() {
-          if let refusal = found[job]?.finalRefusal(of: payload, &budget) { return refusal }
+      checkOffLoop(bytes: size, then: done) {
+        var budget = PayloadSchema.budget
+        for (schema, payload) in payloads.paired(found, byEvent) {
+          if let refusal = schema.finalRefusal(of: payload, &budget) { return refusal }
         }
         return nil
       }
@@ -74,12 +106,12 @@ extension ServiceContext {
   }
 
   private static func checkOnLoop(
-    _ payloads: Payloads, _ schemas: [JobReference: JobSchema]
+    _ pairs: [(PayloadSchema, Payload)]
   ) -> Result<Failure?, WorkBudget.Exceeded> {
-    var budget = JobSchema.budgetOnLoop
+    var budget = PayloadSchema.budgetOnLoop
     do throws(WorkBudget.Exceeded) {
-      for (job, payload) in payloads.list() {
-        if let refusal = try schemas[job]?.refusal(of: payload, &budget) {
+      for (schema, payload) in pairs {
+        if let refusal = try schema.refusal(of: payload, &budget) {
           return .success(refusal)
         }
       }

@@ -85,6 +85,25 @@ extension Refusal {
     case .notDelivered(_, let offset):
       "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
         + "delivery; nothing was changed"
+    case .undeclaredEvent(_, let name):
+      "\(quoted(name)) has no event type, and the setting events_must_be_declared is on: add it to a "
+        + "module's emitters, or use 'clusterctl event type create'"
+    case .eventTypeFull(let type, let cap, _):
+      "event type \(quoted(type)) has reached its hard cap of \(cap) bytes: let its consumers catch "
+        + "up, discard their dead letters, or raise hard_cap_bytes"
+    case .badHardCap:
+      "a hard cap needs consumers_win, is at least 1 KiB, and lies above retention.bytes; "
+        + "by default it is 1 GiB"
+    case .eventTypeInUse(let type, let module):
+      "module \(quoted(module)) declares event type \(quoted(type)): take it out of the manifest first"
+    case .builtInEventType(let name):
+      "\(quoted(name)) is one of the runtime's own events: create a type of that name to give it a "
+        + "retention"
+    case .emitterConflict(_, let module):
+      "module \(quoted(module)) declares another one for this event: give the same, or leave it to "
+        + "one of the modules"
+    case .tooManyTypePatterns(let count):
+      "\(count) event types have a wildcard, as many as may: delete some, or use a full name"
     case .consumerHasJob(let name):
       "consumer \(quoted(name)) gives its events to a job: create another one for clients"
 
@@ -238,7 +257,10 @@ extension Refusal {
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "
-          + "catch_up_window, chain_depth, chain_budget, retention, event_retention, audit_age"
+          + "catch_up_window, chain_depth, chain_budget, retention, event_retention, audit_age, "
+          + "consumers, events_must_be_declared"
+      case .eventType:
+        "description, schema, retention, hard_cap_bytes, consumers_win, owner, labels"
       default: ""
       }
     return "\(quoted(path)) is no field that can be updated"

@@ -121,7 +121,7 @@ final class WorkStream {
       submit(
         .complete, CompleteExecutionRequest(complete: complete).encoded(), request.sequence,
         session,
-        after: Payloads(followUpsOf: complete).flatMap { context.stateCheck(of: $0) })
+        after: Payloads(of: complete).flatMap { context.stateCheck(of: $0) })
     case .fail(let fail):
       submit(.fail, FailExecutionRequest(fail: fail).encoded(), request.sequence, session)
     case .log(let chunk):

@@ -32,7 +32,7 @@ struct WorkerService {
       guard let complete = try CompleteExecutionRequest(decoding: body).complete else { return nil }
       try Checks.complete(complete, at: "complete")
       return ServiceContext.ConvertedRequest(
-        kind: .complete, body: body, payloads: Payloads(followUpsOf: complete))
+        kind: .complete, body: body, payloads: Payloads(of: complete))
     }
     context.registerWrite(&router, Method.failExecution, .fail)
     context.registerWrite(&router, Method.appendLogs) { (call) throws(Failure) in

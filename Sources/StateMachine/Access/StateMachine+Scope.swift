@@ -92,6 +92,13 @@ extension StateMachine {
         Item(kind: .event, name: $0.name, target: AccessTarget(name: $0.name), isLookedUp: false)
       }
 
+    case .createEventType:
+      let name = try read(CreateEventTypeRequest.self).eventType?.name ?? ""
+      return scope(eventType: name, isNew: true)
+    case .updateEventType:
+      return scope(eventType: try read(UpdateEventTypeRequest.self).eventType?.nameOrID ?? "")
+    case .deleteEventType: return scope(eventType: try read(DeleteEventTypeRequest.self).eventType)
+
     case .createConsumer:
       return scope(creating: try read(CreateConsumerRequest.self).consumer ?? Consumer())
     case .updateConsumer: return scope(updating: try read(UpdateConsumerRequest.self))
@@ -112,7 +119,8 @@ extension StateMachine {
       let module = Item(kind: .module, name: manifest.name, target: target, isLookedUp: false)
       let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
       return CommandScope(
-        [module] + movedJobs(of: manifest.name) + declared.flatMap { replacing($0.name) },
+        [module] + movedJobs(of: manifest.name) + declared.flatMap { replacing($0.name) }
+          + scopeItems(emittersOf: manifest),
         subject: "\(manifest.name) version=\(manifest.release)")
     case .enableModule:
       let name = try read(EnableModuleRequest.self).module

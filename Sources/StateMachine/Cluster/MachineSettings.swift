@@ -36,6 +36,8 @@ public struct MachineSettings: Hashable, Sendable {
   /// How long events are kept, in milliseconds.
   public var keepEvents: UInt64 = 7 * 86_400_000
   var eventBound = Volume()
+  /// 1 if only events that have a type may be published.
+  var eventsMustBeDeclared: UInt64 = 0
   /// How deep a chain of causes through listeners and follow-ups may be.
   public var chainDepth: UInt64 = 32
   public var deadLetters: UInt64 = 1_000_000
@@ -94,6 +96,7 @@ public struct MachineSettings: Hashable, Sendable {
       ("event_count", \.eventBound.count, unlimited),
       ("event_total_bytes", \.eventBound.bytes, unlimited),
       ("consumers", \.consumers, 1...100_000),
+      ("events_must_be_declared", \.eventsMustBeDeclared, 0...1),
     ]
 
   /// Names and values, in the order of the record.

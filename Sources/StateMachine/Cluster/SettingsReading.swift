@@ -40,7 +40,15 @@ enum SettingsReading {
     if version >= .access {
       wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
     }
-    if version >= .functions { wanted += try retentionBounds(message, mask) }
+    if version >= .functions {
+      wanted += try retentionBounds(message, mask)
+      wanted += [
+        ("consumers", "consumers", UInt64(message.consumers)),
+        (
+          "events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0
+        ),
+      ]
+    }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
       throw .notUpdatable(.settings, path: path)
     }

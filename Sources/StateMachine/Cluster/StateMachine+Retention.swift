@@ -175,6 +175,8 @@ extension StateMachine {
     where key.first == Keys.Kind.outcomes.rawValue {
       output.delete(key)
     }
+    // A step that was planned before machine version 9 does not keep the sums of types.
+    guard eventLedger.position.revision == 0 else { return }
     if command.firstEvent > events.first && command.firstEvent <= events.next {
       let passed = events.trim(below: command.firstEvent, most: maxEvents)
       for range in passed {

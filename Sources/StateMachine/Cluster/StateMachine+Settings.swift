@@ -67,6 +67,8 @@ extension Rendering {
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // A client that sends back what it has read must not be refused.
     if version >= .access { settings.auditAge = span(own.keepAudit) }
+    if version >= .functions { settings.consumers = UInt32(clamping: own.consumers) }
+    settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     return settings
   }
 }

@@ -55,6 +55,11 @@ extension CommandKind {
     case .cancelEvent: Spec("CancelEvent", .operator, nil, [])
     case .callHook: Spec("CallHook", .publisher, PublishEventsResponse.rules, [.grows, .floods])
 
+    case .createEventType:
+      Spec("CreateEventType", .operator, EventType.rules, [.grows, .changesDefinitions])
+    case .updateEventType: Spec("UpdateEventType", .operator, EventType.rules, .changesDefinitions)
+    case .deleteEventType: Spec("DeleteEventType", .operator, nil, .changesDefinitions)
+
     case .createConsumer:
       Spec("CreateConsumer", .operator, Consumer.rules, [.grows, .changesDefinitions])
     case .updateConsumer: Spec("UpdateConsumer", .operator, Consumer.rules, .changesDefinitions)

@@ -67,6 +67,9 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
 
   // Events.
   case publishEvents = 100
+  case createEventType = 101
+  case updateEventType = 102
+  case deleteEventType = 103
   case cancelEvent = 110
   case callHook = 111
 

@@ -81,6 +81,10 @@ extension StateMachine {
     case .cancelEvent: try cancelEvent(command.request(), &output)
     case .callHook: try callHook(command.request(), command, &output)
 
+    case .createEventType: try createEventType(command.request(), command, &output)
+    case .updateEventType: try updateEventType(command.request(), command, &output)
+    case .deleteEventType: try deleteEventType(command.request(), &output)
+
     case .createConsumer: try createConsumer(command.request(), command, &output)
     case .updateConsumer: try updateConsumer(command.request(), command, &output)
     case .deleteConsumer: try deleteConsumer(command.request(), command, &output)

@@ -120,6 +120,8 @@ extension StateMachine {
     }
     writeTouchedFreezes(&output)
     ledger.writeChanges(&output)
+    adoptEmitters(&output)
+    eventLedger.writeChanges(&output)
     consumers.writeChanges(&output)
     if !entry.audit.isEmpty { writeAudit(&output) }
     guard events.next > entry.firstEvent else { return }

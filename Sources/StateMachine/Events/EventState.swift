@@ -4,7 +4,7 @@ import Units
 struct EventState: Sendable {
   /// The offset that the next event gets.
   var next: UInt64 = 1
-  /// The first offset that retention has kept.
+  /// The lowest offset that may be stored.
   var first: UInt64 = 1
   /// Offsets that were never used, in ascending order. Each recovery or restore leaves one gap
   /// (`StateMachine.continueLog`). Gaps below `first` are removed.
@@ -21,7 +21,7 @@ struct EventState: Sendable {
   /// How many events were ever published.
   var published: UInt64 { next - 1 - skipped }
 
-  /// How many events are stored.
+  /// How many events were published from `first` on. Retention by type may have removed some.
   var kept: UInt64 { gaps.reduce(next - first) { $0 - ($1.upperBound - $1.lowerBound + 1) } }
 
   /// Makes `offset` the next one; the offsets before it become a gap.

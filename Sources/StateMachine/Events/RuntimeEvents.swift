@@ -23,6 +23,10 @@ enum RuntimeEvents {
     "zones": ["updated"],
   ]
 
+  /// Sorted.
+  static let names: [String] = endings.flatMap { first, last in last.map { "\(first).\($0)" } }
+    .sorted()
+
   static func contains(_ name: String) -> Bool {
     guard let dot = name.utf8.firstIndex(of: UInt8(ascii: ".")) else { return false }
     return endings[String(name[..<dot])]?.contains(String(name[name.utf8.index(after: dot)...]))

@@ -38,6 +38,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case eventRange
   /// An `EventSeekRequest`; answers an offset for each of its times.
   case eventOffsets
+  case getEventType, listEventTypes
   case getConsumer, listConsumers, listDeadEvents
   /// A `FetchRequest` that names the consumer by id; answers a `DeliveryPlan`, or nothing if there is
   /// nothing to propose.
@@ -66,7 +67,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   package var isList: Bool {
     switch self {
     case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
-      .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listConsumers:
+      .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
+      .listConsumers:
       true
     default: false
     }

@@ -84,6 +84,10 @@ extension StateMachine {
     case .eventRange: return try eventRange(query.body)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
     case .eventOffsets: return eventOffsets(query.body)
+    case .getEventType:
+      return getEventType(try GetEventTypeRequest(decoding: query.body), visibility)
+    case .listEventTypes:
+      return try listEventTypes(ListEventTypesRequest(decoding: query.body), visibility)
     case .getConsumer: return getConsumer(try GetConsumerRequest(decoding: query.body), visibility)
     case .listConsumers:
       return try listConsumers(ListConsumersRequest(decoding: query.body), visibility)

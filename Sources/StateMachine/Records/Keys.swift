@@ -27,6 +27,7 @@ public import Units
 /// 28 module                   ModuleState
 /// 29 bundle hash              BundleState
 /// 2A type                     EventTypeState
+/// 2B type                     EventSeries; under type 0, EventLedger.Position
 /// 2C consumer                 ConsumerDefinition
 /// 2D consumer                 ConsumerProgress
 /// 2E consumer serial          PendingEvent
@@ -56,8 +57,9 @@ public import Units
 /// 8B job group end execution  LedgerEntry
 /// 8C number                   LedgerNote
 /// 90 offset                   EventRecord
-/// 91 index                    first offset and count of the events of an entry
+/// 91 index                    first offset and count of the events of an entry, and how many are left
 /// 92 root id                  a record that the root of a chain caused
+/// 93 series offset            EventSeries.Entry
 /// 98 event                    offset of an event that was delayed
 /// A0 record                   answer of a keyed command
 /// B0 bundle hash chunk        bytes of a bundle
@@ -87,6 +89,7 @@ public enum Keys {
     case module = 0x28
     case bundle = 0x29
     case eventType = 0x2A
+    case eventSeries = 0x2B
     case consumer = 0x2C
     case consumerProgress = 0x2D
     case pendingEvent = 0x2E
@@ -118,6 +121,7 @@ public enum Keys {
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92
+    case eventByType = 0x93
     case eventOffset = 0x98
     case answer = 0xA0
     case bundleChunk = 0xB0

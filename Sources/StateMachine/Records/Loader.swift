@@ -124,6 +124,8 @@ extension StateMachine {
       case .bundle:
         guard let hash = key.content(), let bundle = BundleState(hash, value) else { return false }
         machine.modules.bundles.append(bundle)
+      case .eventType: return machine.eventTypes.load(key, value)
+      case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
         return machine.consumers.load(kind, key, value)
       case .session:
@@ -163,7 +165,7 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes, .ledgerEntry, .ledgerNote, .skip, .eventOffset:
+        .removedJob, .outcomes, .ledgerEntry, .ledgerNote, .eventByType, .skip, .eventOffset:
         return false
       }
       return true

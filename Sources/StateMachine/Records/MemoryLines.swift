@@ -77,6 +77,7 @@ extension StateMachine {
       lines.append("label \(key) \(since)")
     }
     lines += ledger.memoryLines
+    lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines
     for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }

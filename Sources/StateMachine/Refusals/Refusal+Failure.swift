@@ -65,6 +65,12 @@ extension Refusal {
     case .bundleCorrupt: (.dataLoss, .bundleCorrupt)
     case .entryFull, .quota, .delayedEventsFull, .hookCallsFull:
       (.resourceExhausted, .quotaExceeded)
+    case .undeclaredEvent, .eventTypeInUse, .builtInEventType, .emitterConflict:
+      (.failedPrecondition, .fieldInvalid)
+    case .eventTypeFull(_, _, let isFinal):
+      (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
+    case .badHardCap: (.invalidArgument, .fieldInvalid)
+    case .tooManyTypePatterns: (.resourceExhausted, .quotaExceeded)
     case .queueFull: (.resourceExhausted, .queueFull)
     case .idempotencyKeysFull: (.resourceExhausted, .idempotencyWindowFull)
     }
@@ -84,11 +90,13 @@ extension Refusal {
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
       .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _),
-      .badFilter(let field), .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
+      .badFilter(let field), .undeclaredEvent(let field, _), .emitterConflict(let field, _),
+      .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
       .filtersTooCostly(let field), .notDelivered(let field, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
+    case .badHardCap: "event_type.hard_cap_bytes"
     case .chunkSize: "data"
     case .dueTimeDecided: "due_times"
     case .badSecretHash: "secret_hash"
@@ -126,6 +134,8 @@ extension Refusal {
         Failure.Entry("queue", queue), Failure.Entry("depth", "\(waiting)"),
         Failure.Entry("cap", "\(most)"),
       ]
+    case .eventTypeFull(let type, let cap, _):
+      [Failure.Entry("event_type", type), Failure.Entry("cap", "\(cap)")]
     case .denied(let denial):
       [
         Failure.Entry("method", denial.method), Failure.Entry("role", denial.role.name),
@@ -140,6 +150,7 @@ extension Refusal {
     switch self {
     case .entryFull: .milliseconds(10)
     case .queueFull: .seconds(1)
+    case .eventTypeFull(_, _, isFinal: false): .seconds(10)
     case .quota(.session, _), .delayedEventsFull, .hookCallsFull: .seconds(10)
     case .idempotencyKeysFull: .seconds(60)
     default: nil

@@ -290,6 +290,30 @@ extension Refusal {
     case .hookCallsFull(let count):
       record.number(143)
       record.signed(Int64(count))
+    case .undeclaredEvent(let field, let name):
+      record.number(130)
+      record.shortText(field)
+      record.shortText(name)
+    case .eventTypeFull(let type, let cap, let isFinal):
+      record.number(131)
+      record.shortText(type)
+      record.number(cap)
+      record.flag(isFinal)
+    case .badHardCap: record.number(132)
+    case .eventTypeInUse(let type, let module):
+      record.number(133)
+      record.shortText(type)
+      record.shortText(module)
+    case .builtInEventType(let name):
+      record.number(134)
+      record.shortText(name)
+    case .emitterConflict(let field, let module):
+      record.number(135)
+      record.shortText(field)
+      record.shortText(module)
+    case .tooManyTypePatterns(let count):
+      record.number(136)
+      record.signed(Int64(count))
     case .entryFull:
       record.number(80)
     case .queueFull(let field, let waiting, let most):
@@ -412,6 +436,13 @@ extension Refusal {
     case 122: self = .needsSetting(record.text(), setting: record.text())
     case 123: self = .notDelivered(record.text(), offset: record.number())
     case 124: self = .consumerHasJob(record.text())
+    case 130: self = .undeclaredEvent(record.text(), name: record.text())
+    case 131: self = .eventTypeFull(record.text(), cap: record.number(), isFinal: record.flag())
+    case 132: self = .badHardCap
+    case 133: self = .eventTypeInUse(record.text(), module: record.text())
+    case 134: self = .builtInEventType(record.text())
+    case 135: self = .emitterConflict(record.text(), module: record.text())
+    case 136: self = .tooManyTypePatterns(count: record.integer())
     case 140: self = .routeDisabled(module: record.text())
     case 141: self = .filtersTooCostly(record.text())
     case 142: self = .delayedEventsFull(count: record.integer(), bytes: record.integer())

@@ -128,6 +128,19 @@ public enum Refusal: Error, Hashable, Sendable {
   /// One record has caused more records than a chain may have.
   case chainTooLong(root: RecordID, made: UInt64, most: UInt64)
 
+  // MARK: Event types
+  /// The setting `events_must_be_declared` is on, and no type matches.
+  case undeclaredEvent(String, name: String)
+  /// `isFinal`: the caller is not asked to try again.
+  case eventTypeFull(String, cap: UInt64, isFinal: Bool)
+  case badHardCap
+  case eventTypeInUse(String, module: String)
+  /// One of the runtime's own events, for which nobody has created a type.
+  case builtInEventType(String)
+  /// Another module declares the event with another value of this field.
+  case emitterConflict(String, module: String)
+  case tooManyTypePatterns(count: Int)
+
   // MARK: Access control
   indirect case denied(Denial)
   /// The creator of an operation has lost the right to what it does.

@@ -25,10 +25,11 @@ struct CleanCommand: Hashable, Sendable {
 
   // What it removes.
   var removals: [Removal] = []
-  /// Events, audit events and minutes with outcomes; no executions.
+  /// Audit events and minutes with outcomes. Stored logs may also have events here.
   var history = RetainCommand()
   /// The size of those of its events that the ledger has counted.
   var trimmedEventBytes: UInt64 = 0
+  var events: EventCleaning?
 
   // What it counts.
   /// Opens the ledger, and its count of events if a bound needs that.
@@ -80,6 +81,7 @@ struct CleanCommand: Hashable, Sendable {
     record.number(countedEnd)
     record.number(firstCountedEvent)
     record.number(countedEventBytes)
+    events?.write(to: &record)
     return record.bytes
   }
 
@@ -109,6 +111,7 @@ struct CleanCommand: Hashable, Sendable {
     countedEnd = record.number()
     firstCountedEvent = record.number()
     countedEventBytes = record.number()
+    if !record.isAtEnd { events = EventCleaning(from: &record) }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

@@ -22,6 +22,9 @@ public struct RetentionPlanner: Sendable {
   /// Where in `Ledger.series` the next step begins, and how many are left to see; nil for all.
   private var place = 0
   private var unseen: Int?
+  /// The same for the event types that are due.
+  private var lastType = RecordID.none
+  private var unseenTypes: Int?
   private var countedLast = false
   private var hasOtherWork = false
   /// `Ledger.traffic` when the last step began; nil after a rest.
@@ -34,9 +37,10 @@ public struct RetentionPlanner: Sendable {
   public init() {}
 
   /// Whether a step should not wait for its turn: executions that are created before the ledger is open
-  /// have to be measured by reading them.
+  /// have to be measured by reading them, and a new event type shows no events until it is counted.
   public static func isUrgent(_ machine: borrowing StateMachine) -> Bool {
-    !machine.ledger.isOpen && machine.version >= .functions && machine.heldSince == nil
+    (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
+      && machine.version >= .functions && machine.heldSince == nil
   }
 
   /// Begins a step; `end` takes its answer. Nil while the cluster is held.
@@ -55,15 +59,23 @@ public struct RetentionPlanner: Sendable {
       return step.answer()
     }
     let census = Census(machine)
-    let history = HistoryTrim(machine, now: now)
-    let needsCount = census.hasWork || history.needsCount
+    let typeCensus = TypeCensus(machine)
+    let types = machine.eventTypes.resources.all.filter(\.hasRule)
+    let events = EventTrim(machine, exempt: types.map { machine.eventLedger[$0.id] }, now: now)
+    let needsCount = census.hasWork || events.needsCount || typeCensus.hasWork
     hasOtherWork = needsCount
     countedLast = needsCount && !countedLast
     if countedLast {
-      return census.read(step) { history.count($0) { $0.answer() } }
+      return census.read(step) { events.count($0) { typeCensus.read($0) { $0.answer() } } }
     }
     let expiry = expiry(machine, now: now, maxSeries: Int(step.budget.executions))
-    return history.read(step) { expiry.read($0) { $0.answer() } }
+    let history = HistoryTrim(machine, now: now)
+    let trims = pick(types.compactMap { TypeTrim($0, machine, now: now) })
+    return TypeTrim.read(trims[...], EventCut(machine, step)) { cut in
+      events.read(cut) { cut in
+        cut.finish { history.read($0) { expiry.read($0) { $0.answer() } } }
+      }
+    }
   }
 
   /// The command to propose, if any. The next step may begin once that is applied.
@@ -79,9 +91,11 @@ public struct RetentionPlanner: Sendable {
     let result = RetentionStep.Result(answer)
     let command = result.body.isEmpty ? nil : Command(CommandHeader(.clean), body: result.body)
     owed = owed.combined(with: result.done) { $0 - min($0, $1) }
-    if result.hasMore { unseen = nil }
-    if result.hasMore || hasOtherWork || unseen ?? 0 > 0 { return (command, .behind) }
-    (unseen, traffic, owed) = (nil, nil, RetentionWork())
+    if result.hasMore { (unseen, unseenTypes) = (nil, nil) }
+    if result.hasMore || hasOtherWork || max(unseen ?? 0, unseenTypes ?? 0) > 0 {
+      return (command, .behind)
+    }
+    (unseen, unseenTypes, traffic, owed) = (nil, nil, nil, RetentionWork())
     return (command, command == nil ? .idle : .caughtUp)
   }
 
@@ -90,6 +104,15 @@ public struct RetentionPlanner: Sendable {
     owed = owed.combined(with: .max, min)
     traffic = total
     return owed.combined(with: .base, +).combined(with: .max, min)
+  }
+
+  /// Takes the types in turn. The largest comes last in a step, and gets what the others leave of it.
+  private mutating func pick(_ due: [TypeTrim]) -> [TypeTrim] {
+    let start = due.lowerBound(where: { $0.type <= lastType })
+    let picked = (due[start...] + due[..<start]).prefix(TypeTrim.maxTypesPerStep)
+    lastType = picked.last?.type ?? .none
+    unseenTypes = min(unseenTypes ?? due.count, due.count) - picked.count
+    return picked.sorted { $0.series.volume.count < $1.series.volume.count }
   }
 
   /// Picks the series that a step reads: those that their own rule shortens, and the oldest ones of each

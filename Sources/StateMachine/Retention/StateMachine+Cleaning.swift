@@ -20,12 +20,6 @@ extension StateMachine {
     ledger.add(LedgerEntry(live.id, ended, footprint, parts: parts), job: ended.job, &output)
   }
 
-  mutating func store(_ event: borrowing EventRecord, _ output: inout ApplyOutput) {
-    let record = event.encoded()
-    ledger.addEvent(bytes: record.count)
-    output.insert(Keys.key(.event, event.offset), record)
-  }
-
   mutating func clean(_ command: CleanCommand, _ output: inout ApplyOutput) -> CommandOutcome {
     guard version >= .functions, heldSince == nil, command.revision == ledger.revision,
       command.settings == settings.number, ledger.isOpen || command.opens
@@ -35,6 +29,7 @@ extension StateMachine {
     for removal in command.removals { remove(removal, &output) }
     trim(command.history, maxEvents: RetentionWork.max.events, &output)
     ledger.removeEvents(bytes: command.trimmedEventBytes)
+    if let step = command.events { clean(events: step, &output) }
 
     for item in command.entered where deadLetters.job(of: item.entry.id) == nil {
       ledger.add(item.entry, job: item.job, &output)

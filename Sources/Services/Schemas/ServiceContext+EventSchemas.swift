@@ -1,0 +1,35 @@
+internal import Messages
+internal import Node
+internal import StateMachine
+internal import Units
+
+extension ServiceContext {
+  /// The schemas of those of the events that have one, by the events' names.
+  func eventSchemas(of events: [EventDraft]) -> [String: PayloadSchema] {
+    guard !events.isEmpty, node.readMachine({ $0.hasEventTypes }) == true else { return [:] }
+    var found: [String: PayloadSchema] = [:]
+    // Apply refuses a request that has more.
+    for name in Set(events.prefix(ReportRules.mostEvents).map(\.name)) {
+      found[name] = schemas.schema(ofEvent: name, at: node)
+    }
+    return found
+  }
+
+  /// Checks that the schemas which a command gives to event types can be enforced, and then runs `next`.
+  func eventSchemaCheck(of command: Command, then next: StateCheck? = nil) -> StateCheck? {
+    guard let given = node.readMachine({ $0.eventSchemas(definedBy: command) }), !given.isEmpty
+    else { return next }
+    let version = node.machineVersion
+    return { done in
+      checkOffLoop(bytes: command.body.count) { failure in
+        if failure == nil, let next { next(done) } else { done(failure) }
+      } work: {
+        for (field, source) in given {
+          let schema = PayloadSchema(eventType: "", source: source)
+          if let failure = schema.definitionRefusal(at: field, version: version) { return failure }
+        }
+        return nil
+      }
+    }
+  }
+}

@@ -1,0 +1,70 @@
+import Messages
+import Units
+
+/// What an item of a manifest's `emitters` says about its event besides name and description.
+struct EmitterDeclaration: Sendable, Hashable {
+  var schema: Bytes = []
+  var retention: Retention.Rule?
+  var owner = ""
+
+  static let keys = [
+    ManifestKey(
+      "schema", .json(most: JobReading.mostSchemaBytes), "none",
+      "a JSON Schema that the event's payloads have to satisfy, whoever publishes it",
+      since: .functions),
+    ManifestKey(
+      "retention", .object(.retentionRule), "the cluster's",
+      "how long these events are kept, and how many", since: .functions),
+    ManifestKey(
+      "owner", .text(most: EventTypeReading.maxOwnerBytes), "the module", "whom to ask about it",
+      since: .functions),
+  ]
+
+  init() {}
+
+  init(_ item: ManifestObject) throws(Refusal) {
+    if item.gives("schema") { schema = try item.json("schema") }
+    owner = try item.text("owner") ?? ""
+    guard let given = try item.object("retention") else { return }
+    let rule = Retention.Rule(
+      age: try given.span("age", min: .milliseconds(1)),
+      count: UInt64(try given.number("count") ?? 0), bytes: UInt64(try given.number("bytes") ?? 0))
+    if rule != Retention.Rule() { retention = rule }
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.blob(schema)
+    record.blob(retention?.encoded() ?? [])
+    record.text(owner)
+  }
+
+  init(from record: inout RecordReader) {
+    schema = record.blob()
+    let rule = record.blob()
+    if !rule.isEmpty {
+      retention = try? Retention.Rule(decoding: rule)
+      if retention == nil { record.fail() }
+    }
+    owner = record.text()
+  }
+}
+
+extension ModuleState {
+  /// The events of its emitters and then those of its routes. A name may repeat.
+  var declaredEvents: [String] { emitters.map(\.key) + routes.map(\.event) }
+
+  /// What the manifest says about an event; nil if it does not declare it.
+  func eventType(_ name: String) -> EventType? {
+    var type = EventType(name: name, module: self.name, creator: appliedBy)
+    guard let index = emitters.firstIndex(where: { $0.key == name }) else {
+      return routes.contains { $0.event == name } ? type : nil
+    }
+    type.description = emitters[index].value
+    if let declared = declarations.dropFirst(index).first {
+      type.schema = declared.schema
+      type.retention = declared.retention
+      type.owner = declared.owner
+    }
+    return type
+  }
+}

@@ -1,0 +1,88 @@
+import Messages
+import Units
+
+/// The event types, and which of them apply to an event.
+struct EventTypeTable: Sendable {
+  /// Requests create no more. Manifests may, since they have limits of their own.
+  static let maxCount = 10_000
+  /// Each event is compared with all of them.
+  static let maxPatterns = 256
+
+  private(set) var resources = ResourceTable<EventTypeState>()
+  /// Of the types with a wildcard, and of those with a rule; the most specific first.
+  private(set) var patterns: [TypePattern] = []
+  private(set) var rules: [TypePattern] = []
+  /// False until `adoptEmitters` has found nothing to do. It only saves that search, so it is not stored.
+  var hasAllEmitters = false
+
+  var isEmpty: Bool { resources.all.isEmpty }
+
+  subscript(name: String) -> EventTypeState? { resources.index(named: name).map { resources[$0] } }
+
+  /// The index of the most specific type of an event among those that satisfy `isWanted`.
+  func index(
+    for name: String, where isWanted: (EventTypeState) -> Bool = { _ in true }
+  ) -> Int? {
+    guard !isEmpty, name.utf8.count <= ReportRules.longestEventName else { return nil }
+    if let index = resources.index(named: name), isWanted(resources[index]) { return index }
+    for pattern in patterns where EventPattern.matches(pattern.text, name) {
+      if let index = resources.index(named: pattern.text), isWanted(resources[index]) {
+        return index
+      }
+    }
+    return nil
+  }
+
+  /// The index of the type whose rule keeps an event; nil if the cluster's does.
+  func ruleIndex(for name: String) -> Int? {
+    rules.isEmpty ? nil : index(for: name) { $0.hasRule }
+  }
+
+  /// The types that count an event: the most specific one, and the one whose rule keeps it.
+  func counting(_ name: String) -> [RecordID] {
+    guard let own = index(for: name) else { return [] }
+    guard !resources[own].hasRule, let other = ruleIndex(for: name) else {
+      return [resources[own].id]
+    }
+    return [resources[own].id, resources[other].id]
+  }
+
+  mutating func put(_ type: EventTypeState, _ output: inout ApplyOutput) {
+    if let index = resources.index(of: type.id) {
+      unlist(resources[index])
+      resources[index] = type
+      resources.write(index, &output)
+    } else {
+      resources.insert(type, &output)
+    }
+    list(type)
+  }
+
+  mutating func remove(_ type: EventTypeState, _ output: inout ApplyOutput) {
+    guard let index = resources.index(of: type.id) else { return }
+    unlist(resources[index])
+    resources.remove(at: index, &output)
+  }
+
+  mutating func load(_ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    guard resources.load(key, value), let type = resources.all.last else { return false }
+    list(type)
+    return true
+  }
+
+  var memoryLines: [String] {
+    isEmpty ? [] : resources.memoryLines + ["patterns \(patterns.map(\.text)) \(rules.map(\.text))"]
+  }
+
+  private mutating func list(_ type: EventTypeState) {
+    let new = TypePattern(type.name)
+    if new.hasWildcard { patterns.insert(new, at: patterns.lowerBound(where: { $0 < new })) }
+    if type.hasRule { rules.insert(new, at: rules.lowerBound(where: { $0 < new })) }
+  }
+
+  private mutating func unlist(_ type: EventTypeState) {
+    let old = TypePattern(type.name)
+    if old.hasWildcard { patterns.remove(at: patterns.lowerBound(where: { $0 < old })) }
+    if type.hasRule { rules.remove(at: rules.lowerBound(where: { $0 < old })) }
+  }
+}

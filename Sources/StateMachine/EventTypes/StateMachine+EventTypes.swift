@@ -1,0 +1,96 @@
+import Messages
+public import Units
+
+/// The schema that the payloads of some events have to satisfy.
+public struct EventSchema: Sendable {
+  public var type: String
+  public var id: RecordID
+  public var version: UInt64
+  public var source: Bytes
+}
+
+/// What event types mean for publishers, consumers and retention.
+extension StateMachine {
+  /// Why a client or a handler cannot publish the event; nil if it can. `Services` checks the schema.
+  func refuseByType(_ new: NewEvent, at path: String) -> Refusal? {
+    if settings.eventsMustBeDeclared != 0, eventTypes.index(for: new.name) == nil {
+      return .undeclaredEvent("\(path).name", name: new.name)
+    }
+    guard let index = eventTypes.ruleIndex(for: new.name),
+      let cap = eventTypes.resources[index].hardCap,
+      eventLedger[eventTypes.resources[index].id].volume.bytes >= cap
+    else { return nil }
+    return .eventTypeFull(eventTypes.resources[index].name, cap: cap, isFinal: false)
+  }
+
+  public var hasEventTypes: Bool { !eventTypes.isEmpty }
+
+  public func schema(ofEvent name: String) -> EventSchema? {
+    guard let index = eventTypes.index(for: name, where: { !$0.definition.schema.isEmpty }) else {
+      return nil
+    }
+    let type = eventTypes.resources[index]
+    return EventSchema(
+      type: type.name, id: type.id, version: type.version, source: type.definition.schema)
+  }
+
+  /// The shortest age at which retention removes such events; nil if consumers win for all of them.
+  func eventAge(of matcher: EventMatcher) -> Timeout? {
+    guard !eventTypes.rules.isEmpty else { return settings.eventAge }
+    var ages: [Timeout] = []
+    selecting: for wanted in matcher.typePatterns {
+      for rule in eventTypes.rules where rule.overlaps(wanted) {
+        guard let type = eventTypes[rule.text],
+          !rule.isSystem || matcher.coversAny(ofRuntime: rule.runtimeNames)
+        else { continue }
+        if type.hardCap == nil { ages.append(type.age(settings)) }
+        if rule.includes(wanted) { continue selecting }
+      }
+      ages.append(settings.eventAge)
+    }
+    return ages.min()
+  }
+
+  /// Creates, changes or deletes a type. Types that gain or lose stored events by it are counted again.
+  mutating func replaceEventType(
+    _ old: EventTypeState?, with new: EventTypeState?, _ output: inout ApplyOutput
+  ) {
+    guard let type = new ?? old else { return }
+    if new == nil { eventTypes.remove(type, &output) } else { eventTypes.put(type, &output) }
+    let (hadRule, hasRule) = (old?.hasRule == true, new?.hasRule == true)
+    eventLedger.advanceRevision()
+    if hadRule, !hasRule { eventLedger.position.swept = 0 }
+
+    let pattern = TypePattern(type.name)
+    let stored = events.first..<events.next
+    if new == nil {
+      eventLedger.drop(type.id)
+    } else if old == nil || hadRule != hasRule && pattern.hasWildcard {
+      eventLedger.recount(type.id, among: stored)
+    }
+    for wider in eventTypes.patterns where pattern < wider && pattern.overlaps(wider) {
+      guard let other = eventTypes[wider.text] else { continue }
+      if other.hasRule ? hadRule != hasRule : old == nil || new == nil {
+        eventLedger.recount(other.id, among: stored)
+      }
+    }
+  }
+}
+
+extension EventMatcher {
+  var typePatterns: [TypePattern] {
+    (filter.names.isEmpty ? ["**"] : filter.names).map { TypePattern($0) }
+  }
+
+  func coversAny(ofRuntime names: [String]) -> Bool {
+    names.contains { covers(name: $0, isSystem: true) }
+  }
+}
+
+extension Refusal {
+  /// A worker repeats a report for as long as it is asked to, and a type may stay full for days.
+  var forReport: Refusal {
+    guard case .eventTypeFull(let name, let cap, _) = self else { return self }
+    return .eventTypeFull(name, cap: cap, isFinal: true)
+  }
+}

@@ -1,0 +1,54 @@
+import Units
+
+/// A valid name or pattern of events, split for comparisons with others. The more specific one sorts
+/// first: at the first part in which they differ, a word comes before `*`, and that before `**`.
+struct TypePattern: Sendable, Hashable, Comparable {
+  private enum Part: Hashable, Comparable {
+    case word(String)
+    case one
+    case rest
+  }
+
+  let text: String
+  private let parts: [Part]
+
+  private static let runtime = RuntimeEvents.names.map { TypePattern($0) }
+
+  init(_ text: String) {
+    self.text = text
+    parts = text.utf8.split(separator: UInt8(ascii: ".")).map { bytes in
+      let word = String(decoding: bytes, as: UTF8.self)
+      return word == "*" ? .one : word == "**" ? .rest : .word(word)
+    }
+  }
+
+  static func < (left: TypePattern, right: TypePattern) -> Bool {
+    left.parts.lexicographicallyPrecedes(right.parts)
+  }
+
+  var hasWildcard: Bool { parts.contains { $0 == .one || $0 == .rest } }
+
+  /// The names of the runtime's own events that it matches.
+  var runtimeNames: [String] { TypePattern.runtime.filter(overlaps).map(\.text) }
+
+  /// Whether it is about the runtime's own events. One that begins with a wildcard is about everybody's.
+  var isSystem: Bool { parts.first != .one && parts.first != .rest && !runtimeNames.isEmpty }
+
+  /// Whether some name matches both.
+  func overlaps(_ other: TypePattern) -> Bool {
+    for (own, theirs) in zip(parts, other.parts) {
+      if own == .rest || theirs == .rest { return true }
+      if own != theirs, own != .one, theirs != .one { return false }
+    }
+    return parts.count == other.parts.count
+  }
+
+  /// Whether it matches every name that `other` matches.
+  func includes(_ other: TypePattern) -> Bool {
+    for (own, theirs) in zip(parts, other.parts) {
+      if own == .rest { return true }
+      if theirs == .rest || own != .one && own != theirs { return false }
+    }
+    return parts.count == other.parts.count
+  }
+}

@@ -1,0 +1,79 @@
+import Units
+
+/// The stored events of one type. Memory has the sums, and the store an entry for each event.
+struct EventSeries: Hashable, Sendable {
+  struct Entry: Hashable, Sendable {
+    var offset: UInt64
+    var time: Instant
+    /// Of the event's record.
+    var bytes: UInt64
+
+    var volume: Volume { Volume(count: 1, bytes: bytes) }
+  }
+
+  /// Part of the keys. A type that is counted again gets a new one, so that no entry is ever outdated.
+  var number: UInt64 = 0
+  var volume = Volume()
+  /// No entry has a lower offset or an earlier time. Scans begin here, and so pass no deleted keys.
+  var floor: UInt64 = 0
+  var oldest = Instant.epoch
+  /// The offsets among which events of the type lack their entry.
+  var uncounted: Range<UInt64> = 0..<0
+
+  func key(_ offset: UInt64) -> Bytes { Keys.key(.eventByType, number, offset) }
+
+  func read(_ offsets: Range<UInt64>, limit: Int) -> StoreRead {
+    let lower = max(floor, offsets.lowerBound)
+    return .scan(
+      Keys.Range(lower: key(lower), upper: key(max(lower, offsets.upperBound))), reversed: false,
+      limit: limit, bytes: 4 << 20)
+  }
+
+  mutating func add(_ entry: Entry, _ output: inout ApplyOutput) {
+    if volume.count == 0 || entry.offset < floor { (floor, oldest) = (entry.offset, entry.time) }
+    volume.add(entry.volume)
+    var record = RecordWriter(capacity: 16)
+    record.time(entry.time)
+    record.number(entry.bytes)
+    output.insert(key(entry.offset), record.bytes)
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter(capacity: 48)
+    record.byte(1)
+    record.number(number)
+    record.number(volume.count)
+    record.number(volume.bytes)
+    record.number(floor)
+    record.time(oldest)
+    record.number(uncounted.lowerBound)
+    record.number(uncounted.upperBound)
+    return record.bytes
+  }
+}
+
+extension EventSeries {
+  init?(_ bytes: Bytes) {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    self.init(
+      number: record.number(), volume: Volume(count: record.number(), bytes: record.number()),
+      floor: record.number(), oldest: record.time())
+    let (lower, upper) = (record.number(), record.number())
+    guard lower <= upper, !record.isDamaged else { return nil }
+    uncounted = lower..<upper
+  }
+}
+
+extension EventSeries.Entry {
+  init(_ event: borrowing EventRecord, bytes: Int) {
+    self.init(offset: event.offset, time: event.time, bytes: UInt64(bytes))
+  }
+
+  init?(_ stored: StoreRecord) {
+    guard let offset = Keys.secondID(stored.key)?.rawValue else { return nil }
+    var record = RecordReader(stored.value)
+    self.init(offset: offset, time: record.time(), bytes: record.number())
+    if record.isDamaged { return nil }
+  }
+}
