@@ -1,0 +1,52 @@
+import TestKit
+import Testing
+
+/// Runs the commands of `docs/events.md` and `docs/consumers.md`, and checks what their text says.
+extension ProcessTests {
+  @Suite struct EventPageTests {
+    /// For each block after the first: the keys that it prints, in order, and other texts.
+    private typealias Output = (keys: [Int]?, texts: [String])
+
+    @discardableResult
+    private func check(_ page: String, _ expected: [Output]) async throws -> [String] {
+      let directory = try TemporaryDirectory()
+      let parts = try await ManualPage(page).run(in: directory.path, ports: 3, within: .seconds(90))
+      try #require(parts.count == expected.count + 2)
+      for (part, output) in zip(parts.dropFirst(), expected) {
+        let keys = part.matches(of: /vm-(\d)/).compactMap { Int($0.1) }
+        #expect(output.keys == nil || keys == output.keys, "\(part)")
+        for text in output.texts { #expect(part.contains(text)) }
+      }
+      return parts
+    }
+
+    @Test func events() async throws {
+      let parts = try await check(
+        "events",
+        [
+          ([2], []),
+          ([4, 4], ["bill  COMPLETED"]),
+          ([1], ["12}"]),
+          ([1, 2], ["is delayed until", "cancelled"]),
+          ([1, 3, 5], []),
+          (nil, ["would replay 2 events", "1 of 1 event", #""key":"vm-2","replayed":true"#]),
+          (nil, ["execution.completed", "execution.failed"]),
+        ])
+      #expect(parts[2].matches(of: /started/).count == 1)
+      #expect(parts[3].matches(of: /sync +(RUNNING|COMPLETED)/).count == 2)
+    }
+
+    @Test func consumers() async throws {
+      try await check(
+        "consumers",
+        [
+          ([1, 2, 1], ["2 events acknowledged", "vm.resized"]),
+          ([2, 2], ["no such rack", "1 of 1"]),
+          ([2], [#""event":"vm.moved""#]),
+          ([], ["being rebuilt", "4, 0 in flight", "removes its oldest event"]),
+          ([], ["created"]),
+          ([1], ["PERMISSION_DENIED"]),
+        ])
+    }
+  }
+}
