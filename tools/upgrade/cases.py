@@ -5,11 +5,13 @@
 The expected result is the reason of a refusal, or "" if the call succeeds. `A|B` allows either, for calls
 whose result depends on the moment. `A?` allows a later build to serve the call. In texts, `~` is replaced by
 the round, and "$name" by a value that an earlier line of the block saved. `last_grant` and `held` of
-WorkerService are filled in. `Text` and `Json` are bytes.
+WorkerService are filled in. `Text` and `Json` are bytes. A path that ends with `?` may be missing
+from the answer, which ends the block.
 
 The lines of a block are sent in order, and the blocks of a round in any order.
 """
 
+import time
 from typing import Any
 
 from api import Json, Text
@@ -21,6 +23,7 @@ class Tar(dict[str, str]):
 
 Case = tuple[Any, ...]
 NEVER = "2100-01-01T00:00:00Z"
+TOMORROW = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(time.time() + 86_400))
 LONG = "x" * 5000
 HUGE = Text('"' + "x" * 40_000 + '"')
 LOG_LINE = b"\x0a\x04\x22\x02hi"  # LogLines with one line, "hi"
@@ -273,7 +276,7 @@ EVENTS: list[Case] = [
     ("EventService.PublishEvents", "FIELD_INVALID", {"events": [{"name": "good.~", "key": LONG}]}),
     ("EventService.PublishEvents", "PAYLOAD_TOO_LARGE", {"events": [{"name": "good.~", "payload": HUGE}]}),
     ("EventService.PublishEvents", "ID_INVALID", {"events": [{"name": "good.~", "causation": "!"}]}),
-    ("EventService.PublishEvents", "UNIMPLEMENTED?", {"events": [{"name": "good.~", "not_before_time": NEVER}]}),
+    ("EventService.PublishEvents", "FIELD_INVALID|UNIMPLEMENTED", {"events": [{"name": "good.~", "not_before_time": NEVER}]}),
     ("EventService.PublishEvents", "FIELD_INVALID", {}),
 ]
 
@@ -558,6 +561,84 @@ CONSOLE: list[Case] = [
     ("AccessService.SignOut", "FIELD_INVALID|UNIMPLEMENTED", {}),
 ]
 
+def of_consumer(method: str, expected: str = "", **fields: Any) -> Case:
+    return (f"ConsumerService.{method}", expected, {"consumer": "c-~", **fields})
+
+
+def publish(expected: str, name: str, **fields: Any) -> Case:
+    return ("EventService.PublishEvents", expected, {"events": [{"name": name, **fields}]})
+
+
+# Served from machine version 9 on. These lines are sent before that too, and the next two blocks end at their first.
+EVENT_REFUSALS: list[Case] = [
+    *((f"ConsumerService.{method}", "NOT_FOUND|UNIMPLEMENTED", {"consumer": "none-~"}) for method in [
+        "DeleteConsumer", "PauseConsumer", "ResumeConsumer", "SeekConsumer", "Fetch", "Acknowledge", "Reject"]),
+    *((f"ConsumerService.{method}DeadLetters", "NOT_FOUND|UNIMPLEMENTED", {
+        "consumer": "none-~", "selection": {"ids": ["1"]}}) for method in ["Requeue", "Discard"]),
+    ("ConsumerService.Consume", "NOT_FOUND|UNIMPLEMENTED", {"open": {"consumer": "none-~"}}),
+    ("ConsumerService.UpdateConsumer", "NOT_FOUND|UNIMPLEMENTED", {"consumer": {"name": "none-~"}}),
+    ("EventService.ReplayEvents", "NOT_FOUND|UNIMPLEMENTED", {"job": "none-~", "first_offset": 1}),
+    ("EventService.CancelEvent", "NOT_FOUND|UNIMPLEMENTED", {"event": NO_ID}),
+    ("EventService.UpdateEventType", "NOT_FOUND|UNIMPLEMENTED", {"event_type": {"name": "none.~"}}),
+    ("EventService.DeleteEventType", "NOT_FOUND|UNIMPLEMENTED", {"event_type": "none.~"}),
+    ("ModuleService.CallHook", "NOT_FOUND|UNIMPLEMENTED", {"module": "none-~", "route": "r"}),
+    ("SettingsService.UpdateSettings", "|UNIMPLEMENTED", {
+        "settings": {"consumers": 9, "events_must_be_declared": True}, "validate_only": True}),
+]
+
+MARKS = [{"offset": "$d.event.offset", "token": "$d.token"}]
+FETCH = (*of_consumer("Fetch", count=1, wait="5s"), {"d": "deliveries.0?"})
+
+# The consumers also read the events that the older release has stored.
+CONSUMERS: list[Case] = [
+    ("ConsumerService.CreateConsumer", "|UNIMPLEMENTED", {"consumer": {
+        "name": "c-~", "mode": "FREE", "filter": {"names": ["vm.*"]}, "start_offset": 1}}, {"c": "id?"}),
+    ("ConsumerService.CreateConsumer", "ALREADY_EXISTS", {"consumer": {"name": "c-~"}}),
+    ("ConsumerService.CreateConsumer", "FILTER_SYNTAX", {"consumer": {"name": "x-~", "filter": {"predicate": "key ="}}}),
+    ("ConsumerService.CreateConsumer", "FIELD_INVALID", {"consumer": {"name": "x-~", "reenter": 1}}),
+    ("ConsumerService.CreateConsumer", "", {"consumer": {
+        "name": "j-~", "job": "streamed", "filter": {"key": "vm-r1"}, "start_time": DAYS["start_time"]}}),
+    ("ConsumerService.UpdateConsumer", "", {"consumer": {"name": "c-~", "max_deliveries": 3}, "update_mask": "maxDeliveries"}),
+    ("EventService.PublishEvents", "", {"events": [{"name": "vm.moved"}] * 3}),
+    FETCH,
+    of_consumer("Acknowledge", marks=MARKS),
+    of_consumer("Acknowledge", "FIELD_INVALID", marks=[{"offset": 1 << 60, "token": 1}]),
+    of_consumer("Acknowledge", "FIELD_INVALID", marks=MARKS, consumer="j-~"),
+    FETCH,
+    of_consumer("Reject", marks=MARKS, reason="kaputt", final=True),
+    of_consumer("RequeueDeadLetters", selection={"ids": ["$d.event.id"]}),
+    of_consumer("DiscardDeadLetters", selection={"filter": "reason:kaputt"}),
+    ("EventService.ReplayEvents", "", {"consumer": "c-~", "first_offset": 1}),
+    ("EventService.ReplayEvents", "", {"job": "streamed", "first_offset": 1, "filter": {"names": ["vm.*"], "key": "vm-r1"}}),
+    of_consumer("PauseConsumer", until_time=TOMORROW),
+    of_consumer("SeekConsumer", "FIELD_INVALID", offset=1 << 60),
+    of_consumer("SeekConsumer", time=DAYS["start_time"]),
+    of_consumer("ResumeConsumer"),
+    of_consumer("DeleteConsumer", "VERSION_MISMATCH", expected_version=99),
+    of_consumer("DeleteConsumer"),
+]
+
+HOOK = {"module": "hooks-~", "route": "r", "payload": Json(n=1)}
+
+EVENT_TYPES: list[Case] = [
+    ("EventService.CreateEventType", "|UNIMPLEMENTED", {"event_type": {
+        "name": "typed.~", "schema": Json(required=["n"]), "retention": {"count": 1}}}, {"t": "id?"}),
+    ("EventService.CreateEventType", "ALREADY_EXISTS", {"event_type": {"name": "typed.~"}}),
+    ("EventService.UpdateEventType", "", {"event_type": {"name": "typed.~", "owner": "ada"}, "update_mask": "owner"}),
+    publish("SCHEMA_MISMATCH", "typed.~", payload=Json(m=1)),
+    publish("", "typed.~", payload=Json(n=1)),
+    (*publish("", "typed.~", payload=Json(n=2), not_before_time=TOMORROW), {"e": "items.0.id"}),
+    ("EventService.CancelEvent", "", {"event": "$e"}),
+    ("EventService.DeleteEventType", "", {"event_type": "typed.~"}),
+    ("ModuleService.ApplyModule", "", {"enable": True, "manifest": Json(name="hooks-~", version="1.0.0", capabilities={
+        "routes": [{"name": "r", "event": "hooked.~", "dedup": {"window": "5m"}}]})}),
+    ("ModuleService.CallHook", "", HOOK),
+    ("ModuleService.CallHook", "", HOOK, {"again": "items.0.duplicate"}),
+    ("ModuleService.CallHook", "PAYLOAD_TOO_LARGE", {**HOOK, "payload": HUGE}),
+    ("ModuleService.DisableModule", "", {"module": "hooks-~"}),
+    ("ModuleService.CallHook", "FIELD_INVALID", HOOK),
+]
+
 # Served by a node of a release that has them, whatever the machine version.
 MAINTENANCE: list[Case] = [
     ("MaintenanceService.SetLogLevel", "|UNIMPLEMENTED", {"level": "info", "expires_after": "1s"}),
@@ -571,6 +652,7 @@ NOT_KEPT = {
     ("ExecutionService.RequeueExecutions", "EXECUTION_LIVE"),
     # Payloads are checked before there is a command.
     ("ExecutionService.Enqueue", "SCHEMA_MISMATCH"),
+    ("EventService.PublishEvents", "SCHEMA_MISMATCH"),
     # Whether another change is in progress is checked before there is a command.
     ("ClusterService.AddMember", "CHANGE_IN_PROGRESS"),
     ("ClusterService.PromoteMember", "CHANGE_IN_PROGRESS"),
@@ -589,4 +671,5 @@ BLOCKS = {
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
+    "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
 }

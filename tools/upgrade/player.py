@@ -20,6 +20,8 @@ UNKEYED = {
     "ExecutionService.AwaitExecution",
     "WorkerService.LeaseExecutions",
     "WorkerService.KeepAlive",
+    "ConsumerService.Fetch",
+    "ConsumerService.Consume",
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
     "MaintenanceService.SetLogLevel",
@@ -189,11 +191,14 @@ class Player:
                 )
                 if not expected:
                     return  # later lines may need the result
+            paths = saves[0] if saves else {}
+            if any(one[-1] == "?" and not part(answer.result, one[:-1]) for one in paths.values()):
+                return
             if answer.code != "OK":
                 continue
             self.forget(method, filled)
-            for name, path in (saves[0] if saves else {}).items():
-                kept[name] = part(answer.result, path)
+            for name, path in paths.items():
+                kept[name] = part(answer.result, path.removesuffix("?"))
                 if kept[name] is None and not self.stopped.is_set():
                     self.journal.trouble(f"{block} {number} of {tag}: {method} gave no {path}")
                     return

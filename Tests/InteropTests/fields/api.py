@@ -127,10 +127,10 @@ class API:
         finally:
             call.cancel()
 
-    def work(self):
-        """A `Work` stream: a function that sends a message, or the end for None, and the answers."""
+    def converse(self, name):
+        """A two-way stream: a function that sends a message, or the end for None, and the answers."""
         pending = queue.SimpleQueue()
-        return pending.put, self.stream("Work", iter(pending.get, None))
+        return pending.put, self.stream(name, iter(pending.get, None))
 
     @staticmethod
     def _message(method, request):

@@ -1,64 +1,9 @@
-"""Events, modules, settings, access control and the cluster."""
+"""Modules, settings, access control and the cluster."""
 
 from .api import encoded
-from .cases import FAR, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
+from .cases import STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 from .cases_jobs import RETENTION, jobs
-from .cases_workers import draft, published
 from .world import bundle
-
-
-def two_events(w):
-    events = [{"name": f"{w.name}.{end}", "payload": encoded("1")} for end in "ab"]
-    events[1] |= {"source": "s", "key": "k"}
-    return w.api("PublishEvents", events=events)["items"]
-
-
-method(
-    "PublishEvents",
-    lambda w: {"events": [{"name": f"{w.name}.made"}]},
-    draft("events") | {"validate_only": Acts(True)},
-    then=published,
-)
-method("GetEvent", lambda w: {"event": two_events(w)[0]["id"]}, {"event": Acts()}, reads=True)
-method(
-    "ListEvents",
-    lambda w: two_events(w) and {},
-    pages("ListEvents", filtered="key = k")
-    | {"name": Acts("a.b"), "omit_payloads": Acts(True), "source": Acts("s")},
-    reads=True,
-)
-
-
-def history(w):
-    offset = two_events(w)[0]["offset"]
-    assert w.job
-    return {"offset": offset, "history_only": True}
-
-
-method(
-    "Subscribe",
-    history,
-    {
-        "offset": Acts(),
-        "start_time": Acts(FAR),
-        "filter.names": Acts(["*.b"]),
-        "filter.source": Acts("s"),
-        "filter.key": Acts("k"),
-        "filter.predicate": Guards("payload > 1"),
-        "filter.include_system": Acts(True),
-        "history_only": Tested("InteropTests/test_sizes.py:test_events"),
-    },
-    reads=True,
-)
-
-
-def chain(w):
-    first = w.enqueue()
-    w.enqueue(causation=w.enqueue(causation=first), correlation=first)
-    return {"id": first}
-
-
-method("TraceEvent", chain, {"id": Acts(), "depth": Acts(1), "limit": Acts(1)}, reads=True)
 
 # Modules
 
@@ -170,6 +115,11 @@ def new_schedule(w):
     return {"schedule": {"job": w.job, "cron": "0 0 29 2 *"}}
 
 
+def second_consumer(w):
+    w.attempt("CreateConsumer", consumer={"name": "first"})
+    return {"consumer": {"name": w.name}, "validate_only": True}
+
+
 PAYLOAD = encoded("[1, 2]")
 KEYS = "StateMachineTests/KeepingTests.swift:"
 EVENTS = "StateMachineTests/EventRetentionTests.swift:"
@@ -186,6 +136,10 @@ SETTINGS = {
     "sessions": Acts(1, then=trying("OpenSession", lambda w: {"hello": w.hello()})),
     "schedules": Acts(1, then=trying("CreateSchedule", new_schedule)),
     "jobs": Acts(1, then=trying("CreateJob", lambda w: {"job": w.definition()})),
+    "consumers": Acts(1, then=trying("CreateConsumer", second_consumer)),
+    "events_must_be_declared": Acts(
+        True, then=trying("PublishEvents", lambda w: {"events": [{"name": w.name}]})
+    ),
     "session_ttl": Acts(
         "500s", then=changing(lambda w: w.api("KeepAlive", session=w.session)["ttl"])
     ),

@@ -19,6 +19,7 @@ from .cases import (
     under,
     values,
 )
+from .world import in_days
 
 
 def chunk(w, offset=0):
@@ -126,6 +127,7 @@ def draft(prefix=""):
         "headers": {"a": "b"},
     }
     cases = {path: Acts(value, given, published) for path, value in cases.items()}
+    cases["not_before_time"] = Acts(in_days(9), given, lambda w, _: bool(w.events()))
     for path in ("causation", "correlation"):
         cases[path] = Acts(
             "0000000000001",
@@ -204,7 +206,7 @@ OWN_SESSION = {"session": Acts(), "last_grant": Repeats(1)}
 
 
 def greet(w, request):
-    send, answers = w.api.work()
+    send, answers = w.api.converse("Work")
     send(request)
     try:
         return next(answers)
@@ -214,7 +216,7 @@ def greet(w, request):
 
 def over_stream(w, request):
     """Continues the session over a stream, and returns the answer to the request there."""
-    send, answers = w.api.work()
+    send, answers = w.api.converse("Work")
     send({"hello": {"session": w.session, "held": [w.lease]}})
     next(answers)
     send(request)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 from rest.nodes import BIN, eventually
 
-from . import cases_executions  # noqa: F401, its import adds its cases
+from . import cases_consumers, cases_events, cases_executions  # noqa: F401, they add their cases
 from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
 from .node import node
@@ -121,7 +121,7 @@ class Fields(unittest.TestCase):
         w = World(self.api)
         for _ in range(3):
             w.enqueue()
-        send, answers = self.api.work()
+        send, answers = self.api.converse("Work")
         self.addCleanup(send, None)
         send({"hello": w.hello()})
         next(answers)

@@ -13,6 +13,7 @@ VOLATILE = {
     *("token", "grant", "offset", "index", "first_offset", "last_offset", "position", "digest"),
     *("duration", "usual_duration", "estimate", "seen_time", "to_be_computed", "next_run_time"),
     *("behind", "detail", "touches", "hash", "version", "manifest"),
+    *("acknowledged_offset", "delivered_offset", "counting"),
 }
 
 
