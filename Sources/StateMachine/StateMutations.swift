@@ -43,4 +43,10 @@ package struct StateMutations: OptionSet, Sendable {
   package static let losesLongLeases = StateMutations(rawValue: 1 << 17)
   /// An attempt that was cut off is repeated, although its job forbids that.
   package static let repeatsLost = StateMutations(rawValue: 1 << 18)
+  /// A consumer's cursor passes the events that were read ahead, and they do not become pending.
+  package static let dropsReadAhead = StateMutations(rawValue: 1 << 19)
+  /// An event is delivered although an earlier one of its key is pending.
+  package static let ignoresKeyOrder = StateMutations(rawValue: 1 << 20)
+  /// A replay counts the last event of its range and does not deliver it.
+  package static let endsReplayEarly = StateMutations(rawValue: 1 << 21)
 }

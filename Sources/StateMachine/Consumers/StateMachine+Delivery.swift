@@ -37,13 +37,14 @@ extension StateMachine {
     }
     var delivered: [PendingEvent] = []
     var gap = ConsumerGap()
-    consumers.change(index) { [time, logIndex = entry.index] consumer in
+    consumers.change(index) { [time, mutations, logIndex = entry.index] consumer in
       let deadline = time + (consumer.definition.message.acknowledgeTimeout ?? .zero)
       let count = min(command.count, consumer.credit)
       for offset in command.offered where delivered.count < count {
-        guard consumer.window.ready.contains(offset), var item = consumer.window[offset] else {
-          continue
-        }
+        guard var item = consumer.window[offset],
+          consumer.window.ready.contains(offset)
+            || mutations.contains(.ignoresKeyOrder) && item.phase == .waiting
+        else { continue }
         item.due = deadline
         consumer.beginDelivery(of: &item, at: logIndex, &output)
         delivered.append(item)
@@ -58,7 +59,8 @@ extension StateMachine {
     _ index: Int, _ command: DeliverCommand, _ output: inout ApplyOutput
   ) {
     let (capacity, next) = (consumers.capacity(index), consumers[index].progress.next)
-    let found = command.found.drop { $0.offset < next }
+    var found = command.found.drop { $0.offset < next }
+    if mutations.contains(.dropsReadAhead) { found = found.prefix(command.count) }
     let leftOver = found.dropFirst(capacity).first
     consumers.change(index) { [gaps = events.gaps, logIndex = entry.index] consumer in
       for offset in command.missing {

@@ -37,6 +37,10 @@ extension StateMachine {
     let kind = operation.spec.kind
     for event in step.stubs {
       guard kind == .discardEvents || consumers.capacity(index) > 0 else { return false }
+      if mutations.contains(.endsReplayEarly), event.offset == selection.last {
+        operation.pass(event.offset, isDone: true)
+        continue
+      }
       consumers.change(index) { [logIndex = entry.index] consumer in
         // What is pending or after the cursor will be delivered anyway.
         let isSettled =
