@@ -52,6 +52,8 @@ import Units
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `ConsumerTests` has these.
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
+    // `EventTypeTests` has these.
+    case .getEventType, .listEventTypes: []
     // `OperationTests` has these.
     case .getOperation, .listOperations, .operationCount: []
     // It leaves out what it does not find, and comes after `requeueSource`.

@@ -10,7 +10,7 @@ enum RuntimeCatalog {
   }
 
   private static let recovery = "from_cluster from_index from_term node name done_time held? note?"
-  private static let consumer = "consumer version offset principal?"
+  private static let consumer = "consumer version offset"
   private static let execution = "execution job state attempt reason?"
   private static let freeze = "freeze scope note? until_time? principal?"
   private static let job = "job id version principal?"

@@ -32,7 +32,7 @@ extension StateMachine {
     if !report.events.isEmpty || !report.followUps.isEmpty,
       let refusal = refuse(events: report.events, followUps: report.followUps, from: origin)
     {
-      throw refusal
+      throw refusal.forReport
     }
     // Found before `finish`, which deletes a deleted job together with its last live execution.
     let followUps = report.followUps.map { jobs.slot(nameOrID: $0.job) }
