@@ -208,7 +208,8 @@ import Units
       let type = index.map { types.resources[$0] }
       let bytes: Int = events.reduce(0) { $0 + $1.encoded().count }
       let volume = Volume(count: UInt64(events.count), bytes: UInt64(bytes))
-      #expect(volume.excess(over: type?.bound ?? settings.eventBound).isZero)
+      let excess = volume.excess(over: type?.bound ?? settings.eventBound)
+      #expect(excess.isZero)
       #expect(events[0].time >= node.clock - (type?.age(settings) ?? settings.eventAge))
     }
   }
