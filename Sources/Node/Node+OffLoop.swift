@@ -51,7 +51,8 @@ extension Node {
     }
   }
 
-  private func runInBackground<Value: Sendable>(
+  /// Like `runOffLoop`, for callers that bound their work themselves.
+  public func runInBackground<Value: Sendable>(
     _ work: @escaping @Sendable () -> Value, then: @escaping (Value) -> Void
   ) {
     Node.background.runIfActive(eventLoop: turn.eventLoop) { () -> Value in

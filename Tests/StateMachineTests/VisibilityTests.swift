@@ -59,6 +59,7 @@ import Units
     // It leaves out what it does not find, and comes after `requeueSource`.
     case .matchingExecutions: []
     case .listJobs, .listQueues, .listEvents, .listModules, .listWorkers, .getWorker, .eventRange,
+      .storedEvents,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
       .listAudit, .listFreezes, .barrier:
       []

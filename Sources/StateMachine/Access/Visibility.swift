@@ -42,16 +42,36 @@ public struct Visibility: Sendable {
   public func view(of event: Event) -> Event? {
     guard !isLimited || shows(event) else { return nil }
     guard redacts(event) else { return event }
-    var text = JSONText()
-    text.member("worker", event.key)
     var event = event
-    event.payload = text.closed()
+    event.payload = Visibility.payload(ofWorker: event.key)
     return event
   }
 
-  /// Whether `view` changes the event: those about workers name their session.
+  /// Like `view`. Filters get this, so that neither their verdict nor their cost tells what is hidden.
+  public func shown(_ event: EventRecord) -> EventRecord? {
+    guard !isLimited || shows(Rendering.event(event)) else { return nil }
+    return showsSessions ? event : Visibility.redacted(event) ?? event
+  }
+
+  /// Whether `view` changes the event.
   public func redacts(_ event: Event) -> Bool {
-    !showsSessions && event.system && event.name.hasPrefix("worker.")
+    !showsSessions && event.system && Visibility.namesSession(event.name)
+  }
+
+  /// The event for those who see no sessions; nil if they see it whole.
+  public static func redacted(_ event: EventRecord) -> EventRecord? {
+    guard event.isSystem, namesSession(event.name) else { return nil }
+    var event = event
+    event.payload = payload(ofWorker: event.key)
+    return event
+  }
+
+  private static func namesSession(_ name: String) -> Bool { name.hasPrefix("worker.") }
+
+  private static func payload(ofWorker name: String) -> Bytes {
+    var text = JSONText()
+    text.member("worker", name)
+    return text.closed()
   }
 
   /// The runtime's own events are seen with what they are about. Others are seen by their name, or

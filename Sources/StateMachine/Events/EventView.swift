@@ -56,7 +56,13 @@ public struct EventRange: Hashable, Sendable {
   }
 }
 
+extension EventRecord {
+  /// Whether it is one of the runtime's own.
+  public var isSystem: Bool { source == StateMachine.systemSource }
+}
+
 extension Rendering {
+  /// `EventRecord.subscribeResponse` writes the same fields.
   static func event(_ record: EventRecord) -> Event {
     var event = Event(id: record.id.text, offset: record.offset, name: record.name)
     event.payload = record.payload
@@ -66,9 +72,10 @@ extension Rendering {
     event.time = record.time
     event.causation = text(record.cause)
     event.correlation = record.root == record.id ? "" : text(record.root)
-    event.system = record.source == StateMachine.systemSource
+    event.system = record.isSystem
     event.creator = record.principal
     event.headers = record.headers
+    event.notBeforeTime = record.notBefore
     return event
   }
 }

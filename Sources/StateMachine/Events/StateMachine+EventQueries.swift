@@ -12,9 +12,17 @@ extension StateMachine {
           .outOfRange, .offsetTrimmed, "events before #\(events.first) were trimmed",
           metadata: [Failure.Entry("first_offset", "\(events.first)")])
       }
+      let wasPublished = offset < events.next && !events.gaps.contains { $0.contains(offset) }
+      // Who sees only some events must not be able to tell a hidden one from a removed one.
+      let tellsRemoval = wasPublished && !visibility.isLimited
       return .read(
         [.get(Keys.key(.event, offset))],
-        QueryRun { found throws(Failure) in
+        QueryRun { [first = events.first] found throws(Failure) in
+          if found[0].isEmpty, tellsRemoval {
+            throw Failure(
+              .outOfRange, .offsetTrimmed, "event #\(offset) was trimmed by retention",
+              metadata: [Failure.Entry("first_offset", "\(first)")])
+          }
           guard let record = found.first?.first,
             let event = EventRecord(offset: offset, record.value),
             let shown = visibility.view(of: Rendering.event(event))
@@ -52,22 +60,15 @@ extension StateMachine {
     }
     let page = try Page(
       of: listName("events"), request.pageSize, request.pageToken, request.filter, request.orderBy,
-      fields: [
-        "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.",
-        "labels.",
-      ], path: request.name + (request.source.isEmpty ? "" : "\u{0}\(request.source)"))
+      fields: EventFields.all,
+      path: request.name + (request.source.isEmpty ? "" : "\u{0}\(request.source)"))
     var list = EventList(
       request: request, page: page, visibility, first: events.first, last: events.next - 1)
+    list.delayedCount = UInt64(delayedEventCount)
     if !request.source.isEmpty {
-      list.sources = Set([request.source] + jobNames(ofModule: request.source))
+      list.sources = Set([request.source] + sources(ofModule: request.source))
     }
     return list.step(from: page.after)
-  }
-
-  /// The source of a handler's events is its job.
-  private func jobNames(ofModule name: String) -> [String] {
-    guard let id = modules.place(ofName: name).map({ modules.modules[$0].id }) else { return [] }
-    return jobs.order.filter { jobs[job: $0].module == id }.map { jobs[job: $0].name }
   }
 }
 
@@ -78,8 +79,11 @@ private struct EventList: Sendable {
   var visibility: Visibility
   var first: UInt64
   var last: UInt64
+  /// Those that can match.
+  var offsets: Range<UInt64>
   /// Empty for any.
   var sources: Set<String> = []
+  var delayedCount: UInt64 = 0
   private var found: [Event] = []
   private var scanned: UInt64 = 0
   private var rounds = 0
@@ -94,6 +98,12 @@ private struct EventList: Sendable {
     self.page = page
     self.first = first
     self.last = last
+    offsets = first..<max(first, last + 1)
+    for term in page.filter.requiredTerms where term.field == "offset" && !term.isNegated {
+      guard let bound = UInt64(term.text).map({ min($0, last + 1) }) else { continue }
+      if !term.op.holds(-1, 0) { offsets = offsets.clamped(to: bound..<UInt64.max) }
+      if !term.op.holds(1, 0) { offsets = offsets.clamped(to: 0..<bound + 1) }
+    }
   }
 
   private var isFiltered: Bool {
@@ -104,15 +114,14 @@ private struct EventList: Sendable {
 
   /// `after` is the offset of the last event that was examined, 0 for none.
   func step(from after: UInt64) -> QueryStep {
-    var range = Keys.Range(
-      lower: Keys.key(.event, first), upper: Keys.key(.event, last + 1))
+    var offsets = offsets
     if after > 0 {
-      if page.isDescending {
-        range.upper = Keys.key(.event, max(after, first))
-      } else {
-        range.lower = Keys.key(.event, min(after, last) + 1)
-      }
+      offsets = offsets.clamped(
+        to: page.isDescending ? 0..<after : min(after, last) + 1..<UInt64.max)
     }
+    guard !offsets.isEmpty else { return answer(next: 0) }
+    let range = Keys.Range(
+      lower: Keys.key(.event, offsets.lowerBound), upper: Keys.key(.event, offsets.upperBound))
     return .read(
       [.scan(range, reversed: page.isDescending, limit: limit, bytes: 4 << 20)],
       QueryRun { found in
@@ -129,9 +138,8 @@ private struct EventList: Sendable {
       if at > 0, work >= Filter.mostWorkElsewhere { return answer(next: at) }
       scanned += 1
       at = event.offset
-      guard isWanted(event), var message = visibility.view(of: Rendering.event(event)) else {
-        continue
-      }
+      guard let shown = selected(event) else { continue }
+      var message = Rendering.event(shown)
       if request.omitPayloads { message.payload = [] }
       room -= message.payload.count + 1_000
       if room < 0, !found.isEmpty {
@@ -145,31 +153,21 @@ private struct EventList: Sendable {
   }
 
   private func isAtEnd(_ offset: UInt64) -> Bool {
-    page.isDescending ? offset <= first : offset >= last
+    page.isDescending ? offset <= offsets.lowerBound : offset + 1 >= offsets.upperBound
   }
 
-  private mutating func isWanted(_ event: EventRecord) -> Bool {
-    if !request.name.isEmpty && !EventPattern.matches(request.name, event.name) { return false }
-    if !sources.isEmpty && !sources.contains(event.source) { return false }
-    return page.filter.matches(work: &work) { field in
-      switch field {
-      case "name": return .text(event.name)
-      case "source": return .text(event.source)
-      case "key": return .text(event.key)
-      case "system": return .flag(event.source == StateMachine.systemSource)
-      case "time": return .time(event.time)
-      default:
-        // `headers.KEY`, or its older name `labels.KEY`.
-        let key = field.drop { $0 != "." }.dropFirst()
-        return event.headers.first { $0.key == key }.map { .text($0.value) } ?? .none
-      }
-    }
+  private mutating func selected(_ event: EventRecord) -> EventRecord? {
+    guard request.name.isEmpty || EventPattern.matches(request.name, event.name),
+      sources.isEmpty || sources.contains(event.source), let shown = visibility.shown(event)
+    else { return nil }
+    return page.filter.matches(shown, work: &work) ? shown : nil
   }
 
   private func answer(next: UInt64) -> QueryStep {
     var response = ListEventsResponse(events: found)
     response.firstOffset = first
     response.lastOffset = last
+    response.delayedCount = delayedCount
     response.nextPageToken = next == 0 ? "" : page.token(next)
     if next != 0 && found.count < page.size {
       response.note = ListNote(stoppedEarly: true, scanned: scanned)

@@ -214,7 +214,16 @@ extension StateMachine {
           QueryRun { found in
             let event = (found.first ?? []).lazy.compactMap { EventReads.event($0) }
               .first { $0.id == id }
-            return TraceRead.begin(root: event?.root ?? id, limit, depth: request.depth)
+            let trace = TraceRead.begin(root: event?.root ?? id, limit, depth: request.depth)
+            guard event == nil else { return trace }
+            // Retention has removed the record. What it caused may still be there.
+            return .read(
+              [
+                .scan(
+                  Keys.starting(with: Keys.key(.correlation, id.rawValue)), reversed: false,
+                  limit: 1, bytes: 1)
+              ],
+              QueryRun { $0[0].isEmpty ? .failure(.notFound("record", id.text)) : trace })
           })
       })
     return findDelayed(request.id, otherwise: plain) {

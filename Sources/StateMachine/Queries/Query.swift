@@ -36,6 +36,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getEvent, listEvents, traceEvent
   /// An `EventRange`; answers a `ListEventsResponse` in ascending order.
   case eventRange
+  /// See `StoredEvents`.
+  case storedEvents
   /// An `EventSeekRequest`; answers an offset for each of its times.
   case eventOffsets
   case getEventType, listEventTypes

@@ -82,6 +82,7 @@ extension StateMachine {
       return try listEvents(request, visibility)
     // Subscribers share a range, and each checks the events before it sends them.
     case .eventRange: return try eventRange(query.body)
+    case .storedEvents: return StoredEvents.read(query.body, events)
     case .traceEvent: return try trace(TraceEventRequest(decoding: query.body), visibility)
     case .eventOffsets: return eventOffsets(query.body)
     case .getEventType:

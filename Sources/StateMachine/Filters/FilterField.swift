@@ -9,6 +9,8 @@ extension Filter {
       case text, number, time, flag
       /// Long text, in which `:` ignores the case of ASCII letters.
       case prose
+      /// A payload, whose name a path may follow.
+      case json
       /// A value of an enumeration, by its name.
       case oneOf([String])
     }
@@ -27,11 +29,21 @@ extension Filter {
       self.name == name || self.name.hasSuffix(".") && name.hasPrefix(self.name)
     }
 
+    /// Like `covers`, without Unicode's tables.
+    func coversBytes(of name: String) -> Bool {
+      guard name.utf8.starts(with: self.name.utf8) else { return false }
+      guard let next = name.utf8.dropFirst(self.name.utf8.count).first else { return true }
+      return kind == .json ? ".[".utf8.contains(next) : self.name.hasSuffix(".")
+    }
+
+    /// For a list of the fields.
+    var label: String { name + (kind == .json ? ".PATH" : name.hasSuffix(".") ? "KEY" : "") }
+
     /// Why the field cannot be compared with `text`; nil if it can.
     func refusal(of text: String, _ op: Operator) -> String? {
       let given = text.count > 80 ? "'\(text.prefix(80))…'" : "'\(text)'"
       switch kind {
-      case .text, .prose: return nil
+      case .text, .prose, .json: return nil
       case .number: return UInt64(text) == nil ? "\(name) is a whole number, not \(given)" : nil
       case .time:
         return Instant(rfc3339: text) == nil

@@ -3,11 +3,15 @@ import Units
 
 /// Reads the text of a `Filter`.
 struct FilterParser {
-  private let bytes: Bytes
+  let bytes: Bytes
   private let fields: [Filter.Field]
   private let readsShortNames: Bool
-  private var position = 0
+  private let path: String
+  /// Apply evaluates filters over events, so they compare bytes.
+  private let isOverEvents: Bool
+  var position = 0
   private(set) var terms: [Filter.Term] = []
+  private(set) var payloadTerms: [PayloadTerm] = []
 
   /// The names that the REST API's answers have besides, each with the fields that it may stand for.
   private static let shortNames = [
@@ -17,7 +21,9 @@ struct FilterParser {
 
   /// - Parameter readsShortNames: true for lists. Apply reads the filters of operations, and builds
   ///   that do not know these names would read them differently.
-  init(_ text: String, fields: [Filter.Field], readsShortNames: Bool) {
+  init(_ text: String, fields: [Filter.Field], readsShortNames: Bool, at path: String) {
+    self.path = path
+    isOverEvents = fields.contains { $0.kind == .json }
     self.readsShortNames = readsShortNames
     bytes = Bytes(text.utf8)
     self.fields = fields
@@ -66,12 +72,23 @@ struct FilterParser {
     if readsShortNames, let meant = FilterParser.shortNames[name] {
       name = fields.first { meant.contains($0.name) }?.name ?? name
     }
-    guard let place = fields.firstIndex(where: { $0.covers(name) }) else {
+    let place = fields.firstIndex { isOverEvents ? $0.coversBytes(of: name) : $0.covers(name) }
+    guard let place else {
       position = start
-      let all = fields.map { $0.name.hasSuffix(".") ? $0.name + "KEY" : $0.name }
+      let all = fields.map(\.label)
       throw refuse("'\(name)' cannot be filtered by; \(all.joined(separator: ", ")) can")
     }
     let field = fields[place]
+    if field.kind == .json {
+      position = start + field.name.utf8.count
+      let payload = try payloadTerm(bit: 1 << UInt64(payloadTerms.count))
+      payloadTerms.append(payload)
+      let term = Filter.Term(
+        field: field.name, place: place, op: payload.op, text: "", isNegated: isNegated,
+        payloadBit: payload.bit)
+      try add(term)
+      return term
+    }
     skipSpace()
     let op = try self.op()
     skipSpace()
@@ -85,12 +102,9 @@ struct FilterParser {
       field: name, place: place, op: op, text: text, isNegated: isNegated,
       time: field.kind == .time ? Instant(rfc3339: text) : nil,
       search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil,
-      exactSearch: op == .has && TextSearch.isSimple(text)
+      exactSearch: op == .has && (isOverEvents || TextSearch.isSimple(text))
         ? TextSearch(text, ignoresCase: false) : nil)
-    terms.append(term)
-    guard terms.count <= Filter.mostTerms else {
-      throw .field("filter", .filterSyntax, "more than \(Filter.mostTerms) terms")
-    }
+    try add(term)
     guard terms.count(where: { $0.search != nil }) <= Filter.mostSearches else {
       position = start
       throw refuse(
@@ -99,16 +113,23 @@ struct FilterParser {
     return term
   }
 
+  private mutating func add(_ term: Filter.Term) throws(Failure) {
+    terms.append(term)
+    guard terms.count <= Filter.mostTerms else {
+      throw .field(path, .filterSyntax, "more than \(Filter.mostTerms) terms")
+    }
+  }
+
   // MARK: Tokens
 
-  private mutating func skipSpace() {
+  mutating func skipSpace() {
     while position < bytes.count, FilterParser.isSpace(bytes[position]) { position += 1 }
   }
 
-  private func refuse(_ what: String) -> Failure {
+  func refuse(_ what: String) -> Failure {
     // Bytes that continue a UTF-8 sequence are no characters.
     let character = bytes[..<position].count { $0 & 0xC0 != 0x80 } + 1
-    return .field("filter", .filterSyntax, "at character \(character): \(what)")
+    return .field(path, .filterSyntax, "at character \(character): \(what)")
   }
 
   /// Skips the next token if it is `keyword`, and returns whether it was.
@@ -124,6 +145,10 @@ struct FilterParser {
 
   private mutating func consume(mark: Unicode.Scalar) -> Bool {
     skipSpace()
+    return take(mark)
+  }
+
+  mutating func take(_ mark: Unicode.Scalar) -> Bool {
     guard position < bytes.count, bytes[position] == UInt8(ascii: mark) else { return false }
     position += 1
     return true
@@ -135,7 +160,7 @@ struct FilterParser {
     return String(decoding: bytes[start..<position], as: UTF8.self)
   }
 
-  private static func isPlain(_ byte: UInt8) -> Bool {
+  static func isPlain(_ byte: UInt8) -> Bool {
     !isSpace(byte) && !"=!<>:\"()".utf8.contains(byte)
   }
 
@@ -143,7 +168,7 @@ struct FilterParser {
     byte == 0x20 || byte == 0x09 || byte == 0x0A || byte == 0x0D
   }
 
-  private mutating func op() throws(Failure) -> Filter.Operator {
+  mutating func op() throws(Failure) -> Filter.Operator {
     for text in ["!=", "<=", ">=", "=", "<", ">", ":"] {
       let end = position + text.utf8.count
       if end <= bytes.count, bytes[position..<end].elementsEqual(text.utf8),

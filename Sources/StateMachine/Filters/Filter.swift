@@ -17,6 +17,17 @@ struct Filter: Sendable, Hashable {
     case greater = ">"
     case greaterOrEqual = ">="
     case has = ":"
+
+    func holds<Operand: Comparable>(_ left: Operand, _ right: Operand) -> Bool {
+      switch self {
+      case .equal, .has: left == right
+      case .notEqual: left != right
+      case .less: left < right
+      case .lessOrEqual: left <= right
+      case .greater: left > right
+      case .greaterOrEqual: left >= right
+      }
+    }
   }
 
   struct Term: Sendable, Hashable {
@@ -30,8 +41,10 @@ struct Filter: Sendable, Hashable {
     var time: Instant?
     /// Set if `text` is searched for in prose.
     var search: TextSearch?
-    /// Set if `text` is searched for in other texts, and is simple.
+    /// Set if `text` is searched for in other texts, and is simple or is about events.
     var exactSearch: TextSearch?
+    /// That of its `PayloadTerm`; zero for other fields.
+    var payloadBit: UInt64 = 0
   }
 
   indirect enum Expression: Sendable, Hashable {
@@ -44,6 +57,10 @@ struct Filter: Sendable, Hashable {
   /// A record's value of a field.
   enum Value {
     case text(String)
+    /// Text that is compared without Unicode's tables.
+    case bytes(String)
+    /// Whether the term holds, if the caller has compared.
+    case decided(Bool)
     case number(UInt64)
     case time(Instant)
     case flag(Bool)
@@ -55,24 +72,29 @@ struct Filter: Sendable, Hashable {
   private var expression = Expression.all([])
   /// All terms, wherever they stand.
   private(set) var terms: [Term] = []
+  private(set) var payloadPaths = PayloadPaths([])
 
   static let mostBytes = 4_096
+  /// A set of payload terms is a `UInt64`.
   static let mostTerms = 64
   static let mostDepth = 16
   static let mostSearches = 8
 
   init() {}
 
-  /// Reads a filter over the `fields` of a list.
-  init(parsing text: String, fields: [Field], readsShortNames: Bool = false) throws(Failure) {
+  /// Reads a filter over the `fields` of a list. `path` is where it stands in its request.
+  init(
+    parsing text: String, fields: [Field], readsShortNames: Bool = false, at path: String = "filter"
+  ) throws(Failure) {
     guard text.utf8.count <= Filter.mostBytes else {
       throw .field(
-        "filter", .filterSyntax,
+        path, .filterSyntax,
         "it has \(text.utf8.count) bytes, at most \(Filter.mostBytes) are read")
     }
-    var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames)
+    var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames, at: path)
     expression = try parser.parse()
     terms = parser.terms
+    payloadPaths = PayloadPaths(parser.payloadTerms)
   }
 
   var isEmpty: Bool { terms.isEmpty }
@@ -152,32 +174,27 @@ extension Filter.Term {
     switch value {
     case .unknown: return nil
     case .none: return false
-    case .flag(let flag): return compare(flag ? "true" : "false", text)
+    case .decided(let holds): return holds
+    case .bytes(let found):
+      if let exactSearch { return text == "*" ? !found.isEmpty : exactSearch.isFound(in: found) }
+      if found.utf8.elementsEqual(text.utf8) { return op.holds(0, 0) }
+      return op.holds(found.utf8.lexicographicallyPrecedes(text.utf8) ? -1 : 1, 0)
+    case .flag(let flag): return op.holds(flag ? "true" : "false", text)
     case .text(let found):
       if let search { return search.isFound(in: found) }
-      guard op == .has else { return compare(found, text) }
+      guard op == .has else { return op.holds(found, text) }
       if text == "*" { return !found.isEmpty }
       if let exactSearch, TextSearch.isSimple(found) { return exactSearch.isFound(in: found) }
       return found.contains(text)
-    case .number(let number): return UInt64(text).map { compare(number, $0) } ?? false
-    case .time(let found): return time.map { compare(found, $0) } ?? false
+    case .number(let number): return UInt64(text).map { op.holds(number, $0) } ?? false
+    case .time(let found): return time.map { op.holds(found, $0) } ?? false
     }
   }
 
-  fileprivate func work(for value: Filter.Value) -> Int {
+  func work(for value: Filter.Value) -> Int {
+    if case .bytes(let found) = value { return 1 + found.utf8.count / 16 }
     guard case .text(let found) = value else { return 1 }
     let isByBytes = op != .has || search != nil || exactSearch != nil && TextSearch.isSimple(found)
     return 1 + (isByBytes ? found.utf8.count / 16 : found.utf8.count + text.utf8.count)
-  }
-
-  private func compare<Value: Comparable>(_ left: Value, _ right: Value) -> Bool {
-    switch op {
-    case .equal, .has: left == right
-    case .notEqual: left != right
-    case .less: left < right
-    case .lessOrEqual: left <= right
-    case .greater: left > right
-    case .greaterOrEqual: left >= right
-    }
   }
 }

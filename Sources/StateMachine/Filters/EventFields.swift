@@ -1,0 +1,58 @@
+import Messages
+import Units
+
+/// What a filter over events may name.
+enum EventFields {
+  static let all: [Filter.Field] = [
+    "name", "source", "key", .init("system", .flag), .init("time", .time), "headers.", "labels.",
+    .init("offset", .number), .init("payload", .json),
+  ]
+
+  /// - Parameter term: of a filter whose fields begin with `all`.
+  fileprivate static func value(of term: Filter.Term, in event: EventRecord, work: inout Int)
+    -> Filter.Value
+  {
+    switch all[term.place].name {
+    case "name": return .bytes(event.name)
+    case "source": return .bytes(event.source)
+    case "key": return .bytes(event.key)
+    case "system": return .flag(event.isSystem)
+    case "time": return .time(event.time)
+    case "offset": return .number(event.offset)
+    case let prefix:
+      // `headers.KEY`, or its older name `labels.KEY`.
+      let key = term.field.utf8.dropFirst(prefix.utf8.count)
+      work += event.headers.count * (1 + key.count / 16)
+      return event.headers.first { $0.key.utf8.elementsEqual(key) }.map { .bytes($0.value) }
+        ?? .none
+    }
+  }
+}
+
+extension Filter {
+  /// Reads the payload at most once, and only if the verdict needs it.
+  ///
+  /// - Parameter other: the value of a field that follows `EventFields.all`.
+  func matches(
+    _ event: EventRecord, work: inout Int, other: (String) -> Value? = { _ in nil }
+  ) -> Bool {
+    if isEmpty { return true }
+    var holding: UInt64? =
+      event.contentType.isEmpty || event.contentType == "application/json" ? nil : 0
+    return verdict { term in
+      let found: Value
+      if term.payloadBit != 0 {
+        let bits =
+          holding ?? PayloadScan.terms(of: payloadPaths, holdingFor: event.payload, work: &work)
+        holding = bits
+        found = .decided(bits & term.payloadBit != 0)
+      } else if term.place < EventFields.all.count {
+        found = EventFields.value(of: term, in: event, work: &work)
+      } else {
+        found = other(term.field) ?? Value.none
+      }
+      work += term.work(for: found)
+      return found
+    } == true
+  }
+}

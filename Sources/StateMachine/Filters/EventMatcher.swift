@@ -1,0 +1,86 @@
+public import Messages
+
+/// Selects events for a subscriber, a consumer, a listener or a replay. It compares bytes, so apply may
+/// use it.
+public struct EventMatcher: Sendable, Hashable {
+  public let filter: EventFilter
+  private let predicate: Filter
+
+  /// Each part of a name is a node in the index of subscribers, and stored events are compared with
+  /// each name.
+  private static let maxNames = (count: 256, bytes: 16 << 10)
+  /// Of a source or a key. No event has a longer one.
+  private static let maxOriginBytes = 4 << 10
+
+  /// - Parameter field: where the filter is in its request.
+  public init(_ filter: EventFilter?, field: String) throws(Refusal) {
+    let filter = filter ?? EventFilter()
+    try EventMatcher.checkSizes(filter, field: field)
+    for (index, name) in filter.names.enumerated() {
+      if let refusal = Names.refuse(pattern: name, "\(field).names[\(index)]") { throw refusal }
+    }
+    guard let matcher = try? EventMatcher(parsing: filter, field: field) else {
+      throw .badFilter("\(field).predicate")
+    }
+    self = matcher
+  }
+
+  /// Checks only the predicate, and says what is wrong with it. A name that is no pattern matches nothing.
+  public init(parsing filter: EventFilter, field: String) throws(Failure) {
+    self.filter = filter
+    predicate = try Filter(
+      parsing: filter.predicate, fields: EventFields.all, readsShortNames: true,
+      at: "\(field).predicate")
+  }
+
+  /// For before the log, because a `Refusal` has no words for a predicate's mistake.
+  public static func check(_ filter: EventFilter?, field: String) throws(Failure) {
+    if let filter { _ = try EventMatcher(parsing: filter, field: field) }
+  }
+
+  public static func checkSizes(_ filter: EventFilter, field: String) throws(Refusal) {
+    guard filter.names.count <= maxNames.count else {
+      throw .tooMany("\(field).names", count: filter.names.count, most: maxNames.count)
+    }
+    for (name, bytes, limit) in [
+      ("names", filter.names.reduce(0) { $0 + $1.utf8.count }, maxNames.bytes),
+      ("source", filter.source.utf8.count, maxOriginBytes),
+      ("key", filter.key.utf8.count, maxOriginBytes),
+    ] where bytes > limit {
+      throw .textTooLong("\(field).\(name)", bytes: bytes, most: limit)
+    }
+  }
+
+  public var hasPredicate: Bool { !predicate.isEmpty }
+
+  /// A filter with names gets the runtime's own events if it names them.
+  public var includesSystem: Bool { filter.includeSystem || !filter.names.isEmpty }
+
+  public var matchesAll: Bool {
+    (filter.names.isEmpty ? filter.includeSystem : filter.names.contains("**"))
+      && filter.source.isEmpty && filter.key.isEmpty && !hasPredicate
+  }
+
+  /// Whether events of this name can match.
+  public func covers(name: String, isSystem: Bool) -> Bool {
+    guard !filter.names.isEmpty else { return !isSystem || filter.includeSystem }
+    return filter.names.contains { EventPattern.matches($0, name) }
+  }
+
+  /// Adds to `work` what it cost, in tenths of a microsecond.
+  public func matches(_ event: EventRecord, work: inout Int) -> Bool {
+    work += 1 + filter.names.count * (1 + event.name.utf8.count / 16)
+    guard filter.source.isEmpty || filter.source.utf8.elementsEqual(event.source.utf8),
+      filter.key.isEmpty || filter.key.utf8.elementsEqual(event.key.utf8),
+      covers(name: event.name, isSystem: event.isSystem)
+    else { return false }
+    return predicate.matches(event, work: &work)
+  }
+
+  /// By bytes: strings that Unicode holds equivalent select different events.
+  public static func == (left: EventMatcher, right: EventMatcher) -> Bool {
+    left.filter.encoded() == right.filter.encoded()
+  }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(filter) }
+}

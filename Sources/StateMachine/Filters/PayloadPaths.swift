@@ -1,0 +1,66 @@
+import Units
+
+/// The payload terms of a filter as a tree of their paths, so that one pass decides all of them.
+struct PayloadPaths: Sendable, Hashable {
+  struct Node: Sendable, Hashable {
+    /// Those whose path ends here.
+    var terms: [PayloadTerm] = []
+    /// The bits of `terms`.
+    var own: UInt64 = 0
+    /// The bits of all terms whose path leads through here, with `own`.
+    var below: UInt64 = 0
+    /// The mask of a key is its node plus one.
+    var keys = WordSet([])
+    /// In ascending order.
+    var indexes: [Element] = []
+    /// What the `:` terms look for in a string or an object, and in an array.
+    var texts = WordSet([])
+    var members: [PayloadTerm.Value: UInt64] = [:]
+  }
+
+  struct Element: Sendable, Hashable {
+    var index: Int
+    var node: Int
+  }
+
+  /// The root is the last.
+  private(set) var nodes: [Node] = []
+  let termCount: Int
+
+  init(_ terms: [PayloadTerm]) {
+    termCount = terms.count
+    if !terms.isEmpty { _ = add(terms, depth: 0) }
+  }
+
+  private mutating func add(_ terms: [PayloadTerm], depth: Int) -> Int {
+    var node = Node(terms: terms.filter { $0.path.count == depth })
+    node.below = terms.reduce(0) { $0 | $1.bit }
+    var (texts, keys): ([WordSet.Word], [WordSet.Word]) = ([], [])
+    for term in node.terms {
+      node.own |= term.bit
+      guard term.op == .has, let value = term.value else { continue }
+      texts.append(WordSet.Word(bytes: term.text, mask: term.bit))
+      node.members[value, default: 0] |= term.bit
+    }
+    var rest = terms.filter { $0.path.count > depth }
+    while let step = rest.first?.path[depth] {
+      let child = add(rest.filter { $0.path[depth] == step }, depth: depth + 1)
+      rest.removeAll { $0.path[depth] == step }
+      switch step {
+      case .key(let key): keys.append(WordSet.Word(bytes: key, mask: UInt64(child + 1)))
+      case .index(let index): node.indexes.append(Element(index: index, node: child))
+      }
+    }
+    node.indexes.sort { $0.index < $1.index }
+    (node.texts, node.keys) = (WordSet(texts), WordSet(keys))
+    nodes.append(node)
+    return nodes.count - 1
+  }
+}
+
+extension PayloadPaths.Node {
+  func child(key: ArraySlice<UInt8>) -> Int? {
+    let mask = keys.equal(to: key)
+    return mask == 0 ? nil : Int(mask) - 1
+  }
+}
