@@ -53,6 +53,7 @@ public struct CheckerSuite: Sendable {
     ).check(history)
     finding.violations += LeaseExclusion().check(history)
     finding.violations += EventOrder().check(history)
+    finding.violations += ConsumerDelivery().check(recording)
     finding.violations += Idempotency().check(recording)
     if end != nil, isWhole { finding.violations += ScheduleExactness().check(history) }
     let witness = Witness().check(recording, requests)

@@ -6,6 +6,7 @@ public struct Violation: Hashable, Sendable, CustomStringConvertible {
     case leaseExclusion = "lease exclusion"
     case scheduleExactness = "schedule exactness"
     case eventOrder = "event order"
+    case consumerDelivery = "consumer delivery"
     case linearizability = "linearizability"
     case witness = "witness"
     case idempotency = "idempotency"

@@ -103,6 +103,8 @@ public enum Observation: Hashable, Sendable {
   case end(offset: UInt64)
   /// An execution at the end of the run.
   case final(History.Final)
+  /// About the durable consumer of this name.
+  case consumer(String, ConsumerObservation)
 
   public struct Event: Hashable, Sendable {
     public var offset: UInt64

@@ -55,6 +55,7 @@ extension History {
         add(.end(offset: offset), entry.process)
         complete.insert(entry.process)
       case .final(let final): finals.append(final)
+      case .consumer: break
       }
     }
     for process in processes {

@@ -73,7 +73,7 @@ extension Recording {
 }
 
 /// The members of one line.
-private struct LineReader {
+struct LineReader {
   struct Problem: Error { var what: String }
 
   private let members: [String: JSON]
@@ -219,7 +219,11 @@ private struct LineReader {
         History.Final(
           execution: try id("execution"), marker: try optionalNumber("marker"),
           state: try state(), attempts: try attempts()))
-    default: throw Problem(what: "'\(name)' is nothing that is seen")
+    default:
+      guard let observation = try consumerObservation(name) else {
+        throw Problem(what: "'\(name)' is nothing that is seen")
+      }
+      return .consumer(try text("consumer"), observation)
     }
   }
 

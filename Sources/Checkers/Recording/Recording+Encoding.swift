@@ -90,12 +90,13 @@ enum Fields {
     case .skipped: "skipped"
     case .end: "end"
     case .final: "final"
+    case .consumer(_, let observation): observation.lineName
     }
   }
 }
 
 /// Writes one JSON object.
-private struct LineWriter {
+struct LineWriter {
   private var json = JSONWriter()
 
   init() { json.beginObject() }
@@ -214,6 +215,9 @@ private struct LineWriter {
         json.endObject()
       }
       json.endArray()
+    case .consumer(let name, let observation):
+      text("consumer", name)
+      observation.write(to: &self)
     }
   }
 }
