@@ -169,6 +169,15 @@ package struct Bug: Sendable {
       "hides-progress", .hidesProgress,
       "The progress of a large batch is not written, so that a restart creates its executions again",
       needs: [.kill]),
+    state(
+      "drops-read-ahead", .dropsReadAhead,
+      "A consumer's cursor passes the events that were read ahead, and they do not become pending"),
+    state(
+      "ignores-key-order", .ignoresKeyOrder,
+      "An event is delivered although an earlier one of its key is pending"),
+    state(
+      "ends-replay-early", .endsReplayEarly,
+      "A replay counts the last event of its range and does not deliver it"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),

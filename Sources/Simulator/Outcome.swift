@@ -1,3 +1,4 @@
+public import Checkers
 public import Units
 
 /// The result of a run.
@@ -40,6 +41,7 @@ public struct Outcome: Sendable {
     public var undecided = 0
     /// Attempts that ran to their end although their session's time to live had passed.
     public var outlasted = 0
+    public var consumers = ConsumerCounts()
 
     public init() {}
 
@@ -57,6 +59,7 @@ public struct Outcome: Sendable {
       left.answered += right.answered
       left.undecided += right.undecided
       left.outlasted += right.outlasted
+      left.consumers += right.consumers
     }
   }
 }

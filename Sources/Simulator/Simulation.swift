@@ -84,6 +84,7 @@ public final class Simulation {
     advance(until: now + mix.duration)
     heal()
     advance(until: now + mix.busySpan + .milliseconds(5_500))
+    drainConsumers()
     if violation == nil { checkEnd() }
     return outcome
   }

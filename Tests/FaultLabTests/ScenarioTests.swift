@@ -142,6 +142,11 @@ struct ScenarioTests {
     #expect(try parse("load read 5/s\nload closed 1").loads.count == 2)
   }
 
+  @Test func consumersNeedAPublisher() throws {
+    #expect(throws: LabError.self) { try parse("load consumers\nload enqueue 5/s") }
+    #expect(try parse("load consumers\nload publish 5/s").loads == [.consumers, .publish(rate: 5)])
+  }
+
   @Test func transferGoesToOneNodeOrLetsTheLeaderChoose() throws {
     let scenario = try parse(
       "load enqueue 5/s\nat 0s transfer\nat 1s transfer n2\nat 2s transfer follower")

@@ -1,3 +1,4 @@
+import Checkers
 import StateMachine
 import Testing
 import Units
@@ -44,6 +45,20 @@ import Units
     let simulation = Simulation(seed: 5, options: options)
     #expect(simulation.run().violation == nil)
     #expect(simulation.clients.importer.acknowledged.count > 1_000)
+  }
+
+  @Test func consumersAreDrainedAfterKills() throws {
+    var options = SimulatorOptions()
+    options.nodes = 3
+    options.duration = .seconds(6)
+    options.with = FaultKinds([.kill])
+    let simulation = Simulation(seed: 8, options: options)
+    let outcome = simulation.run()
+    #expect(outcome.violation == nil)
+    let counts = outcome.statistics.consumers
+    #expect(counts.drained == 3 && counts.repeated > 0 && counts.replayed > 0, "\(counts)")
+    let again = try Recording(jsonLines: simulation.recording.jsonLines)
+    #expect(again.observations == simulation.recording.observations)
   }
 
   @Test func equalSeedsGiveEqualTraces() {

@@ -179,10 +179,10 @@ step_upgrade() {
 }
 
 describe failover "what clients see if the leader is killed, or all nodes" \
-  "altered bytes, SIGTERM of all nodes, a failed sync"
+  "altered bytes, SIGTERM of all nodes, a failed sync, consumers"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
-  [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice)
+  [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 

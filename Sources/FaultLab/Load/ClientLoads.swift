@@ -38,7 +38,7 @@ final class ClientLoads {
       case .define(let rate): define(rate)
       case .read(let rate): read(rate)
       case .publish(let rate): publish(rate)
-      case .stock, .workers, .schedule: break
+      case .stock, .workers, .schedule, .consumers: break
       }
     }
   }
@@ -227,9 +227,11 @@ final class ClientLoads {
     let caller = caller()
     let process = recorder.process()
     open(rate) { [self] due in
-      let marker = recorder.marker()
-      let message = PublishEventsRequest(
-        events: [EventDraft(name: LabNames.event, payload: Marker.bytes(marker))])
+      // The filter of consumers excludes a quarter of the events, and a quarter has no key.
+      let marker = recorder.marker() + (caller.draw(4) == 0 ? 0 : LabConsumer.minMarker)
+      var draft = EventDraft(name: LabNames.event, payload: Marker.bytes(marker))
+      draft.key = ["a", "b", "c", ""][Int(caller.draw(4))]
+      let message = PublishEventsRequest(events: [draft])
       let request = Caller.Request(
         method: Methods.EventService.publishEvents, bytes: message.encoded(),
         operation: .publish(marker: marker), process: process, due: due)
@@ -257,6 +259,8 @@ struct LabNames: Sendable {
   var schedule: String { "failover-\(run)-each-second" }
   /// The schedule's name in the API and in its events.
   var scheduleRecord: String { "\(tick)/\(schedule)" }
+
+  func consumer(_ mode: ConsumerObservation.Mode) -> String { "failover-\(run)-\(mode.rawValue)" }
 
   func register(_ place: Int) -> String { "failover-\(run)-register-\(place + 1)" }
 }

@@ -60,6 +60,7 @@ actor RunLoad {
   private var tasks: [Task<Void, Never>] = []
   private var workerClients: [Client] = []
   private var reader: EventReader?
+  private var consumers: [LabConsumer] = []
   private var stock: [StockClient] = []
 
   /// Starts all of it.
@@ -141,6 +142,11 @@ actor RunLoad {
     let reader = EventReader(client, recorder, from: firstOffset)
     self.reader = reader
     tasks.append(Task { await reader.run() })
+    for mode in ConsumerObservation.Mode.allCases where loads.contains(.consumers) {
+      let consumer = LabConsumer(LabClient(client: client), recorder, name: names.consumer(mode))
+      consumers.append(consumer)
+      try await consumer.start(mode, from: firstOffset, seed: options.seed)
+    }
   }
 
   private var hasWorkers: Bool {
@@ -206,6 +212,9 @@ actor RunLoad {
           due: time, standsFor: max(UInt64(due.standsFor), 1), decided: made,
           granted: RecordID(text: execution.id).flatMap { firstGrants[$0] })
       }.sorted { $0.due < $1.due }
+    }
+    for consumer in consumers {
+      if let complaint = try await consumer.drain() { finalState.complaints.append(complaint) }
     }
     try await readRemainingEvents(client, &finalState)
     for final in finalState.finals { recorder.record(.final(final), process: 0, at: System.now) }
@@ -286,6 +295,7 @@ actor RunLoad {
 
   private func end() async {
     for task in tasks { task.cancel() }
+    for consumer in consumers { await consumer.stop() }
     for client in workerClients { await client.close() }
     await closeClients()
   }

@@ -88,6 +88,11 @@ struct SetUp: Sendable {
 
   /// Deletes the run's records as far as the cluster allows it. What is left has the run's name.
   func remove() async {
+    for mode in ConsumerObservation.Mode.allCases where scenario.loads.contains(.consumers) {
+      let _: Messages.Empty? = try? await client.write(
+        Methods.ConsumerService.deleteConsumer,
+        DeleteConsumerRequest(consumer: names.consumer(mode)))
+    }
     var jobs = [names.job]
     if hasSchedule { jobs.append(names.tick) }
     if hasRegisters { jobs += (0..<LabNames.registers).map(names.register) }

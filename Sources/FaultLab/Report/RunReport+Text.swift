@@ -47,6 +47,7 @@ extension RunReport {
         "checkers",
         checkers.map { "\($0.name) \(RunReport.verdictText($0.verdict))" }.joined(separator: ", ")
       ))
+    if let consumers { rows.append(("consumers", "\(consumers)")) }
     if !draws.isEmpty { rows.append(("drawn", drawn)) }
     for note in notes { rows.append(("left out", note)) }
     let width = rows.map(\.0.count).max() ?? 0

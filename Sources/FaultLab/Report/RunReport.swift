@@ -30,6 +30,8 @@ public struct RunReport: Sendable {
   public var failures: [String]
   /// What `random` drew, by name.
   var draws: [(name: String, draw: Run.Draw)] = []
+  /// Nil without `load consumers`.
+  var consumers: ConsumerCounts?
   /// What was left out, and why.
   public var notes: [String]
   /// The most frequent errors that clients got, with counts.
@@ -71,6 +73,15 @@ public struct RunReport: Sendable {
     for (kind, draw) in run.draws where draw.effective == 0 && draw.drawn >= RunReport.fewDraws {
       failures.append("\(kind.rawValue) was drawn \(draw.drawn) times and never struck")
     }
+    var consumers: ConsumerCounts?
+    if scenario.loads.contains(.consumers) {
+      var counts = ConsumerCounts()
+      for entry in finalState.recording.observations {
+        if case .consumer(_, let observation) = entry.observation { counts.add(observation) }
+      }
+      consumers = counts
+      if counts.replayed == 0 { failures.append("no consumer got a replayed event") }
+    }
     if finalState.isEmpty { failures.append("nothing was measured: no operation was recorded") }
     // A record that was too hard to decide proves nothing, so the run does not pass.
     for (name, verdict) in checkers {
@@ -89,6 +100,7 @@ public struct RunReport: Sendable {
       scenario: scenario, seed: run.options.seed, figures: figures, checkers: checkers,
       violations: violations, brokenLimits: brokenLimits, failures: failures,
       draws: run.draws.map { ($0.key.rawValue, $0.value) }.sorted { $0.name < $1.name },
+      consumers: consumers,
       notes: run.skipped.map { "not injected from outside: \($0)" } + run.remarks
         + finalState.finding.uncheckedSchedules.map {
           "not checked: the due times of '\($0)', which is uncertain"
@@ -148,6 +160,8 @@ public struct RunReport: Sendable {
         if case .define(.schedule, _, _) = $0.operation { true } else { false }
       }
     case .eventOrder: return sees { if case .event = $0 { true } else { false } }
+    case .consumerDelivery:
+      return sees { if case .consumer(_, .drained) = $0 { true } else { false } }
     case .linearizability:
       // Records created by the set-up do not count: they are written once and never read.
       return recording.calls.contains {

@@ -77,6 +77,8 @@ public struct Scenario: Hashable, Sendable {
     case read(rate: Int)
     /// Publishes events, and has a subscriber that reads all events.
     case publish(rate: Int)
+    /// A durable consumer of each mode for the published events, and a replay into each.
+    case consumers
 
     /// Whether its workers die.
     var isDying: Bool { if case .workers(_, _, let dying) = self { dying > .zero } else { false } }
@@ -85,7 +87,7 @@ public struct Scenario: Hashable, Sendable {
     var writes: Bool {
       switch self {
       case .enqueue, .closed, .define, .publish: true
-      case .stock, .workers, .schedule, .read: false
+      case .stock, .workers, .schedule, .read, .consumers: false
       }
     }
   }

@@ -111,7 +111,9 @@ extension Scenario {
   }
 
   private static func load(_ line: inout ScenarioLine) throws(LabError) -> Load {
-    let kinds = ["enqueue", "closed", "stock", "workers", "schedule", "define", "read", "publish"]
+    let kinds = [
+      "enqueue", "closed", "stock", "workers", "schedule", "define", "read", "publish", "consumers",
+    ]
     switch try line.choice(kinds.map { ($0, $0) }, "a load") {
     case "enqueue": return .enqueue(rate: try line.rate())
     case "closed": return .closed(clients: try line.number(in: 1...1_000, "clients"))
@@ -139,6 +141,7 @@ extension Scenario {
     case "define": return .define(rate: try line.rate())
     case "read": return .read(rate: try line.rate())
     case "publish": return .publish(rate: try line.rate())
+    case "consumers": return .consumers
     default: return .schedule
     }
   }
@@ -203,6 +206,10 @@ extension Scenario {
     guard !reads || makesExecutions else {
       throw LabError(
         .data, "\(path): 'load read' looks at what 'load enqueue' or 'load closed' made: add one")
+    }
+    let publishes = loads.contains { if case .publish = $0 { true } else { false } }
+    guard publishes || !loads.contains(.consumers) else {
+      throw LabError(.data, "\(path): 'load consumers' gets the events of 'load publish': add it")
     }
     guard !loads.isEmpty else {
       throw LabError(.data, "\(path): there is no load: write 'load enqueue 500/s', or another")

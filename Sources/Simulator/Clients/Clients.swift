@@ -23,6 +23,7 @@ struct Clients {
   var workers: [Worker] = []
   var subscribers: [EventReader] = []
   var importer = Importer()
+  var consumers = ConsumerGroups()
   /// The resource outside of the cluster that handlers change.
   var resource = FencedResource()
   /// The first answer for each idempotency key; a repeated call must get the same.
@@ -66,6 +67,7 @@ enum ClientEvent {
   case restrictWork
   /// The importer sends a large batch.
   case batch
+  case consumers(ConsumerGroups.Event)
   case subscriber(Int)
   case worker(Int)
   case message(to: Int, session: RecordID, epoch: Int, WorkerMessage)
@@ -99,6 +101,7 @@ extension Simulation {
     addWorkers(3)
     beginWorkload()
     restrictWork()
+    if mix.consumes { beginConsumers() }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
@@ -140,6 +143,7 @@ extension Simulation {
     case .freeze: freeze()
     case .restrictWork: restrictWork()
     case .batch: sendBatch()
+    case .consumers(let event): handle(event)
     case .subscriber(let number): poll(number)
     case .worker(let number): act(worker: number)
     case .message(let worker, let session, let epoch, let message):

@@ -20,6 +20,9 @@ struct Ask {
     case alone(RequestPlan)
     case events(subscriber: Int)
     case batch(Int)
+    /// Of the consumers' events.
+    case publisher
+    case consumer(ConsumerGroups.Member, ConsumerGroups.Call)
   }
 
   enum Request {
@@ -93,7 +96,10 @@ extension Simulation {
     clients.asks[number].lostAnswers += 1
     switch clients.asks[number].owner {
     case .process, .alone, .freeze: finish(number, .unknown)
-    case .setup, .open, .report, .events, .batch: retry(number, nil)
+    case .consumer(let member, .deliver):
+      finish(number, .unknown)
+      fetchLater(member)
+    case .setup, .open, .report, .events, .batch, .publisher, .consumer: retry(number, nil)
     }
   }
 
@@ -140,13 +146,21 @@ extension Simulation {
     case .batch(let batch):
       clients.asks[number].isDone = true
       acknowledge(batch: batch, bytes)
+    case .publisher:
+      clients.asks[number].isDone = true
+      published(bytes)
+    case .consumer(let member, let call):
+      clients.asks[number].isDone = true
+      received(bytes, for: call, by: member)
     }
   }
 
   private func refused(_ number: Int, _ failure: Failure, _ index: LogIndex) {
     switch clients.asks[number].owner {
     case .process, .alone, .freeze: finish(number, RequestPlan.outcome(of: failure), index)
-    case .setup, .open, .events, .batch:
+    // The node has not applied the consumer's creation yet.
+    case .consumer(_, .plan) where failure.code == .notFound: retry(number, nil)
+    case .setup, .open, .events, .batch, .publisher, .consumer:
       switch failure.code {
       case .unavailable, .resourceExhausted: retry(number, nil)
       default: fail("ask \(number) is refused: \(failure)")

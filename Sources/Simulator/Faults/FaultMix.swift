@@ -35,6 +35,8 @@ struct FaultMix: Sendable {
   var staysBusy = false
   /// A client sends large batches. Few seeds have one: a batch costs as much as all other calls.
   var imports = false
+  /// Groups of clients use durable consumers.
+  var consumes = false
   /// From the end of the faults until clients start no new calls.
   var busySpan: Timeout { staysBusy ? .seconds(6) : .milliseconds(1_500) }
 
@@ -56,6 +58,7 @@ struct FaultMix: Sendable {
     leaderBias = 0
     staysBusy = false
     imports = false
+    consumes = false
     limits.overlayAge = .milliseconds(20)
     limits.flushAge = .milliseconds(200)
     limits.tailEntries = 8
@@ -83,6 +86,8 @@ extension FaultMix {
     limits.replayEntries = Int(character.draw(4...200))
     staysBusy = character.below(4) == 0
     drawPacing(&character)
+    // Five has no factor in common with the other divisors of seeds, so all combinations occur.
+    consumes = seed % 5 == 3
     imports = seed % 16 == 5
     // A segment must hold an entry.
     if imports { segmentSize = 65_536 }

@@ -1,3 +1,4 @@
+import Checkers
 import Units
 
 /// The combined results of many runs.
@@ -36,6 +37,7 @@ public struct Summary: Sendable {
       \(statistics.snapshots) snapshots, \(statistics.calls) calls, \(statistics.answered) answered, \
       \(statistics.outlasted) attempts outlasted a silence, \
       \(statistics.undecided) left undecided by checkers
+      consumers: \(statistics.consumers)
       faults: \(faults.joined(separator: ", "))
       """
   }

@@ -8,6 +8,7 @@ struct RandomStreams {
   var disk: SeededGenerator
   var processes: SeededGenerator
   var clients: SeededGenerator
+  var consumers: SeededGenerator
 
   init(seed: UInt64) {
     func stream(_ number: UInt64) -> SeededGenerator {
@@ -18,6 +19,7 @@ struct RandomStreams {
     disk = stream(3)
     processes = stream(4)
     clients = stream(5)
+    consumers = stream(6)
   }
 }
 
