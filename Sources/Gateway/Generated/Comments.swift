@@ -296,8 +296,9 @@ enum Comments {
     carillon.v1.ListEventsResponse.delayed_count How many delayed events wait in the cluster.
     carillon.v1.SubscribeRequest.offset The first to be sent; 0 is the first that is stored. Without a start, only new events are sent.
     carillon.v1.SubscribeRequest.history_only Ends at the newest event that was there when the call came.
+    carillon.v1.SubscribeRequest.progress_marks Sends a mark for about every thousand offsets without a match, from which a client can resume.
     carillon.v1.SubscribeResponse.Gap Offsets that are gone: trimmed, or cut by a restore.
-    carillon.v1.SubscribeResponse.Gap.count Of a consumer: how many of its events were among them.
+    carillon.v1.SubscribeResponse.Gap.count Of a consumer: how many of its events were among them. Of a subscription: how many of them are gone, if not all are.
     carillon.v1.SubscribeResponse.Mark Everything up to here was looked at.
     carillon.v1.SubscribeResponse.Mark.live From here on it is live.
     carillon.v1.TraceEventRequest.id An event's or an execution's id.

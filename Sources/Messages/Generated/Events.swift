@@ -200,11 +200,14 @@ public struct SubscribeRequest: WireMessage {
   public var filter: EventFilter?
   /// Ends at the newest event that was there when the call came.
   public var historyOnly: Bool = false
+  /// Sends a mark for about every thousand offsets without a match, from which a client can resume.
+  public var progressMarks: Bool = false
 
-  public init(start: Start? = nil, filter: EventFilter? = nil, historyOnly: Bool = false) {
+  public init(start: Start? = nil, filter: EventFilter? = nil, historyOnly: Bool = false, progressMarks: Bool = false) {
     self.start = start
     self.filter = filter
     self.historyOnly = historyOnly
+    self.progressMarks = progressMarks
   }
 
   public init() {}
@@ -222,7 +225,8 @@ public struct SubscribeResponse: WireMessage {
     public var firstOffset: UInt64 = 0
     public var lastOffset: UInt64 = 0
     public var reason: String = ""
-    /// Of a consumer: how many of its events were among them.
+    /// Of a consumer: how many of its events were among them. Of a subscription: how many of them are
+    /// gone, if not all are.
     public var count: UInt64 = 0
 
     public init(firstOffset: UInt64 = 0, lastOffset: UInt64 = 0, reason: String = "", count: UInt64 = 0) {
@@ -1109,6 +1113,7 @@ extension SubscribeRequest: @unsafe Carried {
       self.filter = try unsafe Reading.message(c.pointee.filter, "filter")
     }
     self.historyOnly = unsafe c.pointee.history_only != 0
+    self.progressMarks = unsafe c.pointee.progress_marks != 0
   }
 
   @inline(never)
@@ -1127,6 +1132,7 @@ extension SubscribeRequest: @unsafe Carried {
       unsafe c.pointee.filter = Writing.message(filter)
     }
     unsafe c.pointee.history_only = historyOnly ? 1 : 0
+    unsafe c.pointee.progress_marks = progressMarks ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1140,6 +1146,7 @@ extension SubscribeRequest: @unsafe Carried {
     }
     writer.field("filter", filter)
     writer.field("historyOnly", historyOnly)
+    writer.field("progressMarks", progressMarks)
     writer.endObject()
   }
 }

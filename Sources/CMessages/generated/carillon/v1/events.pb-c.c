@@ -1076,7 +1076,7 @@ const ProtobufCMessageDescriptor carillon__v1__list_events_response__descriptor 
   (ProtobufCMessageInit) carillon__v1__list_events_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__subscribe_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__subscribe_request__field_descriptors[5] =
 {
   {
     "offset",
@@ -1126,17 +1126,30 @@ static const ProtobufCFieldDescriptor carillon__v1__subscribe_request__field_des
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "progress_marks",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SubscribeRequest, progress_marks),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__subscribe_request__field_indices_by_name[] = {
   2,   /* field[2] = filter */
   3,   /* field[3] = history_only */
   0,   /* field[0] = offset */
+  4,   /* field[4] = progress_marks */
   1,   /* field[1] = start_time */
 };
 static const ProtobufCIntRange carillon__v1__subscribe_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__subscribe_request__descriptor =
 {
@@ -1146,7 +1159,7 @@ const ProtobufCMessageDescriptor carillon__v1__subscribe_request__descriptor =
   "Carillon__V1__SubscribeRequest",
   "carillon.v1",
   sizeof(Carillon__V1__SubscribeRequest),
-  4,
+  5,
   carillon__v1__subscribe_request__field_descriptors,
   carillon__v1__subscribe_request__field_indices_by_name,
   1,  carillon__v1__subscribe_request__number_ranges,

@@ -219,6 +219,7 @@ struct  Carillon__V1__SubscribeRequest
   ProtobufCMessage base;
   Carillon__V1__EventFilter *filter;
   protobuf_c_boolean history_only;
+  protobuf_c_boolean progress_marks;
   Carillon__V1__SubscribeRequest__StartCase start_case;
   union {
     uint64_t offset;
@@ -227,7 +228,7 @@ struct  Carillon__V1__SubscribeRequest
 };
 #define CARILLON__V1__SUBSCRIBE_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__subscribe_request__descriptor) \
-    , NULL, 0, CARILLON__V1__SUBSCRIBE_REQUEST__START__NOT_SET, {0} }
+    , NULL, 0, 0, CARILLON__V1__SUBSCRIBE_REQUEST__START__NOT_SET, {0} }
 
 
 struct  Carillon__V1__SubscribeResponse__Gap
