@@ -202,7 +202,7 @@ extension Refusal {
     case .filtersTooCostly:
       "up to here the filters of listeners cost more than one request may: publish fewer or "
         + "smaller events at once, or simplify the filters"
-    case .delayedEventsFull(let count, let bytes):
+    case .delayedEventsFull(let count, let bytes, _):
       "\(count) delayed events with \(bytes) bytes wait, which leaves no room for these: try again "
         + "later, or cancel some"
     case .hookCallsFull(let count):

@@ -88,9 +88,13 @@ extension EventMatcher {
 }
 
 extension Refusal {
-  /// A worker repeats a report for as long as it is asked to, and a type may stay full for days.
+  /// A worker repeats a report for as long as it is asked to, and these may stay full for days.
   var forReport: Refusal {
-    guard case .eventTypeFull(let name, let cap, _) = self else { return self }
-    return .eventTypeFull(name, cap: cap, isFinal: true)
+    switch self {
+    case .eventTypeFull(let name, let cap, _): .eventTypeFull(name, cap: cap, isFinal: true)
+    case .delayedEventsFull(let count, let bytes, _):
+      .delayedEventsFull(count: count, bytes: bytes, isFinal: true)
+    default: self
+    }
   }
 }

@@ -3,9 +3,10 @@ import Units
 
 /// A delayed event gets its id when it is accepted, and its offset and listeners at its time.
 extension StateMachine {
-  /// An entry stops publishing delayed events at so many records or bytes, and the next continues.
+  /// An entry stops publishing delayed events at the first of these bounds, and the next continues.
   private static let maxDueRecords: UInt32 = 500
   private static let maxDueBytes = 1 << 20
+  private static let maxDueWork = 100_000
 
   public var delayedEventCount: Int { delayedEvents.count }
 
@@ -21,7 +22,7 @@ extension StateMachine {
     var (bytes, work) = (0, 0)
     while var event = delayedEvents.first(dueAt: time), entry.room > 1_024,
       entry.position - start < StateMachine.maxDueRecords,
-      bytes < StateMachine.maxDueBytes, work < Filter.mostWork
+      bytes < StateMachine.maxDueBytes, work < StateMachine.maxDueWork
     {
       remove(delayed: event, &output)
       event.time = time

@@ -18,8 +18,8 @@ extension StateMachine {
 
   // MARK: Checks
 
-  /// What the filters of listeners may cost for one request.
-  static let maxFilterWork = Filter.mostWorkElsewhere
+  /// What the filters of listeners may cost for one request: about 16 MB of payloads read.
+  static let maxFilterWork = 1_000_000
 
   /// What the events of a request take together.
   private struct Needs {
@@ -82,10 +82,9 @@ extension StateMachine {
     needs.records += 1 + 2 * listeners.count
     guard version >= .functions else { return nil }
     if let refusal = refuseByType(new, at: path) { return refusal }
-    var event = EventRecord(new, origin, id: .none, at: time)
-    event.offset = events.next
+    let event = EventRecord(new, origin, id: .none, at: time)
     for listener in listeners {
-      _ = listener.passesFilter(event, work: &needs.work)
+      needs.work += listener.options.matcher?.maxPredicateWork(for: event) ?? 0
       if needs.work > StateMachine.maxFilterWork { return .filtersTooCostly(path) }
     }
     guard new.notBefore != nil else { return nil }
@@ -93,7 +92,10 @@ extension StateMachine {
     needs.delayedBytes += event.memorySize
     guard delayedEvents.count + needs.delayed <= DelayedEvents.maxCount,
       delayedEvents.bytes + needs.delayedBytes <= DelayedEvents.maxBytes
-    else { return .delayedEventsFull(count: delayedEvents.count, bytes: delayedEvents.bytes) }
+    else {
+      return .delayedEventsFull(
+        count: delayedEvents.count, bytes: delayedEvents.bytes, isFinal: false)
+    }
     return nil
   }
 

@@ -55,4 +55,17 @@ extension Filter {
       return found
     } == true
   }
+
+  /// What `matches` costs if it needs every term, and so at any offset and time.
+  func maxWork(for event: EventRecord) -> Int {
+    var work = 0
+    if event.isJSON, payloadPaths.termCount > 0 {
+      _ = PayloadScan.terms(of: payloadPaths, holdingFor: event.payload, work: &work)
+    }
+    for term in terms {
+      let found = term.payloadBit == 0 ? EventFields.value(of: term, in: event, work: &work) : .none
+      work += term.work(for: found)
+    }
+    return work
+  }
 }

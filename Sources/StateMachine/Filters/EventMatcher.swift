@@ -77,6 +77,8 @@ public struct EventMatcher: Sendable, Hashable {
     return predicate.matches(event, work: &work)
   }
 
+  func maxPredicateWork(for event: EventRecord) -> Int { predicate.maxWork(for: event) }
+
   /// By bytes: strings that Unicode holds equivalent select different events.
   public static func == (left: EventMatcher, right: EventMatcher) -> Bool {
     left.filter.encoded() == right.filter.encoded()

@@ -63,7 +63,7 @@ extension Refusal {
     case .chainTooDeep, .chainTooLong, .filtersTooCostly: (.failedPrecondition, .quotaExceeded)
     case .logGap, .chunkGap: (.outOfRange, .logGap)
     case .bundleCorrupt: (.dataLoss, .bundleCorrupt)
-    case .entryFull, .quota, .delayedEventsFull, .hookCallsFull:
+    case .entryFull, .quota, .hookCallsFull:
       (.resourceExhausted, .quotaExceeded)
     case .undeclaredEvent, .eventTypeInUse, .builtInEventType, .emitterConflict:
       (.failedPrecondition, .fieldInvalid)
@@ -71,6 +71,8 @@ extension Refusal {
       (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
     case .badHardCap: (.invalidArgument, .fieldInvalid)
     case .tooManyTypePatterns: (.resourceExhausted, .quotaExceeded)
+    case .delayedEventsFull(_, _, let isFinal):
+      (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
     case .queueFull: (.resourceExhausted, .queueFull)
     case .idempotencyKeysFull: (.resourceExhausted, .idempotencyWindowFull)
     }
@@ -151,7 +153,7 @@ extension Refusal {
     case .entryFull: .milliseconds(10)
     case .queueFull: .seconds(1)
     case .eventTypeFull(_, _, isFinal: false): .seconds(10)
-    case .quota(.session, _), .delayedEventsFull, .hookCallsFull: .seconds(10)
+    case .quota(.session, _), .delayedEventsFull(_, _, false), .hookCallsFull: .seconds(10)
     case .idempotencyKeysFull: .seconds(60)
     default: nil
     }

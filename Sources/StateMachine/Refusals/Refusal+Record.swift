@@ -283,10 +283,11 @@ extension Refusal {
     case .filtersTooCostly(let field):
       record.number(141)
       record.shortText(field)
-    case .delayedEventsFull(let count, let bytes):
+    case .delayedEventsFull(let count, let bytes, let isFinal):
       record.number(142)
       record.signed(Int64(count))
       record.signed(Int64(bytes))
+      record.flag(isFinal)
     case .hookCallsFull(let count):
       record.number(143)
       record.signed(Int64(count))
@@ -445,7 +446,9 @@ extension Refusal {
     case 136: self = .tooManyTypePatterns(count: record.integer())
     case 140: self = .routeDisabled(module: record.text())
     case 141: self = .filtersTooCostly(record.text())
-    case 142: self = .delayedEventsFull(count: record.integer(), bytes: record.integer())
+    case 142:
+      self = .delayedEventsFull(
+        count: record.integer(), bytes: record.integer(), isFinal: record.flag())
     case 143: self = .hookCallsFull(count: record.integer())
     default: return nil
     }

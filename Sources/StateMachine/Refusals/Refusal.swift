@@ -122,7 +122,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case tooManyListeners(event: String, count: Int)
   /// With this event, the filters of listeners cost more than one request may.
   case filtersTooCostly(String)
-  case delayedEventsFull(count: Int, bytes: Int)
+  case delayedEventsFull(count: Int, bytes: Int, isFinal: Bool)
   case hookCallsFull(count: Int)
   case chainTooDeep(depth: Int)
   /// One record has caused more records than a chain may have.
