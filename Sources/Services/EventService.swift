@@ -25,25 +25,33 @@ struct EventService {
       return ServiceContext.ConvertedRequest(
         kind: .publishEvents, body: body, payloads: Payloads(events: events))
     }
+    context.registerWrite(&router, Method.cancelEvent, .cancelEvent)
     context.registerRead(&router, Method.getEvent, .getEvent)
     context.registerRead(&router, Method.listEvents, .listEvents)
     context.registerRead(&router, Method.traceEvent, .traceEvent)
     let node = context.node
-    let feed = EventFeed(node)
-    let queue = SubscriberQueue(node.turn) { EventPage.findNewest(at: node, $0) }
+    let plainFeed = EventFeed(node, hasPredicates: false)
+    let predicateFeed = EventFeed(node, hasPredicates: true)
+    let (queue, turns) = (SubscriberQueue(node), ReadTurns())
     node.serve(into: &router, Method.subscribe, .read) { call in
       do throws(Failure) {
         let request = try SubscribeRequest(decoding: call.request)
-        if let predicate = request.filter?.predicate, !predicate.isEmpty {
-          throw Failure(
-            .unimplemented, .unimplemented,
-            "predicates over the payload are not served yet: filter by name, source or key")
-        }
-        try EventFilters.check(request.filter)
-        Subscriber(request, call, node, feed).start(in: queue)
+        let matcher = try EventService.matcher(request.filter ?? EventFilter())
+        let feed = matcher.hasPredicate ? predicateFeed : plainFeed
+        Subscriber(request, matcher, call, node, feed, turns).start(in: queue)
       } catch {
         call.fail(error, at: node.appliedPosition)
       }
     }
+  }
+
+  /// Unlike a consumer, a subscriber may give names that are no patterns: releases have accepted them.
+  private static func matcher(_ filter: EventFilter) throws(Failure) -> EventMatcher {
+    do throws(Refusal) {
+      try EventMatcher.checkSizes(filter, field: "filter")
+    } catch {
+      throw error.clientFailure
+    }
+    return try EventMatcher(parsing: filter, field: "filter")
   }
 }

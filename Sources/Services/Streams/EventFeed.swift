@@ -1,11 +1,21 @@
 internal import DequeModule
 internal import Messages
 internal import Node
+internal import StateMachine
 
 /// Delivers new events to the subscribers of a node that have read all earlier ones. Each event is
 /// read and encoded once, and an index of the filters finds its subscribers.
+///
+/// A node has two feeds. That for filters with predicates works off the event loop, and when it falls
+/// behind, the other does not.
 final class EventFeed {
   private let node: Node
+  private let hasPredicates: Bool
+  /// Worked on one after the other, which keeps each subscriber's events in order. There is one for the
+  /// page that was read last, and one for each subscriber that is catching up.
+  private var rounds: Deque<(round: FeedRound, only: UInt64?, done: () -> Void)> = []
+  /// `next`, when subscribers were last offered a progress mark.
+  private var marked: UInt64 = 0
   private var subscribers: [UInt64: Subscriber] = [:]
   private var filters = EventFilters()
   private var lastID: UInt64 = 0
@@ -13,7 +23,7 @@ final class EventFeed {
   private var next: UInt64 = 0
   /// The items read last. A subscriber that is slightly behind gets them from here: when a thousand
   /// subscribe at once, each would otherwise read the same pages to catch up with the feed.
-  private var recent: Deque<SubscribeResponse.Item> = []
+  private var recent: Deque<StoredEvents.Item> = []
   private var recentBytes = 0
   /// `recent` holds every item from this offset on.
   private var recentFrom: UInt64 = 0
@@ -21,34 +31,30 @@ final class EventFeed {
   private var isReading = false
   private var hasNewEvents = false
 
-  init(_ node: Node) { self.node = node }
-
-  struct FeedSubscription {
-    var id: UInt64
-    /// The items that the feed has read from the subscriber's offset on.
-    var missed: [SubscribeResponse.Item]
-    /// The offset behind them.
-    var next: UInt64
+  init(_ node: Node, hasPredicates: Bool) {
+    self.node = node
+    self.hasPredicates = hasPredicates
   }
 
+  private static let pageSize = 200
   private static let recentItemLimit = 1_000
   private static let recentByteLimit = 2 << 20
 
   /// Adds a subscriber that has everything before `offset`. It calls `start` when it can receive
   /// events.
   ///
-  /// - Parameter isAtEnd: whether the subscriber has just read the newest event. Only such a one
-  ///   may start an idle feed: later subscribers would wait while the feed reads the first one's
-  ///   history.
-  /// - Returns: nil if the subscriber has to read alone: it is too far behind, or the node has as
+  /// - Parameter end: that of the log, if the subscriber has just reached it. Only such a one may start
+  ///   an idle feed: later subscribers would wait while the feed reads the first one's history.
+  /// - Returns: its id, or nil if the subscriber has to read alone: it is too far behind, or the node has as
   ///   many watchers as it may.
-  func join(_ subscriber: Subscriber, from offset: UInt64, isAtEnd: Bool) -> FeedSubscription? {
+  func join(_ subscriber: Subscriber, from offset: UInt64, end: UInt64?) -> UInt64? {
     if subscribers.isEmpty && !isReading {
-      guard isAtEnd else { return nil }
-      next = offset
+      guard let end else { return nil }
+      next = end
+      marked = end
       recent = []
       recentBytes = 0
-      recentFrom = offset
+      recentFrom = end
     }
     guard offset >= recentFrom else { return nil }
     if watch == nil {
@@ -63,20 +69,25 @@ final class EventFeed {
     }
     lastID += 1
     subscribers[lastID] = subscriber
-    filters.insert(lastID, subscriber.filter)
-    var missed: [SubscribeResponse.Item] = []
-    for item in recent.reversed() {
-      guard item.offset >= offset else { break }
-      missed.append(item)
-    }
-    return FeedSubscription(id: lastID, missed: missed.reversed(), next: max(next, offset))
+    filters.insert(lastID, subscriber.matcher)
+    return lastID
   }
 
-  func start() { readNext() }
+  /// Gives a subscriber that has just joined what the feed has read from its offset on.
+  func start(_ id: UInt64, from offset: UInt64) {
+    guard let matcher = subscribers[id]?.matcher else { return }
+    let missed = recent.reversed().prefix { $0.offsets.upperBound > offset }
+    var own = EventFilters()
+    if !missed.isEmpty { own.insert(id, matcher) }
+    run(FeedRound(missed.reversed(), own), only: id) { [self, next] in
+      subscribers[id]?.sendLiveMark(before: max(next, offset))
+    }
+    readNext()
+  }
 
   func leave(_ id: UInt64) {
     guard let subscriber = subscribers.removeValue(forKey: id) else { return }
-    filters.remove(id, subscriber.filter)
+    filters.remove(id, subscriber.matcher)
     guard subscribers.isEmpty, let watch else { return }
     node.unwatch(watch)
     self.watch = nil
@@ -87,60 +98,85 @@ final class EventFeed {
     guard !isReading, hasNewEvents, !subscribers.isEmpty else { return }
     isReading = true
     hasNewEvents = false
-    EventPage.read(from: next, at: node, for: nil) { [self] result, position in
-      isReading = false
-      switch result {
+    let query = StoredEvents.query(from: next, limit: EventFeed.pageSize)
+    node.query(query, .stale, for: nil) { [self] answer in
+      switch answer.result {
       case .failure(let failure):
-        for id in subscribers.keys.sorted() { subscribers[id]?.fail(failure, position) }
-      case .success(let page):
-        // Set before the delivery, in which subscribers may leave and join again.
-        next = page.next
-        for item in page.items { keep(item) }
-        for item in page.items { deliver(item) }
-        hasNewEvents = hasNewEvents || page.hasMore
-        readNext()
+        isReading = false
+        for id in filters.ids { subscribers[id]?.fail(failure, answer.position) }
+      case .success(let bytes): distribute(StoredEvents(bytes))
       }
     }
   }
 
-  private func keep(_ item: SubscribeResponse.Item) {
+  private func distribute(_ page: StoredEvents) {
+    let items = Array(page)
+    // Set before the delivery, in which subscribers may leave and join again.
+    next = items.last?.offsets.upperBound ?? next
+    for item in items { keep(item) }
+    hasNewEvents = hasNewEvents || next < page.end
+    run(FeedRound(items, filters)) { [self, lastID] in
+      if next - marked >= Subscriber.markSpacing {
+        marked = next
+        // Later ones have not caught up yet.
+        for (id, subscriber) in subscribers where id <= lastID {
+          subscriber.sendProgress(before: next)
+        }
+      }
+      isReading = false
+      readNext()
+    }
+  }
+
+  private func keep(_ item: StoredEvents.Item) {
     recent.append(item)
     recentBytes += item.size
     while recent.count > EventFeed.recentItemLimit || recentBytes > EventFeed.recentByteLimit {
       let first = recent.removeFirst()
       recentBytes -= first.size
-      recentFrom = first.end
+      recentFrom = first.offsets.upperBound
     }
   }
 
-  private func deliver(_ item: SubscribeResponse.Item) {
-    let receivers: [UInt64]
-    switch item {
-    case .event(let event): receivers = filters.subscribers(of: event)
-    case .gap: receivers = subscribers.keys.sorted()
-    case .mark: return
+  // MARK: Rounds
+
+  private func run(_ round: FeedRound, only id: UInt64? = nil, done: @escaping () -> Void) {
+    guard hasPredicates, !round.isDone else {
+      var round = round
+      deliver(round.step(maxWork: .max))
+      return done()
     }
-    guard !receivers.isEmpty else { return }
-    let bytes = SubscribeResponse(item: item).encoded()
-    for id in receivers { subscribers[id]?.deliver(item, encoded: bytes) }
+    rounds.append((round, id, done))
+    if rounds.count == 1 { continueRounds() }
+  }
+
+  private func continueRounds() {
+    while let id = rounds.first?.only, subscribers[id] == nil { rounds.removeFirst() }
+    guard let round = rounds.first?.round else { return }
+    node.runInBackground { () -> (FeedRound, [FeedRound.Match]) in
+      var round = round
+      let matches = round.step(maxWork: EventPage.maxWork)
+      return (round, matches)
+    } then: { [self] round, matches in
+      deliver(matches)
+      rounds[0].round = round
+      if round.isDone || subscribers.isEmpty {
+        let done = rounds[0].done
+        done()
+        rounds.removeFirst()
+      }
+      continueRounds()
+    }
+  }
+
+  private func deliver(_ matches: [FeedRound.Match]) {
+    for match in matches {
+      for receiver in match.receivers { subscribers[receiver.id]?.deliver(match, as: receiver) }
+    }
   }
 }
 
-extension SubscribeResponse.Item {
-  fileprivate var offset: UInt64 {
-    switch self {
-    case .event(let event): event.offset
-    case .gap(let gap): gap.firstOffset
-    case .mark(let mark): mark.offset
-    }
-  }
-
-  /// The offset after the item.
-  fileprivate var end: UInt64 {
-    if case .gap(let gap) = self { return gap.lastOffset + 1 }
-    return offset + 1
-  }
-
+extension StoredEvents.Item {
   /// The approximate size in memory.
   fileprivate var size: Int {
     if case .event(let event) = self { return event.payload.count + 512 }

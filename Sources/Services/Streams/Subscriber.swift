@@ -13,7 +13,12 @@ final class Subscriber {
   private let call: NodeCall
   private let node: Node
   private let feed: EventFeed
+  private let turns: ReadTurns
   private let request: SubscribeRequest
+  let matcher: EventMatcher
+  private var gaps: GapReport
+  /// The last offset that a message told of.
+  private var lastSent: UInt64 = 0
   /// The next offset to send; nil until it is known.
   private var next: UInt64?
   /// Muted while the subscriber is in the feed.
@@ -26,13 +31,24 @@ final class Subscriber {
   private var hasSentLiveMark = false
   /// The newest offset when the call arrived.
   private var end: UInt64 = 0
-  /// Whether `next` follows the newest event, as of the last read.
-  private var isAtEnd = false
+  /// The end of the log, if the last read reached it.
+  private var reachedEnd: UInt64?
 
-  var filter: EventFilter? { request.filter }
+  /// Offsets without a message after which a progress mark is due.
+  static let markSpacing: UInt64 = 1_000
 
-  init(_ request: SubscribeRequest, _ call: NodeCall, _ node: Node, _ feed: EventFeed) {
+  private var startTime: Instant? {
+    if case .startTime(let time)? = request.start { time } else { nil }
+  }
+
+  init(
+    _ request: SubscribeRequest, _ matcher: EventMatcher, _ call: NodeCall, _ node: Node,
+    _ feed: EventFeed, _ turns: ReadTurns
+  ) {
     self.request = request
+    self.matcher = matcher
+    self.turns = turns
+    gaps = GapReport(listsEachHole: matcher.matchesAll)
     self.call = call
     self.node = node
     self.feed = feed
@@ -71,16 +87,25 @@ final class Subscriber {
     case .failure(let failure): fail(failure, newest.position)
     case .success(let offset):
       end = offset
-      if next == nil {
-        if case .startTime? = request.start {
-          next = 1
-        } else {
-          next = offset + 1
-          isAtEnd = true
-        }
-      }
-      readNext()
+      if let startTime { return seek(startTime) }
+      if next == nil { reachedEnd = offset + 1 }
+      begin(at: next ?? offset + 1)
     }
+  }
+
+  private func seek(_ time: Instant) {
+    let times = EventSeekRequest([.epoch, time])
+    read(Query(.eventOffsets, times.encoded())) { answer, _ in
+      EventSeekRequest.offsets(answer)
+    } then: { [self] offsets in
+      // If no stored event is older, trimmed ones may have been wanted: that gap is reported.
+      begin(at: offsets[1] > offsets[0] ? offsets[1] : 1)
+    }
+  }
+
+  private func begin(at offset: UInt64) {
+    (next, lastSent, isReading) = (offset, offset - 1, false)
+    readNext()
   }
 
   // MARK: Reading alone
@@ -99,102 +124,131 @@ final class Subscriber {
     hasNewEvents = false
     // The live mark promises everything that was published before the call.
     if !request.historyOnly, from > end, joinFeed(from: from) { return }
+    let query = StoredEvents.query(
+      from: from, before: request.historyOnly ? end + 1 : .max, limit: EventPage.maxEvents)
+    read(query) { [matcher, startTime] answer, visibility in
+      EventPage(StoredEvents(answer), matcher, since: startTime, visibility)
+    } then: { [self] in
+      send($0)
+    }
+  }
+
+  /// Reads at this node, which may lag behind the leader, and runs `work` off the event loop.
+  private func read<Value: Sendable>(
+    _ query: Query, _ work: @escaping @Sendable (Bytes, Visibility?) -> Value,
+    then: @escaping (Value) -> Void
+  ) {
     isReading = true
-    isAtEnd = false
-    EventPage.read(from: from, at: node, for: call) { [self] result, position in
-      guard !isOver else { return }
-      switch result {
-      case .failure(let failure): fail(failure, position)
-      case .success(let page): send(page)
+    turns.add { [self] in
+      guard !isOver else { return false }
+      node.query(query, .stale, for: call) { [self] answer in
+        guard !isOver, case .success(let bytes) = answer.result else {
+          if !isOver, case .failure(let failure) = answer.result { fail(failure, answer.position) }
+          return turns.finish()
+        }
+        let visibility = node.visibility(for: call)
+        node.runInBackground {
+          work(bytes, visibility)
+        } then: { [self] value in
+          if !isOver, let refusal = call.refusal { fail(refusal, .zero) }
+          if !isOver { then(value) }
+          turns.finish()
+        }
       }
+      return true
     }
   }
 
   private func send(_ page: EventPage) {
-    for item in page.items { sendIfWanted(item) }
-    next = page.next
-    isReading = false
-    if request.historyOnly && (page.next > end || !page.hasMore) {
+    for item in page.items {
+      switch item {
+      case .event(let offset, let response): send(response, upTo: offset)
+      case .missing(let offsets, let cause): send(gaps.gaps(for: offsets, cause))
+      }
+    }
+    sendProgress(before: page.next)
+    guard !isOver else { return }
+    (next, reachedEnd, isReading) = (page.next, page.end, false)
+    if page.end == nil {
+      hasNewEvents = true
+    } else if request.historyOnly {
       close()
       return call.finish()
-    }
-    if page.hasMore {
-      hasNewEvents = true
-    } else {
-      isAtEnd = true
+    } else if !joinFeed(from: page.next) && !hasNewEvents {
       // If the feed cannot take the subscriber, it continues alone.
-      if !joinFeed(from: page.next) && !hasNewEvents { sendLiveMark(before: page.next) }
+      sendLiveMark(before: page.next)
     }
     readNext()
-  }
-
-  private func sendIfWanted(_ item: SubscribeResponse.Item) {
-    if case .event(let event) = item,
-      isBeforeStart(event) || !EventFilters.matches(event, request.filter)
-        || request.historyOnly && event.offset > end
-    {
-      return
-    }
-    send(item)
-  }
-
-  /// Sent once, so that a client can tell a filter without matches from a delay.
-  private func sendLiveMark(before offset: UInt64) {
-    guard !hasSentLiveMark else { return }
-    hasSentLiveMark = true
-    send(.mark(SubscribeResponse.Mark(offset: offset - 1, live: true)))
-  }
-
-  private func isBeforeStart(_ event: Event) -> Bool {
-    guard case .startTime(let start)? = request.start, let time = event.time else { return false }
-    return time < start
   }
 
   // MARK: In the feed
 
   private func joinFeed(from offset: UInt64) -> Bool {
-    guard let subscription = feed.join(self, from: offset, isAtEnd: isAtEnd) else { return false }
-    feedID = subscription.id
+    guard let id = feed.join(self, from: offset, end: reachedEnd) else { return false }
+    feedID = id
     if let watch { node.mute(watch) }
-    for item in subscription.missed { sendIfWanted(item) }
-    next = subscription.next
-    sendLiveMark(before: subscription.next)
-    feed.start()
+    feed.start(id, from: offset)
     return true
   }
 
-  /// Sends a gap or an event that matches the filter.
-  func deliver(_ item: SubscribeResponse.Item, encoded: Bytes) {
-    let offset: UInt64
-    switch item {
+  /// Sends a gap, or an event that matches the filter as the caller sees it.
+  func deliver(_ match: FeedRound.Match, as receiver: FeedRound.Receiver) {
+    let offsets = match.item.offsets.clamped(to: (next ?? 0)..<UInt64.max)
+    guard !isOver, let feedID, !offsets.isEmpty else { return }
+    guard call.isWritable else { return leaveFeed(feedID, at: offsets.lowerBound) }
+    switch match.item {
+    case .missing(_, let cause): send(gaps.gaps(for: offsets, cause))
     case .event(let event):
-      if isBeforeStart(event) { return }
-      offset = event.offset
-    case .gap(let gap): offset = gap.firstOffset
-    case .mark: return
+      if let startTime, event.time < startTime { return }
+      // Events are read for all subscribers alike, so this is where each gets only what it may see.
+      let visibility = node.visibility(for: call)
+      if let visibility, visibility.shown(event) == nil { return }
+      let redacted = visibility?.showsSessions == false ? Visibility.redacted(event) : nil
+      guard redacted == nil ? receiver.matchesWhole : receiver.matchesRedacted else { return }
+      send(redacted?.subscribeResponse() ?? match.response, upTo: event.offset)
     }
-    guard !isOver, let feedID, offset >= next ?? 0 else { return }
-    if call.isWritable { return send(item, encoded: encoded) }
-    feed.leave(feedID)
-    self.feedID = nil
-    next = offset
-    isAtEnd = false
+  }
+
+  private func leaveFeed(_ id: UInt64, at offset: UInt64) {
+    feed.leave(id)
+    (feedID, next, reachedEnd) = (nil, offset, nil)
     if let watch { node.unwatch(watch) }
     watchEvents()
     hasNewEvents = true
   }
 
-  // MARK: Ends
+  // MARK: Messages
 
-  /// Events are read for all subscribers alike, so this is where each gets only what it may see.
-  private func send(_ item: SubscribeResponse.Item, encoded: Bytes? = nil) {
-    var (item, encoded) = (item, encoded)
-    if case .event(let event) = item, let visibility = node.visibility(for: call) {
-      guard let shown = visibility.view(of: event) else { return }
-      if visibility.redacts(event) { (item, encoded) = (.event(shown), nil) }
-    }
-    call.send(encoded ?? SubscribeResponse(item: item).encoded())
+  /// Sent once, so that a client can tell a filter without matches from a delay.
+  func sendLiveMark(before offset: UInt64) {
+    guard !hasSentLiveMark else { return }
+    hasSentLiveMark = true
+    sendMark(before: offset, isLive: true)
   }
+
+  func sendProgress(before offset: UInt64) {
+    guard request.progressMarks, !isOver, call.isWritable, offset > lastSent,
+      offset - lastSent > Subscriber.markSpacing
+    else { return }
+    sendMark(before: offset, isLive: false)
+  }
+
+  private func sendMark(before offset: UInt64, isLive: Bool) {
+    send(gaps.holes(before: offset))
+    let mark = SubscribeResponse.Mark(offset: offset - 1, live: isLive)
+    send(SubscribeResponse(item: .mark(mark)).encoded(), upTo: mark.offset)
+  }
+
+  private func send(_ gaps: [SubscribeResponse.Gap]) {
+    for gap in gaps { send(SubscribeResponse(item: .gap(gap)).encoded(), upTo: gap.lastOffset) }
+  }
+
+  private func send(_ response: Bytes, upTo offset: UInt64) {
+    lastSent = offset
+    call.send(response)
+  }
+
+  // MARK: Ends
 
   func fail(_ failure: Failure, _ position: LogPosition) {
     close()

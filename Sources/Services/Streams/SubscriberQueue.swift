@@ -1,6 +1,8 @@
 internal import DequeModule
 internal import GRPC
 internal import Messages
+internal import Node
+internal import StateMachine
 internal import Units
 
 /// Lets new subscribers begin, each with the offset of the newest event.
@@ -33,6 +35,16 @@ final class SubscriberQueue {
   init(_ turn: Turn, read: @escaping (@escaping Begin) -> Void) {
     self.turn = turn
     self.read = read
+  }
+
+  convenience init(_ node: Node) {
+    self.init(node.turn) { begin in
+      // No event has this offset, so the node answers from memory.
+      node.query(StoredEvents.query(from: .max, limit: 1), for: nil) { answer in
+        let offset = answer.result.map { StoredEvents($0).end - 1 }
+        begin(NewestEvent(offset: offset, position: answer.position))
+      }
+    }
   }
 
   /// `begin` is called in a later turn.

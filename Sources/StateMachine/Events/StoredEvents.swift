@@ -30,7 +30,8 @@ public struct StoredEvents: Sequence, IteratorProtocol, Sendable {
 
   /// The offset after the items that were taken so far.
   public private(set) var position: UInt64
-  private let end: UInt64
+  /// Of the log, or of the requested range if that ends earlier.
+  public let end: UInt64
   private var reader: RecordReader
 
   private static let maxBytes = 256 << 10
@@ -49,7 +50,6 @@ public struct StoredEvents: Sequence, IteratorProtocol, Sendable {
     end = reader.number()
   }
 
-  /// Whether the log had any of the requested offsets from `position` on.
   public var hasMore: Bool { position < end }
 
   public mutating func next() -> Item? {
