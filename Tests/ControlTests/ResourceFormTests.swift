@@ -16,7 +16,7 @@ import Units
   private func checkEveryField<Resource: NamedResource & EditableResource>(
     of stored: Resource, except excluded: [String]
   ) async throws {
-    let rows = Resource.rows(for: stored)
+    let rows = Resource.rows(for: nil)
     for leaf in EveryField.leaves(of: Resource.self) where !excluded.contains(leaf.path) {
       let (text, json) = EveryField.sample(for: leaf)
       let values = FormValues(posting: [leaf.path: text], to: rows.map { $0.field(stored) })

@@ -27,7 +27,8 @@ extension Consumer: EditableResource {
       Row.origin.under("Source and key"), deliveryRows.under("Deliveries and waits"),
     ]
     // A job can be neither added nor removed.
-    return all.joined().filter { stored?.job != "" || !["job", "reenter"].contains($0.path) }
+    let idle = stored.map { $0.job.isEmpty ? ["job", "reenter"] : ["acknowledge_timeout"] } ?? []
+    return all.joined().filter { !idle.contains($0.path) }
   }
 
   private static let startRows: [Row] = [

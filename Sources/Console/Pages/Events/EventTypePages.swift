@@ -16,12 +16,13 @@ enum EventTypePages {
         .init("Emitters", .number), .init("Listeners", .number), .init("Consumers", .number),
       ])
     let types = listing.sorted(list.eventTypes, more: list.nextPageToken, by: \.name)
-    for type in types.filter({ !$0.system }) + types.filter(\.system) {
+    for type in types.filter({ !$0.isBuiltIn }) + types.filter(\.isBuiltIn) {
       table.add(
         type.name,
         [
           .link(type.name, type.link), owner(type), .muted(.excerpt(type.description)),
-          .count(type.count, events(type)), .count(type.emitters.count, type.link),
+          type.isBuiltIn ? .muted("–") : .count(type.count, events(type)),
+          .count(type.emitters.count, type.link),
           .count(type.listeners.count, type.link), .count(type.consumers.count, type.link),
         ])
     }
@@ -46,23 +47,29 @@ enum EventTypePages {
     let stored = HTML.line(
       .link(type.count.of("event"), events(type)), .text(ByteCount(type.bytes).description))
     let retention = HTML.line(
-      type.retention?.words.map(HTML.text) ?? .muted("as in the cluster's settings"),
+      type.retention?.words.map(HTML.text)
+        ?? .muted("as a wider type or the cluster's settings say"),
       type.consumersWin ? "longer while a consumer needs them" : nil)
     let details = HTML.facts([
       ("Owner", owner(type)), ("Declared by", .link(type.module, .module(type.module))),
-      ("Stored", stored), ("Kept", retention),
+      ("Stored", type.isBuiltIn ? .link("not counted", events(type)) : stored), ("Kept", retention),
       ("Hard cap", type.hardCapBytes == 0 ? nil : .text(ByteCount(type.hardCapBytes).description)),
       ("Labels", .labels(type.labels)), ("Changed", .time(type.updateTime)),
     ])
     let publish = visit.button(
       "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
-    let actions = (type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)
+    let actions =
+      (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)
+    let declare = visit.overCluster.button(
+      "Give it a retention…", (.eventTypes / "-" / "new").with("name", type.name))
     return Page(
       "Event type \(type.name)", refresh: 2,
       [
         .heading(
           "\(HTML.link("Event type", .eventTypes)) \(type.name)",
-          about: .excerpt(type.description, bytes: 4_000), actions: type.system ? [] : actions),
+          about: .excerpt(type.description, bytes: 4_000),
+          actions: type.isBuiltIn ? [declare] : actions),
+        .warnings(type.warnings),
         .columns(.section("Who emits and who listens", users), .section("Details", details)),
         .section(
           "Schema of the payload",
@@ -71,10 +78,15 @@ enum EventTypePages {
   }
 
   private static func owner(_ type: EventType) -> HTML {
-    type.system ? .muted("the runtime") : .excerpt(type.owner, bytes: 60)
+    type.isBuiltIn ? .muted("the runtime") : .excerpt(type.owner, bytes: 60)
   }
 
   private static func events(_ type: EventType) -> Link {
     Link.events.with("name", type.name).with("system", type.system ? "true" : "")
   }
+}
+
+extension EventType {
+  /// One of the runtime's events, for which nobody has created a type.
+  fileprivate var isBuiltIn: Bool { id.isEmpty }
 }

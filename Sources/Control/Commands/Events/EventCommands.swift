@@ -84,6 +84,7 @@ struct EventList: ClusterCommand {
           filter: EventFilter(
             names: name.isEmpty ? [] : [name], source: source, key: key, predicate: filter,
             includeSystem: system))
+        request.progressMarks = !filter.isEmpty
         if let next { request.start = .offset(next) }
         return request
       }, as: SubscribeResponse.self
@@ -99,7 +100,8 @@ struct EventList: ClusterCommand {
       case .gap(let gap):
         next = gap.lastOffset + 1
         Terminal.printError(
-          "events \(gap.firstOffset) to \(gap.lastOffset) are gone: \(gap.reason)")
+          (gap.count == 0 ? "" : "\(gap.count) of the ")
+            + "events \(gap.firstOffset) to \(gap.lastOffset) are gone: \(gap.reason)")
       case .mark(let mark): next = max(next ?? 0, mark.offset + 1)
       case nil: break
       }

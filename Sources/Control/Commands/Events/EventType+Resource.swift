@@ -6,12 +6,13 @@ extension EventType: NamedResource {
 
   static let help = ResourceHelp(
     noun: "event type", details: "emitters, listeners and consumers",
-    deletion: "its schema and its retention stop applying",
+    deletion: "its schema stops applying, and another retention may remove its events",
     exampleName: "vm.created", exampleFilter: "system = false",
     exampleUpdates: ["--schema vm.json", "--keep 30d --no-schema --dry-run"])
 
   var lines: [String] {
-    let title = system ? "\(name)   the runtime's own" : "\(name)   version \(version)   id \(id)"
+    let title =
+      id.isEmpty ? "\(name)   the runtime's own" : "\(name)   version \(version)   id \(id)"
     let stored = "\(NumberText.count(count, "event")), \(ByteCount(bytes))"
     return [title] + FieldLine.all(["about": description, "module": module])
       + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])
@@ -20,7 +21,7 @@ extension EventType: NamedResource {
         "emitters": emitters.joined(separator: ", "),
         "listeners": listeners.joined(separator: ", "),
         "consumers": consumers.joined(separator: ", "),
-      ])
+      ]) + warnings.map { "warning: \($0)" }
   }
 
   static func table(_ types: [EventType], wide: Bool) -> Table {
@@ -35,7 +36,8 @@ extension EventType: NamedResource {
     }
     for type in types {
       table.add([
-        type.name, type.owner, type.schema.isEmpty ? "no" : "yes", NumberText.grouped(type.count),
+        type.name, type.owner, type.schema.isEmpty ? "no" : "yes",
+        type.id.isEmpty ? "–" : NumberText.grouped(type.count),
         names(type.emitters), names(type.listeners), names(type.consumers), type.description,
       ])
     }

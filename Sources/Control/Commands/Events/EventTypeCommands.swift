@@ -30,7 +30,8 @@ enum EventTypeOptions: FlagTable {
       "Whether its events outlast the retention while a consumer needs them."),
     FlagRow(
       "hard_cap_bytes", "hard-cap",
-      "With --consumers-win: the size of its events at which publishing is refused."),
+      "With --consumers-win: the size of its events at which publishing is refused (default: 1GiB)."
+    ),
     FlagRow("labels", "label", "A label of the type; may be repeated.", clearFlag: "no-labels"),
   ]
 

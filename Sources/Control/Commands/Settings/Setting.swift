@@ -75,6 +75,7 @@ struct Setting {
   /// What holds for the settings that have no value by default, and are no bounds.
   private static let unset = [
     "retention.cancelled.age": "as failed", "retention.keep_last": "auto",
+    "events_must_be_declared": "false",
   ]
 
   private static let meanings: [String: String] = {
@@ -91,6 +92,8 @@ struct Setting {
       "sessions": "the most workers",
       "schedules": "the most schedules",
       "jobs": "the most jobs",
+      "consumers": "the most consumers",
+      "events_must_be_declared": "whether an event without a type is refused",
       "session_ttl": "a worker that is silent for this long is lost",
       "kill_grace": "the time between SIGTERM and SIGKILL",
       "lateness": "for new schedules: a later due time is missed",
