@@ -8,8 +8,10 @@ import Units
 /// What clients read for a refusal.
 @Suite struct WordingTests {
   /// Every kind of refusal: each number that can be decoded, with 1 in all of its fields.
-  static let refusals: [Refusal] = (UInt8(1)...127).compactMap { number in
-    var record = RecordReader([number] + Bytes(repeating: 1, count: 200))
+  static let refusals: [Refusal] = (1...255).compactMap { (number: Int) in
+    var head = RecordWriter()
+    head.number(number)
+    var record = RecordReader(head.bytes + Bytes(repeating: 1, count: 200))
     let refusal = Refusal(from: &record)
     return record.isDamaged ? nil : refusal
   }

@@ -77,6 +77,11 @@ import Units
     for (who, allowed) in ["all": ["in", "once"], "one": ["once"], "boss": routes, "other": []] {
       let called = routes.filter { call($0, by: who).isSuccess }
       #expect(called == allowed, "\(who)")
+      let rights = node.machine.access.rights(of: who)
+      let checked = routes.filter {
+        node.machine.grant(of: rights, .publisher, for: .route, named: "m/\($0)") != nil
+      }
+      #expect(checked == allowed, "\(who)")
       let direct = PublishEventsRequest(events: [EventDraft(name: "vm.alerted")])
       #expect(node.send(.publishEvents, direct, principal: who).reason == .permissionDenied)
     }

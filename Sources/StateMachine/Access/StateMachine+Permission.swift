@@ -76,6 +76,11 @@ extension StateMachine {
     case .queue: return rights.grant(role, over: AccessTarget(queue: name))
     case .module: return rights.grant(role, over: AccessTarget(module: name))
     case .event: return rights.grant(role, over: AccessTarget(name: name))
+    case .route:
+      let module = name.prefix { $0 != "/" }
+      let call = CallHookRequest(
+        module: String(module), route: String(name[module.endIndex...].dropFirst()))
+      return scope(of: call).items.first.flatMap { rights.grant($0.role ?? role, over: $0.target) }
     default: return rights.grant(role, over: .cluster)
     }
   }
