@@ -90,7 +90,7 @@ struct IdleCommand: AsyncParsableCommand {
   }
 
   /// The resident memory of a process, in KiB.
-  private static func memory(of pid: Int) throws -> Int {
+  static func memory(of pid: Int) throws -> Int {
     let lines = readFile("/proc/\(pid)/status")?.split(separator: "\n") ?? []
     // `VmRSS:     41236 kB` (proc(5)).
     let words = lines.first { $0.hasPrefix("VmRSS:") }?.split(whereSeparator: \.isWhitespace) ?? []

@@ -180,7 +180,7 @@ actor Runner {
 
   // MARK: Before the first run
 
-  private func leader(of target: Target) async throws -> Address {
+  func leader(of target: Target) async throws -> Address {
     var last = "no endpoint was given"
     for _ in 0..<50 {
       for endpoint in target.endpoints {
