@@ -17,6 +17,7 @@ import Units
     }
     filter.source = one(["", "", "s1", "s2"])
     filter.key = one(["", "", "k1", "k2"])
+    filter.predicate = one(["", "", "payload:xxxxxxxxxxx", "key != k1"])
     filter.includeSystem = random.below(3) == 0
     return filter
   }
@@ -47,7 +48,8 @@ import Units
     return (offsets, marks)
   }
 
-  @Test func liveSubscribersGetWhatHistoryHolds() async throws {
+  @Test(arguments: [nil, EventFilter(predicate: "payload:x")])
+  func liveSubscribersGetWhatHistoryHolds(slowFilter: EventFilter?) async throws {
     var random = SeededGenerator(seed: 1)
     // Small buffers, so that a few events make a subscriber fall behind.
     var client = ClientOptions()
@@ -70,7 +72,7 @@ import Units
       subscriptions.append((request, stream))
     }
     // The first subscriber stops reading for a while, so that the feed goes on without it.
-    try await subscribe(nil)
+    try await subscribe(slowFilter)
     for _ in 0..<15 { try await subscribe(SubscriberTests.filter(&random)) }
     try await cluster.eventually("all met the present") {
       for one in subscriptions where try await SubscriberTests.received(one.stream).marks != 1 {
