@@ -33,7 +33,10 @@ import Units
   @Test func clientStreamsRefuseManyFields() async throws {
     let cluster = try await ServiceCluster.start(1)
     let unknownFields = Bytes((0..<Self.many).flatMap { _ in [0xF8, 7, 1] })
-    let methods = [Methods.WorkerService.work, Methods.ModuleService.uploadBundle]
+    let methods = [
+      Methods.WorkerService.work, Methods.ModuleService.uploadBundle,
+      Methods.ConsumerService.consume,
+    ]
     for method in methods + Methods.ServerReflection.all {
       let end = try await cluster.open(0, method, unknownFields).waitForEnd()
       #expect(end?.message.hasPrefix("127: too many") == true, "\(method.path): \(end as Status?)")

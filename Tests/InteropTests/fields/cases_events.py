@@ -50,6 +50,9 @@ method(
         "filter.key": Acts("k"),
         "filter.predicate": Acts("payload.n > 1"),
         "filter.include_system": Acts(True),
+        "progress_marks": Tested(
+            "ServicesTests/SubscribeFilterTests.swift:progressMarksComeOnRequest"
+        ),
         "history_only": Tested("InteropTests/test_sizes.py:test_events"),
     },
     reads=True,
@@ -131,6 +134,7 @@ def cut_year(w, answer):
     return w.api("GetConsumer", consumer=w.name).get("cut_time", "")[:4]
 
 
+KEEPING = "StateMachineTests/TypeRetentionTests.swift:"
 TYPE = {
     "name": Acts(),
     "description": Shown("what it means"),
@@ -138,8 +142,8 @@ TYPE = {
     "labels": LABELS,
     "schema": Acts(encoded('{"type": "object"}'), then=accepted),
     "retention.age": Acts("70000000s", then=cut_year),
-    "retention.count": Tested("TYPECOUNT"),
-    "retention.bytes": Tested("TYPEBYTES"),
+    "retention.count": Tested(KEEPING + "consumerIsToldWhatEitherRuleTook"),
+    "retention.bytes": Tested(KEEPING + "sumsStayExactUnderRandomChanges"),
     "consumers_win": Acts(True, then=cut_year),
     "hard_cap_bytes": Acts(100_000, {"consumers_win": True}, accepted),
 }
