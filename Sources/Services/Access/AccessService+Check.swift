@@ -51,6 +51,7 @@ extension AccessService {
     case Methods.WorkerService.name where method.role == .worker: .queue
     case Methods.ModuleService.name where method.name.contains("Module"): .module
     case Methods.ModuleService.name where method == Methods.ModuleService.callHook: .route
+    case Methods.EventService.name where method.name.hasSuffix("EventType"): .eventType
     case Methods.EventService.name: .event
     default: nil
     }

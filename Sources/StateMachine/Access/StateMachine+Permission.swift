@@ -76,6 +76,9 @@ extension StateMachine {
     case .queue: return rights.grant(role, over: AccessTarget(queue: name))
     case .module: return rights.grant(role, over: AccessTarget(module: name))
     case .event: return rights.grant(role, over: AccessTarget(name: name))
+    case .eventType:
+      let items = scope(eventType: name).items
+      return rights.grant(role, over: items[role == .viewer ? 0 : items.count - 1].target)
     case .route:
       let module = name.prefix { $0 != "/" }
       let call = CallHookRequest(
