@@ -53,12 +53,12 @@ actor EventLoad {
     let request = SubscribeRequest(
       start: .offset(firstOffset), filter: EventFilter(names: [name], predicate: predicate),
       historyOnly: true)
-    var count = 0
-    let reply: Reply = await withCheckedContinuation { continuation in
+    let (reply, count): (Reply, Int) = await withCheckedContinuation { continuation in
+      var count = 0
       let stream = connection.stream(
         Methods.EventService.subscribe.path,
         handlers: ClientStreamHandlers(
-          onMessage: { _ in count += 1 }, onEnd: { continuation.resume(returning: $0) }))
+          onMessage: { _ in count += 1 }, onEnd: { continuation.resume(returning: ($0, count)) }))
       stream.send(request.encoded())
       stream.halfClose()
     }

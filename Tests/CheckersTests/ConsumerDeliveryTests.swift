@@ -13,7 +13,7 @@ import Units
 /// | `get OFFSET TOKEN [COUNT [TIME]]` | a request and its delivery; `again` if it is replayed |
 /// | `late …` | the same for a request that was made at the start |
 /// | `ack`, `reject`, `final OFFSET TOKEN` | a confirmed reply; with `?` its answer is lost |
-/// | `drained OFFSET ACKNOWLEDGED [LOST]` | like `gap`, `replay`, `replayed` and `dead`: the observation |
+/// | `drained OFFSET ACKNOWLEDGED [LOST]` | like `gap`, `replay`, `replayed`, `dead`: the observation |
 @Suite struct ConsumerDeliveryTests {
   private static let two = "get 1 1; ack 1 1; get 2 2; ack 2 2"
 

@@ -52,6 +52,8 @@ extension AccessService {
     case Methods.ModuleService.name where method.name.contains("Module"): .module
     case Methods.ModuleService.name where method == Methods.ModuleService.callHook: .route
     case Methods.EventService.name where method.name.hasSuffix("EventType"): .eventType
+    case Methods.ConsumerService.name: .consumer
+    case Methods.EventService.name where method == Methods.EventService.replayEvents: .consumer
     case Methods.EventService.name: .event
     default: nil
     }

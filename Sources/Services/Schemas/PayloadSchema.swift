@@ -11,7 +11,8 @@ struct Payload: Sendable {
   var path = ""
 }
 
-/// The payload schema of a job or an event type. Usable on any thread; the first one that needs it compiles it.
+/// The payload schema of a job or an event type. Usable on any thread; the first one that
+/// needs it compiles it.
 final class PayloadSchema: Sendable {
   let name: String
   private let isOfJob: Bool

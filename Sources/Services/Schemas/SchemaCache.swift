@@ -2,7 +2,7 @@ internal import Node
 internal import StateMachine
 internal import Units
 
-/// The schemas of jobs and event types by their version, and which jobs have none. On the node's event loop.
+/// The schemas of jobs and event types by their version, and which jobs have none. On the event loop.
 final class SchemaCache {
   private struct Entry {
     var number: UInt64

@@ -45,8 +45,8 @@ final class EventFeed {
   ///
   /// - Parameter end: that of the log, if the subscriber has just reached it. Only such a one may start
   ///   an idle feed: later subscribers would wait while the feed reads the first one's history.
-  /// - Returns: its id, or nil if the subscriber has to read alone: it is too far behind, or the node has as
-  ///   many watchers as it may.
+  /// - Returns: its id, or nil if the subscriber has to read alone: it is too far behind, or the node
+  ///   has as many watchers as it may.
   func join(_ subscriber: Subscriber, from offset: UInt64, end: UInt64?) -> UInt64? {
     if subscribers.isEmpty && !isReading {
       guard let end else { return nil }

@@ -79,6 +79,14 @@ extension StateMachine {
     case .eventType:
       let items = scope(eventType: name).items
       return rights.grant(role, over: items[role == .viewer ? 0 : items.count - 1].target)
+    case .consumer:
+      guard role != .viewer, consumers.resources.index(nameOrID: name) != nil else {
+        return rights.grant(role, over: AccessTarget(name: name))
+      }
+      let grants = scope(consumer: name).items.map {
+        rights.grant($0.role ?? role, over: $0.target)
+      }
+      return grants.contains(nil) ? nil : grants[0]
     case .route:
       let module = name.prefix { $0 != "/" }
       let call = CallHookRequest(

@@ -25,7 +25,7 @@ public struct EventMatcher: Sendable, Hashable {
     self = matcher
   }
 
-  /// Checks only the predicate, and says what is wrong with it. A name that is no pattern matches nothing.
+  /// Checks only the predicate, and says what is wrong. A name that is no pattern matches nothing.
   public init(parsing filter: EventFilter, field: String) throws(Failure) {
     self.filter = filter
     predicate = try Filter(

@@ -39,8 +39,9 @@ enum ConsumerForms {
     ]
     var form = form("Move", fields, visit)
     form.about = """
-      It has acknowledged up to offset \(consumer.acknowledgedOffset), and is \(consumer.lag.of("event")) \
-      behind. It forgets what is pending and in flight. Its dead letters stay.
+      It has acknowledged up to offset \(consumer.acknowledgedOffset), and is \
+      \(consumer.lag.of("event")) behind. It forgets what is pending and in flight. \
+      Its dead letters stay.
       """
     (form.destroys, form.version) = (true, consumer.version)
     form.command = Command("consumer seek", consumer.name)

@@ -165,7 +165,8 @@ enum ConsumerPages {
       Consumer.orders.first { $0.key == consumer.mode }.map { .text($0.value) },
       consumer.coalesce ? "only the newest waiting event of a key" : nil)
     let position: HTML = """
-      acknowledged up to offset \(consumer.acknowledgedOffset), delivered up to \(consumer.deliveredOffset)
+      acknowledged up to offset \(consumer.acknowledgedOffset), \
+      delivered up to \(consumer.deliveredOffset)
       """
     return .facts([
       ("Events", .selection(consumer.filter)), ("Order", order),

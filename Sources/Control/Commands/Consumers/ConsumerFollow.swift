@@ -7,9 +7,9 @@ struct ConsumerFollow: ClusterCommand {
     commandName: "follow",
     abstract: "Print a consumer's events as they come, and acknowledge them.",
     discussion: """
-      An event is acknowledged after it is written, so none is skipped, and one may be printed twice. Several
-      of these commands share a consumer's events. It goes on through changes of the leader, until Ctrl-C, -n
-      or --timeout; if the time ends before the count, the exit status is 75.
+      An event is acknowledged after it is written, so none is skipped, and one may be printed twice.
+      Several of these commands share a consumer's events. It goes on through changes of the leader,
+      until Ctrl-C, -n or --timeout; if the time ends before the count, the exit status is 75.
 
       Examples:
         clusterctl consumer follow cmdb -o json >> events.ndjson

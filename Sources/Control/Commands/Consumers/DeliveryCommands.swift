@@ -6,9 +6,9 @@ struct ConsumerFetch: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "fetch", abstract: "Take the next events of a consumer.",
     discussion: """
-      Each line begins with a mark, OFFSET:TOKEN, for 'consumer ack' or 'consumer reject'; -o name prints only
-      the marks. A fetch counts as a delivery: an event that is not acknowledged in time comes again, and at
-      last becomes a dead letter.
+      Each line begins with a mark, OFFSET:TOKEN, for 'consumer ack' or 'consumer reject'; -o name prints
+      only the marks. A fetch counts as a delivery: an event that is not acknowledged in time comes
+      again, and at last becomes a dead letter.
 
       Examples:
         clusterctl consumer fetch cmdb -n 1 --wait 30s -o json
