@@ -21,6 +21,7 @@ enum NodeFacts {
     "PublishEventsRequest": ["events"], "EventDraft": ["name"],
     "EnqueueRequest": ["job"], "EnqueueBatchRequest": ["requests"],
     "CancelExecutionsRequest": ["selection"], "DiscardExecutionsRequest": ["selection"],
+    "RequeueDeadLettersRequest": ["selection"], "DiscardDeadLettersRequest": ["selection"],
     "RequeueExecutionsRequest": ["selection"], "ApplyModuleRequest": ["manifest"],
     "ReprioritizeQueueRequest": ["priority"], "BackfillScheduleRequest": ["range"],
     "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],

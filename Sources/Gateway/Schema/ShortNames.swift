@@ -24,7 +24,7 @@ enum ShortNames {
     "ListExecutionsRequest": ["jobId": "job", "status": "state"],
     "PublishEventsRequest": [
       "name": "events.name", "source": "events.source", "payload": "events.payload",
-      "key": "events.key",
+      "key": "events.key", "notBeforeTime": "events.not_before_time",
     ],
     "PublishEventsResponse": ["id": "items.id", "offset": "items.offset"],
   ]

@@ -5,7 +5,7 @@ extension RandomAccessCollection where Index == Int {
     var low = startIndex
     var high = endIndex
     while low < high {
-      let middle = (low + high) / 2
+      let middle = low + (high - low) / 2
       if isBefore(self[middle]) { low = middle + 1 } else { high = middle }
     }
     return low

@@ -66,7 +66,9 @@ public struct ManifestCheck: Sendable {
     switch tree {
     case .array(var items):
       guard let place = Int(key), items.indices.contains(place) else { return nil }
-      let needed = ["key", "name", "handler", "event", "cron", "every", "at"]
+      let needed =
+        list == "routes"
+        ? ["name", "event"] : ["key", "name", "handler", "event", "cron", "every", "at"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
       let item = isWhole ? nil : without(path.dropFirst(), in: items[place], number)
       var right = [

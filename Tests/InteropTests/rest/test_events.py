@@ -32,6 +32,8 @@ class Events(unittest.TestCase):
         read = self.api.ok("GET", "/eventTypes/bill.*")
         changed = self.api.ok("PUT", "/eventTypes/bill.*", read | {"owner": "finance"})
         self.assertEqual((changed["owner"], changed["schema"]), ("finance", {"type": "number"}))
+        listed = self.api.ok("GET", "/eventTypes?filter=owner%3Dfinance")["eventTypes"]
+        self.assertEqual([one["name"] for one in listed], ["bill.*"])
         wrong = {"name": "bill.sent", "payload": "ten"}
         self.assertEqual(self.api.ask("POST", "/events", wrong).status, 400)
         self.api.ok("DELETE", "/eventTypes/bill.*")
