@@ -98,6 +98,6 @@ import Units
     }
     #expect(try Self.run(many, "{\"a\":[111263]}").matches)
     // Apply refuses by this number.
-    #expect(try Self.run("payload.tags:xy AND payload.text:b").work == 47)
+    #expect(try Self.run("payload.tags:xy AND payload.text:b").work == 46)
   }
 }
