@@ -1,4 +1,5 @@
 public import Messages
+import Synchronization
 public import Units
 
 /// The one bound on the texts of a request. Behind it nobody hashes, counts or quotes a name of
@@ -24,7 +25,8 @@ public enum TextBound {
   private static func longText(
     in message: ArraySlice<UInt8>, _ type: String, depth: Int
   ) -> (path: String, bytes: Int)? {
-    guard depth <= Codec.depthLimit, let fields = layouts[type] else { return nil }
+    guard depth <= Codec.depthLimit else { return nil }
+    let fields = layout(of: type)
     var reader = FieldReader(message)
     while reader.next() {
       guard reader.isBlob, case let content = reader.blob(), content.count > maxBytes,
@@ -46,25 +48,31 @@ public enum TextBound {
     var message: String?
   }
 
-  /// The fields that hold bounded texts or messages, by the name of their message and their number.
+  /// At most one entry for each message of the API.
+  private static let layouts = Mutex<[String: [UInt64: Field]]>([:])
+
+  /// The fields that hold bounded texts or messages, by their number. This runs on the event loop, so
+  /// it reads only the one descriptor: reading all of them can take longer than an election timeout.
   /// The numbers below are those of descriptor.proto.
-  private static let layouts: [String: [UInt64: Field]] = {
-    var layouts: [String: [UInt64: Field]] = [:]
-    func add(_ descriptor: EncodedMessage, in scope: String) {
-      let type = "\(scope).\(descriptor.text(1))"
-      for field in descriptor.messages(2) {
-        let (name, inner) = (field.text(1), String(field.text(6).dropFirst()))
-        let (isText, isMessage) = (field.number(5) == 9, field.number(5) == 11)
-        guard isMessage || isText && !cutFields.contains("\(type).\(name)") else { continue }
-        layouts[type, default: [:]][field.number(3) ?? 0] = Field(
-          name: name, message: isMessage ? inner : nil)
-      }
-      for nested in descriptor.messages(3) { add(nested, in: type) }
+  private static func layout(of type: String) -> [UInt64: Field] {
+    if let known = layouts.withLock({ $0[type] }) { return known }
+    var fields: [UInt64: Field] = [:]
+    for field in descriptor(of: type)?.messages(2) ?? [] {
+      let (name, inner) = (field.text(1), String(field.text(6).dropFirst()))
+      let (isText, isMessage) = (field.number(5) == 9, field.number(5) == 11)
+      guard isMessage || isText && !cutFields.contains("\(type).\(name)") else { continue }
+      fields[field.number(3) ?? 0] = Field(name: name, message: isMessage ? inner : nil)
     }
-    for name in Descriptors.fileNames {
-      let file = EncodedMessage(Descriptors.file(named: name) ?? [])
-      for message in file.messages(4) { add(message, in: file.text(2)) }
-    }
-    return layouts
-  }()
+    layouts.withLock { $0[type] = fields }
+    return fields
+  }
+
+  private static func descriptor(of type: String) -> EncodedMessage? {
+    guard let dot = type.lastIndex(of: ".") else { return nil }
+    let (scope, name) = (String(type[..<dot]), type[dot...].dropFirst())
+    if let outer = descriptor(of: scope) { return outer.messages(3).first { $0.text(1) == name } }
+    guard let file = Descriptors.file(declaring: type).flatMap({ Descriptors.file(named: $0) })
+    else { return nil }
+    return EncodedMessage(file).messages(4).first { $0.text(1) == name }
+  }
 }
