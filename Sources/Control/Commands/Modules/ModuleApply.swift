@@ -64,7 +64,7 @@ struct ModuleApply: ClusterCommand {
         schedules + lines(of: plan, .would, known, folder)
       }
     }
-    try await upload(folder, on: cluster)
+    try await ModuleApply.resuming(for: cluster.timeout) { try await upload(folder, on: cluster) }
     let isText = cluster.output == .table || cluster.output == .wide
     if isText && known != nil {
       let plan = try await plan(request, on: cluster)
@@ -130,6 +130,21 @@ struct ModuleApply: ClusterCommand {
     }
     lines.append(ModuleText.summary(module))
     return lines
+  }
+
+  /// Repeats an upload that a change of leader has broken off, for `limit` after the first break. The
+  /// client repeats no stream by itself; the cluster keeps the chunks that it has stored.
+  static func resuming(for limit: Timeout, _ upload: () async throws -> Void) async throws {
+    var deadline: Instant?
+    while true {
+      do {
+        return try await upload()
+      } catch let problem as Problem where problem.isTransient {
+        if let deadline, TimeText.now() >= deadline { throw problem }
+        deadline = deadline ?? TimeText.now() + limit
+        try await Task.sleep(for: .milliseconds(100))
+      }
+    }
   }
 
   private func upload(_ folder: ModuleFolder, on cluster: Cluster) async throws {
