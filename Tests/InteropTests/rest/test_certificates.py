@@ -15,7 +15,6 @@ from pathlib import Path
 from nodes import API, BIN, PORT, ROOT, Node, eventually
 
 DAY = 86_400
-SERVING = "serving the REST API"
 AUTHORITY = "basicConstraints=critical,CA:true"
 NODE = "subjectAltName=IP:127.0.0.1,URI:urn:carillon:node:n1"
 PSS = "-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:"
@@ -62,7 +61,8 @@ class Certificates(unittest.TestCase):
 
     def start(self, *flags):
         node = self.enterContext(Node(self.directory, "--metrics", *flags))
-        node.wait_for(SERVING)
+        # The port of the probes opens after that of the REST API.
+        node.wait_for("serving metrics")
         eventually("it is ready", lambda: self.probe("readyz")[0] == 200)
         return node
 
