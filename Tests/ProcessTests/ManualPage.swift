@@ -56,7 +56,9 @@ struct ManualPage {
       "/bin/bash", ["-c", script], log: directory + "/\(name).log")
     let status = try await shell.exitStatus(within: limit)
     let output = shell.output
-    #expect(status == 0, "\(output.suffix(3_000))")
+    // The summary of a run has only the first lines of a message.
+    let ending = output.split(separator: "\n").suffix(3).joined(separator: "\n")
+    #expect(status == 0, "\(ending)\nafter:\n\(output.suffix(3_000))")
     let parts = output.components(separatedBy: "\n== ")
     try #require(parts.count == blocks.count + 1, "\(output.suffix(3_000))")
     return parts

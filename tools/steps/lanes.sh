@@ -106,9 +106,43 @@ stop_on_failure() {
   finish $((status == 69 ? 69 : 1))
 }
 
-# finish [STATUS]: prints the table of steps and the last line, and exits with STATUS (1) if a test failed.
+# failure_lines LOG: the names and messages of failed tests, as Swift Testing, unittest, a kit or the compiler
+# prints them. A crash names no test, so the end of the log stands in.
+failure_lines() {
+  awk '
+    NR == FNR { if (sub(/^corrected: /, "")) { sub(/:.*/, ""); corrected[$0]++ }; next }
+    /^BROKEN / { name = $0; sub(/^BROKEN +/, "", name); sub(/:.*/, "", name); if (corrected[name]-- > 0) next }
+    /^(FAIL|ERROR): / { print; found = 1; traceback = 1; more = 0; place = ""; next }
+    traceback && /^  File / && !/\/lib\/python/ { place = $0 }
+    traceback && /^[A-Za-z]/ && !/^Traceback/ { print place; print; traceback = 0; more = 5; next }
+    /(✘|✗) Test .* recorded an issue/ {
+      name = $0; sub(/ recorded an issue.*/, "", name)
+      more = ++issues[name] <= 2 ? 3 : 0
+      if (more) print
+      found = 1; next
+    }
+    /^BROKEN |^FAILED [^(]|: error: |Fatal error/ { print; found = 1; more = 0; next }
+    /^(◇|✔|✘|✗|=====|-----)/ { more = 0 }
+    more > 0 && NF { print; more-- }
+    END { exit !found }
+  ' "$1" "$1" || tail -n 15 "$1"
+}
+
+# CI shows only the end of a long output, so the failures are repeated there, also those that a second run passed.
+print_failures() {
+  local name failed
+  while read -r name _ _ _ failed; do
+    [ "$failed" -gt 0 ] || grep -qa '^once more: ' "$logs/$name.log" || continue
+    printf '\n== failures of %s (%s)\n' "$name" "$logs/$name.log"
+    failure_lines "$logs/$name.log" |
+      awk 'NR <= 40 { print substr($0, 1, 400) } END { if (NR > 40) print "and " NR - 40 " more lines" }'
+  done <"$work/times"
+}
+
+# finish [STATUS]: prints the failures, the table of steps and the last line, and exits with STATUS (1) if a test failed.
 finish() {
   local passed failed
+  print_failures
   echo
   { echo 'step start seconds passed failed'; sort -s -n -k 2,2 "$work/times"; } |
     awk '{ printf "%-14s %6s %8s %7s %7s\n", $1, $2, $3, $4, $5 }' | tee "$logs/times.txt"

@@ -44,18 +44,24 @@ step_build() {
 }
 
 io_targets='^(NodeTests|WorkerTests|ServicesTests|ClientTests|GatewayTests|GRPCTests|TelemetryTests)\.'
+# Tests of other targets that have deadlines. Among the tests that compute, one `await` can take minutes.
+waiting_tests='^(RecoveryTests|SandboxTests)\.|^FaultLabTests\.(Proxy|Ledger|Requirement)Tests/'
+waiting_tests+='|\.(Console|SharedResults|RuntimeProbe)Tests/'
+latency_tests='\.YieldTests|/manyHandshakesDelayATimerByLittle'
 
 describe unit "unit tests that only compute, and the Raft core with a simulated network"
-step_unit() { tests swift_test --skip "^ProcessTests\.|$io_targets"; }
+step_unit() { tests swift_test --skip "^ProcessTests\.|$io_targets|$waiting_tests"; }
 
 describe unit-io "unit tests that wait for timers, sockets and processes"
 step_unit_io() {
   # Six at a time: each test has clusters of its own, which would starve each other.
-  SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 timed --filter "$io_targets" --skip '\.YieldTests'
+  SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 timed --filter "$io_targets" --skip "$latency_tests"
+  # Apart from those, because many of them block a thread while they wait.
+  [ -n "$only" ] || timed --no-parallel --filter "$waiting_tests"
 }
 
 describe latency "unit tests that count microseconds"
-step_latency() { timed --filter '\.YieldTests'; }
+step_latency() { timed --no-parallel --filter "$latency_tests"; }
 
 step_filter() { tests swift_test --filter "$filter"; }
 
@@ -65,7 +71,7 @@ step_target() {
     step_filter
   elif [[ $only. =~ $io_targets ]]; then
     step_unit_io
-    [ "$only" != NodeTests ] || step_latency
+    ! is_among "$only" NodeTests GRPCTests || step_latency
   else
     tests swift_test
   fi
