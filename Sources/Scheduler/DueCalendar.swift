@@ -11,6 +11,14 @@ struct DueCalendar: Sendable {
     var zone: Zone
     /// How much later than its expression the schedule is due, within its `spread`.
     var shift: Timeout
+    /// Times of the expression up to this one are not due. An interval that counts from its creation
+    /// is first due one interval later, and the shift must not move the creation into the future.
+    var excludedThrough: Instant?
+
+    /// The time of the expression after which those lie that are due after `time`.
+    func lowerBound(for time: Instant) -> Instant {
+      excludedThrough.map { max($0, time - shift) } ?? time - shift
+    }
   }
 
   private var hash: Hash128?
@@ -52,7 +60,7 @@ struct DueCalendar: Sendable {
     let from =
       schedule.start == .epoch ? time : max(time, schedule.start - .microseconds(1))
     guard
-      let next = known.recurrence.next(after: from - known.shift, in: known.zone)
+      let next = known.recurrence.next(after: known.lowerBound(for: from), in: known.zone)
         .map({ $0 + known.shift })
     else { return .distantFuture }
     return schedule.end != .epoch && next > schedule.end ? .distantFuture : next
@@ -71,7 +79,7 @@ struct DueCalendar: Sendable {
     let bound =
       schedule.end == .epoch ? time : min(time, schedule.end + .microseconds(1))
     return known.recurrence.previous(before: bound - known.shift, in: known.zone)
-      .map { $0 + known.shift }
+      .flatMap { $0 == known.excludedThrough ? nil : $0 + known.shift }
   }
 
   /// The number of due times after `lower`, up to and including `upper`.
@@ -79,9 +87,9 @@ struct DueCalendar: Sendable {
     of schedule: ScheduleState, after lower: Instant, through upper: Instant
   ) -> UInt64 {
     guard lower < upper, let known = read(schedule) else { return 0 }
-    return UInt64(
-      clamping: known.recurrence.count(
-        after: lower - known.shift, through: upper - known.shift, in: known.zone))
+    let (from, through) = (known.lowerBound(for: lower), upper - known.shift)
+    guard from < through else { return 0 }
+    return UInt64(clamping: known.recurrence.count(after: from, through: through, in: known.zone))
   }
 
   /// Why no due time can be computed for the schedule; empty if it can.
@@ -127,8 +135,13 @@ struct DueCalendar: Sendable {
       }
     }
     if parsed.count >= DueCalendar.mostParsed { parsed.removeAll() }
-    let known = Parsed(
+    var known = Parsed(
       number: schedule.number, recurrence: recurrence, zone: zone, shift: shift)
+    if case .interval = recurrence, shift > .zero, schedule.anchor == .epoch,
+      schedule.start == .epoch
+    {
+      known.excludedThrough = Instant(seconds: schedule.created.seconds)
+    }
     parsed[schedule.id] = known
     return known
   }

@@ -63,4 +63,17 @@ import Units
     #expect(preview(leader, frozenUntil: thaw).runs.map(\.time.due) == [thaw, thaw + .hours(1)])
     #expect(preview(leader, after: thaw, frozenUntil: thaw).runs.count == 1)
   }
+
+  @Test func spreadAddsNoRunAtTheCreationOfAnInterval() throws {
+    var leader = SchedulingLeader()
+    leader.schedule(.cron("@every 1h"), at: now + .milliseconds(250)) { $0.spread = .minutes(50) }
+    let shift = DueCalendar.shift(of: leader.state)
+    try #require(shift > .zero)
+    let first = now + .hours(1) + shift
+    var calendar = DueCalendar()
+    #expect(calendar.nextDue(of: leader.state).next == first)
+    #expect(calendar.last(of: leader.state, before: first) == nil)
+    #expect(calendar.count(of: leader.state, after: now, through: first) == 1)
+    #expect(preview(leader).runs.first?.time.due == first)
+  }
 }
