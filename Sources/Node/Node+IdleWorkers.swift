@@ -12,6 +12,11 @@ extension Node {
     replicaBox?.read { $0.idleWorkers } ?? []
   }
 
+  /// Silent workers whose attempts may go on without contact.
+  public var silentWorkers: [(session: RecordID, name: String, span: Timeout)] {
+    replicaBox?.read { $0.silentWorkers } ?? []
+  }
+
   /// Whether executions wait for a worker.
   public var hasPendingWork: Bool { totals?.queues.contains { $0.pending > 0 } ?? false }
 

@@ -217,6 +217,9 @@ extension ClusterService {
             + "log says why")
       }
     }
+    if let warning = SilentWorkers.warning(node.silentWorkers.map { $0.name }) {
+      status.warnings.append(warning)
+    }
     let draining = node.drainingWorkers
     if !draining.isEmpty {
       let names = draining.prefix(8).joined(separator: ", ")

@@ -147,4 +147,25 @@ import Units
     }
     try await cluster.stop()
   }
+
+  @Test func everyNodeReportsASilentWorkerThatKeepsAnAttempt() async throws {
+    let cluster = try await ServiceCluster.start(3)
+    var job = Job(name: "a", handler: "h")
+    job.timeouts = Timeouts(withoutContact: .hours(1))
+    let _: Job = try await cluster.ask(0, Methods.JobService.createJob, CreateJobRequest(job: job))
+    _ = try await WorkStreamTests.enqueue(cluster)
+    let (stream, _) = try await WorkStreamTests.open(cluster, 0)
+    try await stream.send(WorkStreamTests.credit(1))
+    _ = try await WorkStreamTests.lease(stream)
+    try await stream.cancel()
+    for node in 0..<3 {
+      try await cluster.eventually("a silent worker, reported by node \(node + 1)") {
+        let list: ListWorkersResponse = try await cluster.ask(
+          node, Methods.WorkerService.listWorkers, ListWorkersRequest())
+        let finding = SilentWorkers.finding(in: try await cluster.status(node).warnings)
+        return list.workers.first?.seenTime != nil && finding?.text.hasSuffix(": w") == true
+      }
+    }
+    try await cluster.stop()
+  }
 }

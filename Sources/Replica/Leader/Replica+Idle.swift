@@ -22,6 +22,19 @@ extension Replica {
     }
   }
 
+  /// Workers that are silent for longer than a session lasts, and keep theirs only for attempts with
+  /// `without_contact`. Empty on other nodes than the leader.
+  public var silentWorkers: [(session: RecordID, name: String, span: Timeout)] {
+    guard isLeader, leadership.isReady else { return [] }
+    return leadership.sessions.sessions.compactMap { session in
+      let span = now - session.lastMessageAt
+      guard span > machine.settings.ttl,
+        machine.leases(of: session.id).contains(where: { $0.withoutContact > .zero })
+      else { return nil }
+      return (session.id, machine.session(session.id)?.name ?? "", span)
+    }
+  }
+
   /// Idle workers as this leader sees them; empty on other nodes.
   public var idleWorkers: [(session: RecordID, name: String, span: Timeout)] {
     guard isLeader, leadership.isReady else { return [] }

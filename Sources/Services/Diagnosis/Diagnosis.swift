@@ -38,8 +38,8 @@ struct Diagnosis {
       facts.host = host
       arrived()
     }
-    askMembers(call) { members in
-      facts.members = members
+    askMembers(call) { members, leaderWarnings in
+      (facts.members, facts.leaderWarnings) = (members, leaderWarnings)
       arrived()
     }
   }
@@ -84,16 +84,20 @@ struct Diagnosis {
   }
 
   /// Asks with `GetStatus`, which every release serves.
-  private func askMembers(_ call: NodeCall, _ completion: @escaping ([Facts.Member]) -> Void) {
+  private func askMembers(
+    _ call: NodeCall, _ completion: @escaping ([Facts.Member], _ leaderWarnings: [String]) -> Void
+  ) {
     let own = node.status()
     var members = own.members.map { member in
       Facts.Member(
         name: node.name(of: member.id), address: member.address,
         isVoter: member.role == .voter || member.role == .leaving)
     }
+    var leaderWarnings: [String] = []
     /// Only the leader knows who is silent, and who is being sent a snapshot.
     func learn(from status: ClusterStatus) {
       guard status.leader == status.node, status.term >= own.term.rawValue else { return }
+      leaderWarnings = status.warnings
       let silent = ClusterService.silentVoters(status)
       for (place, member) in own.members.enumerated() {
         let known = status.members.first { $0.id == member.id.rawValue }
@@ -104,7 +108,7 @@ struct Diagnosis {
     var missing = 1
     func arrived() {
       missing -= 1
-      if missing == 0 { completion(members) }
+      if missing == 0 { completion(members, leaderWarnings) }
     }
     for (place, member) in own.members.enumerated() {
       guard member.id != node.id else {

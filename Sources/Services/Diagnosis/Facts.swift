@@ -66,6 +66,8 @@ struct Facts {
   var workers: [Worker] = []
   /// Nil while the node belongs to no cluster.
   var keys: KeyUsage?
+  /// Those of the leader's status.
+  var leaderWarnings: [String] = []
   var certificate = Certificate()
   var space = Space()
   /// Nil if the measurement did not return in time.

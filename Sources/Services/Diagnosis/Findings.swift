@@ -11,7 +11,7 @@ struct Findings {
     let cluster = facts.members.isEmpty ? facts.name : ""
     var found = [
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
-      keys?.of("", "keys"),
+      keys?.of("", "keys"), SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
     ]
     for member in facts.members {
       found += [

@@ -63,7 +63,7 @@ struct WorkerList {
   private func withSeenTimes(_ list: ListWorkersResponse) -> ListWorkersResponse {
     var list = list
     let now = node.wallClock
-    let idle = node.idleWorkers
+    let idle = node.silentWorkers + node.idleWorkers
     for place in list.workers.indices {
       list.workers[place].seenTime =
         idle.first { $0.session.text == list.workers[place].id }.map { now - $0.span }
