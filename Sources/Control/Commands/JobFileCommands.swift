@@ -116,10 +116,10 @@ struct JobApply: ClusterCommand {
     }
     let stored = try await StoredJobs.read(wanted.map(\.job.name), on: cluster)
     let plans = try wanted.map { try JobPlan($0, in: stored) }
-    let applier = JobApplier(plans: plans, owner: owner, cluster: cluster)
+    var applier = JobApplier(plans: plans, owner: owner, cluster: cluster)
     try await applier.check()
     let pruned = prune ? try await applier.pruned() : []
-    let changes = plans.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
+    let changes = applier.plans.flatMap(\.changes) + pruned.map(DefinitionChange.init(deleting:))
     for plan in plans
     where plan.isDeclared && plan.changes.contains(where: { $0.action != .unchanged }) {
       Terminal.printError(

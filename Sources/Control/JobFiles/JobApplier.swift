@@ -3,7 +3,7 @@ internal import Units
 
 /// Checks the plans of `job apply` with the cluster, and carries them out.
 struct JobApplier {
-  let plans: [JobPlan]
+  private(set) var plans: [JobPlan]
   let owner: String
   let cluster: Cluster
 
@@ -12,9 +12,13 @@ struct JobApplier {
   /// A request that prunes has to name all jobs that stay.
   static let maxPruningJobs = 1_000
 
-  /// Asks the cluster about every change, and changes nothing.
-  func check() async throws {
-    try await applyJobs(validateOnly: true) { _ in }
+  /// Asks the cluster about every change, and changes nothing. The plans learn which jobs get a new
+  /// owner, since a job that is read does not show its owner.
+  mutating func check() async throws {
+    let passing = try await applyJobs(validateOnly: true) { _ in }
+    for index in plans.indices where passing.contains(plans[index].job.name) {
+      plans[index].change = plans[index].change.passing(to: owner)
+    }
     for plan in plans {
       // The cluster can check a whole schedule only against the job and the schema that it has.
       let isKnown = plan.stored != nil && !plan.change.paths.contains("payload_schema")
@@ -78,7 +82,10 @@ struct JobApplier {
     return batches
   }
 
-  private func applyJobs(validateOnly: Bool, done: (JobPlan) -> Void) async throws {
+  /// Returns the names of the jobs whose owner changes.
+  @discardableResult
+  private func applyJobs(validateOnly: Bool, done: (JobPlan) -> Void) async throws -> Set<String> {
+    var passing: Set<String> = []
     // Only a request can give a job its owner, so with one the unchanged jobs are sent too.
     func isSent(_ plan: JobPlan) -> Bool {
       !plan.isDeclared
@@ -89,7 +96,9 @@ struct JobApplier {
       let request = ApplyJobsRequest(
         jobs: batch.map(\.job), owner: owner, validateOnly: validateOnly)
       do {
-        let _: ApplyJobsResponse = try await cluster.write(Methods.JobService.applyJobs, request)
+        let answer: ApplyJobsResponse = try await cluster.write(
+          Methods.JobService.applyJobs, request)
+        passing.formUnion(answer.items.filter { $0.changedFields.contains("owner") }.map(\.job))
       } catch let problem as Problem {
         guard let index = batch.indices.first(where: { problem.field.hasPrefix("jobs[\($0)]") })
         else { throw problem }
@@ -101,6 +110,7 @@ struct JobApplier {
       if plan.change.action == .updated { try await update(plan, validateOnly: validateOnly) }
       done(plan)
     }
+    return passing
   }
 
   /// The job's `schedule` may come from an element of its `schedules`.

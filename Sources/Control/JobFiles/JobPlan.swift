@@ -16,8 +16,8 @@ struct DefinitionChange {
   let kind: String
   /// `report`, or `report/nightly`.
   let name: String
-  let action: Action
-  let differences: [Difference]
+  private(set) var action: Action
+  private(set) var differences: [Difference]
 
   init(_ kind: String, _ name: String, from old: FieldValues?, to new: FieldValues?) {
     (self.kind, self.name) = (kind, name)
@@ -32,6 +32,14 @@ struct DefinitionChange {
         path: $0.path, before: old?[$0.path]?.text(as: $0.field.kind),
         after: new[$0.path]?.text(as: $0.field.kind))
     }
+  }
+
+  /// The same change, of a job that also passes to `owner`.
+  func passing(to owner: String) -> DefinitionChange {
+    var change = self
+    change.action = .updated
+    change.differences.append(Difference(path: "owner", before: nil, after: owner))
+    return change
   }
 
   var paths: [String] { differences.map(\.path) }
@@ -76,7 +84,7 @@ struct JobPlan {
   }
 
   let source: FileObject
-  let change: DefinitionChange
+  var change: DefinitionChange
   let stored: Job?
   /// Whether a module's manifest defines it. Such a job is changed field by field, and gets no owner.
   let isDeclared: Bool

@@ -7,7 +7,7 @@ extension StateMachine {
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
-        "labels.",
+        "owner", "labels.",
       ], path: request.module)
     let module =
       modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
@@ -34,6 +34,7 @@ extension StateMachine {
           let name = self.jobs[version: current].definition.module
           return .text(spellings[name] ?? name)
         case "queue": return .text(self.jobs[version: current].definition.queue)
+        case "owner": return .text(self.jobs[job: slot].owner)
         case "handler": return .text(self.jobs[version: current].definition.handler)
         case "enabled": return .flag(self.jobs[version: current].definition.isEnabled)
         case "create_time": return .time(self.jobs[job: slot].created)

@@ -117,10 +117,11 @@ extension StateMachine {
     item.before = before
     item.changedFields = JobReading.changed(
       Rendering.jobSource(self, slot), plan.message, at: version)
-    item.change = item.changedFields.isEmpty ? .unchanged : .updated
-    item.after = plan.message
     let oldOwner = jobs[job: slot].owner
     let owner = request.owner.isEmpty ? oldOwner : request.owner
+    if version >= .functions, owner != oldOwner { item.changedFields.append("owner") }
+    item.change = item.changedFields.isEmpty ? .unchanged : .updated
+    item.after = plan.message
     if !request.validateOnly {
       recordEnabledChange(slot, to: plan.definition, principal: principal)
       update(slot, to: plan.definition, owner: owner, principal: principal, &output)
