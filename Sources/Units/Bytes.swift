@@ -8,6 +8,20 @@ public struct ByteCount: Hashable, Comparable, Sendable, CustomStringConvertible
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
   public init(_ count: Int) { self.rawValue = UInt64(count) }
 
+  /// Parses `500`, `500KiB`, `20 MiB` or `1G`; nil for anything else, and for what is too large.
+  /// Apply reads manifests with it, so it looks at bytes and uses no Unicode tables.
+  public init?(text: String) {
+    let plain = text.utf8.filter { $0 != UInt8(ascii: " ") }
+    let digits = plain.prefix { (48...57).contains($0) }
+    let unit = plain.dropFirst(digits.count).map { (65...90).contains($0) ? $0 + 32 : $0 }
+    let units = [["", "b"], ["k", "kib"], ["m", "mib"], ["g", "gib"], ["t", "tib"]]
+    guard let number = UInt64(String(decoding: digits, as: UTF8.self)),
+      let power = units.firstIndex(where: { $0.contains { $0.utf8.elementsEqual(unit) } }),
+      number.leadingZeroBitCount >= 10 * power
+    else { return nil }
+    rawValue = number << (10 * power)
+  }
+
   public static let zero = ByteCount(UInt64(0))
 
   public static func kibibytes(_ count: UInt64) -> ByteCount { ByteCount(count << 10) }

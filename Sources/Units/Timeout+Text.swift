@@ -32,6 +32,20 @@ extension Timeout {
     self = total
   }
 
+  /// As `init(text:)` reads it, without rounding: `1h30m`. Not for negative spans.
+  public var exactText: String {
+    let units: [(name: String, size: Timeout)] = [
+      ("d", .hours(24)), ("h", .hours(1)), ("m", .minutes(1)), ("s", .seconds(1)),
+      ("ms", .milliseconds(1)), ("us", .microseconds(1)),
+    ]
+    var (text, rest) = ("", microseconds)
+    for (name, size) in units where rest >= size.microseconds {
+      text += "\(rest / size.microseconds)\(name)"
+      rest %= size.microseconds
+    }
+    return text.isEmpty ? "0s" : text
+  }
+
   private static func unit(_ name: String) -> Timeout? {
     switch name {
     case "us", "µs": .microseconds(1)

@@ -10,7 +10,7 @@ import Units
       {"capabilities": {"jobs": {"handlers": [
         {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
         {"name": "b", "resources": {"network": true}}]},
-       "events": {"listeners": [{"handler": "on.sh", "resources": {"scratchBytes": 5}}]}}}
+       "events": {"listeners": [{"handler": "on.sh", "resources": {"scratchBytes": "5MiB"}}]}}}
       """
     let warnings = ModuleDeploys.idleKeyWarnings(in: Bytes(manifest.utf8))
     #expect(

@@ -126,6 +126,10 @@ import Units
 
   @Test(arguments: [
     (#""retry":{"onLost":"never"}"#, "retry/onLost"),
+    (#""resources":{"fileBytes":"0KiB"}"#, "resources/fileBytes"),
+    (#""resources":{"fileBytes":"1KB"}"#, "resources/fileBytes"),
+    (#""resources":{"fileBytes":"1025TiB"}"#, "resources/fileBytes"),
+    (#""resources":{"fileBytes":"16777217TiB"}"#, "resources/fileBytes"),
     (#""labels":{"a":1}"#, "labels/a"),
     (#""schedules":[{"name":"x"}]"#, "schedules/0"),
     (#""schedules":[{"cron":"@daily","every":"1h"}]"#, "schedules/0/every"),
@@ -150,5 +154,14 @@ import Units
     let manifest = ModuleTests.manifest("1", handlers: DeployTests.handler("a", Self.everything))
     #expect(ManifestCheck(manifest).refusals.isEmpty)
     #expect(ManifestCheck(manifest, at: 8).refusals.count == 7)
+  }
+
+  @Test func sizesHaveUnitsFromTheirVersionOn() {
+    var node = SingleNode()
+    let keys = #","resources":{"fileBytes":"100KiB"}"#
+    deploy(&node, keys)
+    #expect(DeployTests.job(node, "a")?.resources?.fileBytes == 102_400)
+    let manifest = ModuleTests.manifest("1", handlers: DeployTests.handler("a", keys))
+    #expect(ManifestCheck(manifest, at: 8).refusals.count == 1)
   }
 }

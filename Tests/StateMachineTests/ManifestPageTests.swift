@@ -52,6 +52,7 @@ import Units
     case .text(let most): "text, up to \(most) bytes"
     case .number(let range): "\(range.lowerBound) to \(range.upperBound)"
     case .span(let most): "a span, up to \(most)"
+    case .size: "bytes, or a size: `100KiB`"
     case .flag: "`true` or `false`"
     case .json(let most): "any JSON, up to \(ByteCount(UInt64(most)))"
     case .choice(let words): words.map { "`\($0)`" }.joined(separator: ", ")

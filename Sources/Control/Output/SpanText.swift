@@ -48,18 +48,7 @@ enum SpanText {
   static func parse(_ text: String) -> Timeout? { Timeout(text: text) }
 
   /// As `parse` reads it, without rounding: `1h30m`.
-  static func exact(_ span: Timeout) -> String {
-    let units: [(name: String, size: Timeout)] = [
-      ("d", .hours(24)), ("h", .hours(1)), ("m", .minutes(1)), ("s", .seconds(1)),
-      ("ms", .milliseconds(1)), ("us", .microseconds(1)),
-    ]
-    var (text, rest) = ("", span.microseconds)
-    for (name, size) in units where rest >= size.microseconds {
-      text += "\(rest / size.microseconds)\(name)"
-      rest %= size.microseconds
-    }
-    return text.isEmpty ? "0s" : text
-  }
+  static func exact(_ span: Timeout) -> String { span.exactText }
 
   /// Reads `2027-03-27`, `2027-03-27T02:30`, `2027-03-27T02:30:00[.123456][Z|±hh:mm]`, or a span before
   /// `now` such as `24h`. Nil for anything else.

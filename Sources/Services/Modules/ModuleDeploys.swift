@@ -70,7 +70,7 @@ struct ModuleDeploys {
         guard let limits = item["resources"] else { continue }
         var job = Job()
         job.resources = ResourceLimits(
-          scratchBytes: limits["scratchBytes"]?.integer == nil ? 0 : 1,
+          scratchBytes: limits["scratchBytes"] ?? .null == .null ? 0 : 1,
           cpuPermille: limits["cpuPermille"]?.integer == nil ? 0 : 1,
           network: limits["network"] == .bool(false))
         let name = (item["name"] ?? item["handler"])?.text ?? ""

@@ -35,9 +35,13 @@ extension Refusal {
     case .textTooLong(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
     case .tooLarge(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
     case .tooMany(_, let count, let most): "\(count) are given, at most \(most) may be"
+    case .outOfRange(let field, let value, let least, let most) where Refusal.isSpanSetting(field):
+      "it is \(Timeout.milliseconds(least).exactText) to \(Timeout.milliseconds(most).exactText), "
+        + "not \(Timeout.milliseconds(value).exactText)"
     case .outOfRange(_, let value, let least, let most):
       "it is \(least) to \(most), not \(value)"
-    case .spanOutOfRange(_, let value, let most): "\(value) is not between 0s and \(most)"
+    case .spanOutOfRange(_, let value, let most):
+      "\(value < .zero ? value.description : value.exactText) is not between 0s and \(most.exactText)"
     case .timeOutOfRange(_, let after, let latest):
       "it has to be after \(Instant(seconds: after.seconds)), the cluster's time, and at most "
         + "\((latest - after).milliseconds / 86_400_000) days later"
@@ -198,6 +202,12 @@ extension Refusal {
     }
   }
 
+  /// Apply checks the spans among the settings as milliseconds.
+  private static func isSpanSetting(_ field: String) -> Bool {
+    field.hasPrefix("settings.")
+      && Settings.range(of: String(field.trimmingPrefix("settings.")))?.isSpan == true
+  }
+
   private func sentence(_ kind: ResourceKind, notUpdatable path: String) -> String {
     let fields =
       switch kind {
@@ -246,6 +256,7 @@ extension Refusal.JSONKind {
     case .span: "a span such as \"60s\", or a whole number of milliseconds from 1 up,"
     case .time: "a time such as \"2027-03-01T08:00:00+01:00\""
     case .interval: "a whole number with one of s, m, h, d, w, mo and y, such as \"90m\","
+    case .size: "a size from 1 byte to 1024TiB, such as 4096, \"100KiB\" or \"2GiB\","
     case .timing: "one of the keys cron, every and at"
     }
   }

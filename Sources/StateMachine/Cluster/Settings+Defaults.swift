@@ -5,4 +5,9 @@ extension Settings {
   public static var defaults: Settings {
     Rendering.settings(MachineSettings(), at: StateMachine.newestVersion)
   }
+
+  /// The values that the setting at `path` may have. Those of a span are milliseconds.
+  public static func range(of path: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
+    SettingsReading.range(of: path)
+  }
 }

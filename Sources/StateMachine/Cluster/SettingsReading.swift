@@ -13,6 +13,41 @@ enum SettingsReading {
     }
     var new = settings
     let plain = MachineSettings()
+    var wanted = values(message, version: version)
+    if version >= .functions { wanted += try retentionBounds(message, mask) }
+    for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
+      throw .notUpdatable(.settings, path: path)
+    }
+    for item in wanted {
+      guard mask.isEmpty || mask.contains(where: { covers($0, item.name) }),
+        let field = MachineSettings.fields.first(where: { $0.name == item.key })
+      else { continue }
+      let value = item.value == 0 ? plain[keyPath: field.path] : item.value
+      guard field.range.contains(value) else {
+        throw .outOfRange(
+          "settings.\(item.name)", value: Int64(clamping: value),
+          least: Int64(clamping: field.range.lowerBound),
+          most: Int64(clamping: field.range.upperBound))
+      }
+      new[keyPath: field.path] = value
+    }
+    return new
+  }
+
+  /// The values that a setting may have, by its path; spans are in milliseconds.
+  static func range(of name: String) -> (values: ClosedRange<UInt64>, isSpan: Bool)? {
+    let all =
+      values(Settings(), version: StateMachine.newestVersion)
+      + ((try? retentionBounds(Settings(), [])) ?? [])
+    let key = all.first { $0.name == name }?.key
+    return MachineSettings.fields.first { $0.name == key }.map {
+      ($0.range, $0.name.hasSuffix("_ms"))
+    }
+  }
+
+  private static func values(_ message: Settings, version: UInt32)
+    -> [(name: String, key: String, value: UInt64)]
+  {
     var wanted: [(name: String, key: String, value: UInt64)] = [
       ("payload_bytes", "payload_limit", message.payloadBytes),
       ("result_bytes", "result_limit", message.resultBytes),
@@ -40,24 +75,7 @@ enum SettingsReading {
     if version >= .access {
       wanted.append(("audit_age", "keep_audit_ms", milliseconds(message.auditAge)))
     }
-    if version >= .functions { wanted += try retentionBounds(message, mask) }
-    for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
-      throw .notUpdatable(.settings, path: path)
-    }
-    for item in wanted {
-      guard mask.isEmpty || mask.contains(where: { covers($0, item.name) }),
-        let field = MachineSettings.fields.first(where: { $0.name == item.key })
-      else { continue }
-      let value = item.value == 0 ? plain[keyPath: field.path] : item.value
-      guard field.range.contains(value) else {
-        throw .outOfRange(
-          "settings.\(item.name)", value: Int64(clamping: value),
-          least: Int64(clamping: field.range.lowerBound),
-          most: Int64(clamping: field.range.upperBound))
-      }
-      new[keyPath: field.path] = value
-    }
-    return new
+    return wanted
   }
 
   private static func retentionBounds(_ message: Settings, _ mask: [String]) throws(Refusal)

@@ -8,6 +8,8 @@ public struct ManifestKey: Sendable {
     case number(ClosedRange<Int64>)
     /// A text with a unit, or whole milliseconds.
     case span(most: Timeout)
+    /// A number of bytes, or a text with a unit.
+    case size
     case flag
     /// One of these words.
     case choice([String])

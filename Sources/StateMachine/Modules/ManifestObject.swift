@@ -109,6 +109,20 @@ struct ManifestObject {
     return number
   }
 
+  /// A whole number of bytes, or a text with its unit: `100KiB`.
+  func size(_ name: String) throws(Refusal) -> Int64? {
+    guard let value = value(name) else { return nil }
+    let range: ClosedRange<Int64> = 1...(1 << 50)
+    if let number = value.integer, range.contains(number) { return number }
+    guard version >= .functions, let text = value.text else {
+      throw .numberExpected(field(name), least: range.lowerBound, most: range.upperBound)
+    }
+    guard let size = ByteCount(text: text).map({ Int64(clamping: $0.rawValue) }),
+      range.contains(size)
+    else { throw .wrongType(field(name), expected: .size) }
+    return size
+  }
+
   /// A whole number of milliseconds, or a text with its unit: `60s`.
   func span(_ name: String, min: Timeout) throws(Refusal) -> Timeout? {
     guard case .span(let most) = part.value(of: name), let value = value(name) else { return nil }

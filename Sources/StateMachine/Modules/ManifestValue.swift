@@ -65,7 +65,9 @@ extension ManifestValue where Value: FixedWidthInteger & SendableMetatype {
     }
   }
 
-  static var bytes: Self { number(1...(1 << 50)) }
+  static var bytes: Self {
+    Self(kind: .size) { object, key throws(Refusal) in try object.size(key).map { Value($0) } }
+  }
 }
 
 extension ManifestValue where Value: WireEnum {

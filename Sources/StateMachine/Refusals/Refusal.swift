@@ -170,6 +170,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case interval = 7
     /// An object that says when a schedule is due.
     case timing = 8
+    /// A number of bytes, or a text with a unit.
+    case size = 9
   }
 
   public enum ResourceKind: UInt8, Hashable, Sendable, CaseIterable {

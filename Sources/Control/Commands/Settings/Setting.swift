@@ -57,10 +57,13 @@ struct Setting {
       default: value == .number(0) && field.oneof == nil
       }
     guard isZero, Setting.defaults[name] != nil else { return value }
+    let least = max(1, Settings.range(of: name)?.values.lowerBound ?? 1)
+    let smallest: FieldValue =
+      field.kind == .span ? .span(.milliseconds(Int64(clamping: least))) : .number(least)
     throw Problem(
       "\(name) cannot be \(text): zero stands for its default, \(defaultText)",
       hint:
-        "write \(field.kind == .span ? "1ms" : "1") or more, or: clusterctl settings reset \(name)",
+        "write \(smallest.text(as: field.kind)) or more, or: clusterctl settings reset \(name)",
       status: .usage)
   }
 
