@@ -83,4 +83,7 @@ extension Node {
 
   /// The wall clock, for previews and status only. Decisions never use it.
   public var wallClock: Instant { Clock.now }
+
+  /// The same clock, for threads other than the loop.
+  public static var wallClock: Instant { Clock.now }
 }

@@ -76,7 +76,7 @@ struct ExecutionService {
       let payload = Payload(bytes: request.payload, contentType: request.contentType)
       return ServiceContext.ConvertedRequest(
         kind: .enqueue, body: body, payloads: Payloads(payload, for: [.nameOrID(request.job)]),
-        warnings: AnswerWarnings(request.idleFieldWarnings(), in: \EnqueueResponse.warnings))
+        warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings))
     }
   }
 

@@ -11,10 +11,7 @@ struct ScheduleService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.ScheduleService
-    context.registerWrite(&router, Method.createSchedule, .createSchedule) {
-      (body, checks) throws(Failure) in
-      try checks.schedule(try CreateScheduleRequest(decoding: body).schedule, at: "schedule")
-    }
+    create(&router, Method.createSchedule)
     update(&router, Method.updateSchedule)
     context.registerWrite(&router, Method.deleteSchedule, .deleteSchedule)
     context.registerWrite(&router, Method.pauseSchedule, .pauseSchedule)
@@ -44,6 +41,24 @@ struct ScheduleService {
     }
   }
 
+  private func create(_ router: inout Router, _ method: Messages.Method) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let checks = Checks(context.node)
+      context.handle(call, method, .createSchedule) { (body, _) throws(Failure) in
+        let request = try CreateScheduleRequest(decoding: body)
+        try checks.schedule(request.schedule, at: "schedule")
+        let isDryRun = request.validateOnly
+        let warnings = AnswerWarnings(Schedule.self) { answer in
+          // By the time of the creation, so that a late repeat gets the first answer.
+          let now = (isDryRun ? nil : answer.createTime) ?? Node.wallClock
+          answer.warnings += answer.definitionWarnings(now: now)
+        }
+        return ServiceContext.ConvertedRequest(
+          kind: .createSchedule, body: body, warnings: warnings)
+      }
+    }
+  }
+
   private func update(_ router: inout Router, _ method: Messages.Method) {
     context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       let checks = Checks(context.node)
@@ -51,7 +66,7 @@ struct ScheduleService {
         let request = try UpdateScheduleRequest(decoding: body)
         try checks.schedule(request.schedule, at: "schedule")
         return ServiceContext.ConvertedRequest(
-          kind: .updateSchedule, body: body, warnings: request.renamingWarnings)
+          kind: .updateSchedule, body: body, warnings: request.warnings)
       }
     }
   }

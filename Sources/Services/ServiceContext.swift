@@ -19,7 +19,6 @@ struct ServiceContext {
 
   /// Checks a request's bytes, on any thread.
   typealias Check = @Sendable (Bytes) throws(Failure) -> Void
-  typealias DefinitionCheck = @Sendable (Bytes, Checks) throws(Failure) -> Void
 
   /// The command that a request becomes.
   struct ConvertedRequest: Sendable {
@@ -58,21 +57,6 @@ struct ServiceContext {
   ) {
     node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
       handle(call, method, kind, convert)
-    }
-  }
-
-  /// A write that defines something. `check` gets the zones and the machine version to check it
-  /// with.
-  func registerWrite(
-    _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
-    check: @escaping DefinitionCheck
-  ) {
-    node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      let checks = Checks(node)
-      handle(call, method, kind) { (body, _) throws(Failure) in
-        try check(body, checks)
-        return nil
-      }
     }
   }
 

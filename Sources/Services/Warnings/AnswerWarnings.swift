@@ -69,7 +69,7 @@ struct BatchWarnings: Sendable {
     + "this dedup_key, and its execution is kept"
 
   mutating func add(_ request: EnqueueRequest, at place: Int) {
-    warnings.add(request.idleFieldWarnings(), about: place)
+    warnings.add(request.warnings, about: place)
     if place > 0, request.deduplication?.conflict == .refuse { refusing.append(place) }
   }
 

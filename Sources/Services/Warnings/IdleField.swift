@@ -1,4 +1,5 @@
 internal import Messages
+internal import Node
 internal import Units
 
 /// A field of a request that is accepted although it has no effect. Earlier releases accepted it, so it
@@ -61,6 +62,11 @@ extension Job: HasIdleFields {
         $0.concurrency?.keyPointer.isEmpty == false
       },
       IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
+      IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
+        guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
+        // Answers show the default maximum, and clients send it back; a fixed wait needs none.
+        return delay > most && !($0.retry?.backoff == .fixed && most == .seconds(300))
+      },
       IdleField("resources.scratch_bytes", notEnforced) { $0.resources?.scratchBytes ?? 0 != 0 },
       IdleField("resources.cpu_permille", notEnforced) { $0.resources?.cpuPermille ?? 0 != 0 },
       // `JobWrites` also sets it for an explicit false.
@@ -78,6 +84,16 @@ extension EnqueueRequest: HasIdleFields {
         $0.dedupKey.isEmpty && $0.deduplication?.conflict ?? .unspecified != .unspecified
       },
     ]
+}
+
+extension EnqueueRequest {
+  var warnings: [String] {
+    var warnings = idleFieldWarnings()
+    if let startByTime, startByTime != .epoch, startByTime <= Node.wallClock {
+      warnings.append("start_by_time has passed, so an execution that has not started expires")
+    }
+    return warnings
+  }
 }
 
 extension ExecuteJobRequest: HasIdleFields {
@@ -120,13 +136,16 @@ extension Hello: HasIdleFields {
 
 extension UpdateScheduleRequest {
   /// A schedule that is found by its id keeps its name and its job. Only the answer has those.
-  var renamingWarnings: AnswerWarnings? {
-    guard let new = schedule, !new.id.isEmpty else { return nil }
+  var warnings: AnswerWarnings? {
+    guard let new = schedule else { return nil }
     let (name, job, mask) = (new.name, new.job, updateMask)
+    let (isByID, isDryRun) = (!new.id.isEmpty, validateOnly)
     let why = "a schedule keeps its name and its job, so create another one"
     return AnswerWarnings(Schedule.self) { answer in
+      let now = (isDryRun ? nil : answer.updateTime) ?? Node.wallClock
+      answer.warnings += answer.definitionWarnings(mask: mask, now: now)
       for (path, asked, kept) in [("name", name, answer.name), ("job", job, answer.job)]
-      where !asked.isEmpty && asked != kept && (mask.isEmpty || mask.contains(path)) {
+      where isByID && !asked.isEmpty && asked != kept && (mask.isEmpty || mask.contains(path)) {
         answer.warnings.append("\(path) has no effect: \(why)")
       }
     }
