@@ -31,10 +31,24 @@ struct JobList: ClusterCommand {
         ListJobsRequest(pageSize: size, pageToken: token, filter: filter))
       return (page.jobs, page.nextPageToken)
     }
+    let isTable = cluster.output == .table || cluster.output == .wide
+    let schedules = isTable ? try await schedules(of: jobs.items, on: cluster) : []
     Printer(format: cluster.output).list(jobs.items, names: \.name) {
-      JobText.table($0, wide: $1, now: TimeText.now())
+      JobText.table($0, schedules: schedules, wide: $1, now: TimeText.now())
     }
     jobs.reportTruncation("--limit")
+  }
+
+  /// A job has only the expression of its schedule `default`. The bound keeps the list quick in a
+  /// cluster with very many schedules.
+  private func schedules(of jobs: [Job], on cluster: Cluster) async throws -> [Schedule] {
+    guard !jobs.isEmpty else { return [] }
+    return try await Listing<Schedule>(limit: 5_000) { size, token in
+      let page: ListSchedulesResponse = try await cluster.read(
+        Methods.ScheduleService.listSchedules,
+        ListSchedulesRequest(pageSize: size, pageToken: token))
+      return (page.schedules, page.nextPageToken)
+    }.items
   }
 }
 
@@ -57,7 +71,13 @@ struct JobGet: ClusterCommand {
 }
 
 enum JobText {
-  static func table(_ jobs: [Job], wide: Bool, now: Instant) -> Table {
+  static func table(_ jobs: [Job], schedules: [Schedule] = [], wide: Bool, now: Instant) -> Table {
+    let byJob = Dictionary(grouping: schedules, by: \.job)
+    func timing(_ job: Job) -> String {
+      let own = byJob[job.name] ?? []
+      let first = job.schedule.isEmpty ? own.first.map(ScheduleText.timing) ?? "" : job.schedule
+      return own.count > 1 ? "\(first) (+\(own.count - 1))" : first
+    }
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
     let hasNotes = jobs.contains { !whyDisabled($0).isEmpty }
     var titles = ["JOB", "MODULE", "HANDLER", "SCHEDULE", "NEXT", "LAST", "STATE"]
@@ -66,7 +86,7 @@ enum JobText {
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for job in jobs {
       var cells = [
-        job.name, job.module, job.handler, job.schedule,
+        job.name, job.module, job.handler, timing(job),
         ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
         job.enabled ?? true && !isModuleDisabled(job)

@@ -19,7 +19,7 @@ struct WorkerDrain: ClusterCommand {
   @Option(help: "Why it is drained.") var note = ""
   @Option(
     help: ArgumentHelp(
-      "Interrupt what still runs after this span; another worker starts it again.",
+      "Interrupt what still runs after this span. It runs again, unless its job has --on-lost fail.",
       valueName: "span"
     ))
   var deadline: String?

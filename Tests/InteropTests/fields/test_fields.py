@@ -18,7 +18,7 @@ from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
 from .node import node
 from .trial import Trials, warnings
-from .world import World
+from .world import YEARLY, World, in_days
 
 TESTS = Path(__file__).parents[2]
 MANUAL = (TESTS.parent / "docs/unsupported.md").read_text()
@@ -249,3 +249,82 @@ class Fields(unittest.TestCase):
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
         self.assertRegex(done.stderr, "^warning: .* never an absolute one\n$")
         self.assertNotIn("warning", done.stdout)
+
+    def clusterctl(self, line, *more, given=None, api=None):
+        """Its standard output and its standard error."""
+        environment = os.environ | {"CARILLON_ENDPOINTS": (api or self.api).address}
+        command = [BIN / "clusterctl", *line.split(), *more]
+        done = subprocess.run(
+            command, env=environment, input=given, capture_output=True, text=True, check=False
+        )
+        return done.stdout, done.stderr
+
+    def test_past_times_and_idle_limits_of_a_schedule_warn(self):
+        for fields, expected in [
+            ({"at_time": in_days(-1)}, ["at_time"]),
+            ({"at_time": in_days(2)}, []),
+            ({"end_time": in_days(-1)}, ["end_time"]),
+            ({"buffer_limit": 5}, ["buffer_limit"]),
+            ({"buffer_limit": 5, "overlap": "BUFFER_ALL"}, []),
+            ({"catch_up_limit": 5}, ["catch_up_limit"]),
+            ({"catch_up_limit": 5, "catch_up": "EACH"}, []),
+        ]:
+            with self.subTest(fields):
+                plain = {"job": World(self.api).job, "name": "a"}
+                timing = {} if "at_time" in fields else {"cron": YEARLY}
+                self.api("CreateSchedule", schedule=plain | {"cron": YEARLY})
+                for answer in [
+                    self.api("CreateSchedule", schedule=plain | timing | fields | {"name": "b"}),
+                    self.api("UpdateSchedule", schedule=plain | timing | fields),
+                ]:
+                    self.assertEqual([one.split()[0] for one in warnings(answer)], expected)
+
+    def test_a_past_start_by_time_warns(self):
+        for days, expected in [(-1, ["start_by_time"]), (2, [])]:
+            item = {"job": World(self.api).job, "start_by_time": in_days(days)}
+            for answer in [self.api("Enqueue", **item), self.api("EnqueueBatch", requests=[item])]:
+                self.assertEqual([one.split()[0] for one in warnings(answer)], expected)
+
+    def test_a_retry_delay_above_its_maximum_warns(self):
+        for delay, expected in [("61s", ["retry.max_delay"]), ("60s", [])]:
+            job = World(self.api).definition(retry={"delay": delay, "max_delay": "60s"})
+            found = warnings(self.api("CreateJob", job=job))
+            self.assertEqual([one.split()[0] for one in found], expected)
+
+    def test_the_range_of_a_setting_has_units(self):
+        for setting, words in [
+            ("session_ttl=0s", "write 1s or more"),
+            ("session_ttl=1h", "it is 1s to 10m, not 1h"),
+            ("chain_depth=1001", "it is 1 to 1000, not 1001"),
+        ]:
+            self.assertIn(words, self.clusterctl(f"settings set {setting}")[1])
+
+    def test_a_new_owner_is_an_update_and_finds_the_job(self):
+        job = World(self.api).job
+        file = self.clusterctl(f"job export {job}")[0]
+        for flags, words in [
+            ("--dry-run", "+ owner: team"),
+            ("", f"job {job} updated: owner"),
+            ("", "0 updated"),
+        ]:
+            printed = self.clusterctl(f"job apply -f - --owner team {flags}", given=file)[0]
+            self.assertIn(words, printed)
+        listed = self.clusterctl("job list -o name --filter", 'owner = "team"')[0]
+        self.assertEqual(listed.split(), [job])
+
+    def test_the_list_of_jobs_shows_schedules_of_any_name(self):
+        job = World(self.api).job
+        for name in "ab":
+            self.api("CreateSchedule", schedule={"job": job, "name": name, "cron": YEARLY})
+        self.assertIn(f"{YEARLY} (+1)", self.clusterctl("job list --filter", f'name = "{job}"')[0])
+
+    def test_the_doctor_names_a_silent_worker_that_keeps_an_attempt(self):
+        with node() as api:
+            w = World(api)
+            self.clusterctl(f"job update {w.job} --without-contact 1h", api=api)
+            assert w.lease
+            self.assertNotIn("silent workers", self.clusterctl("doctor", api=api)[0])
+            self.clusterctl("settings set session_ttl=1s", api=api)
+            eventually(
+                "a finding", lambda: "silent workers" in self.clusterctl("doctor", api=api)[0]
+            )
