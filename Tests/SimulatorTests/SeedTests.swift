@@ -52,7 +52,7 @@ import Units
     options.nodes = 3
     options.duration = .seconds(6)
     options.with = FaultKinds([.kill])
-    let simulation = Simulation(seed: 8, options: options)
+    let simulation = Simulation(seed: 18, options: options)
     let outcome = simulation.run()
     #expect(outcome.violation == nil)
     let counts = outcome.statistics.consumers

@@ -35,7 +35,7 @@ struct FaultMix: Sendable {
   var staysBusy = false
   /// A client sends large batches. Few seeds have one: a batch costs as much as all other calls.
   var imports = false
-  /// Groups of clients use durable consumers.
+  /// Groups of clients use durable consumers. Few seeds have them: they double the cost of a run.
   var consumes = false
   /// From the end of the faults until clients start no new calls.
   var busySpan: Timeout { staysBusy ? .seconds(6) : .milliseconds(1_500) }
@@ -86,8 +86,7 @@ extension FaultMix {
     limits.replayEntries = Int(character.draw(4...200))
     staysBusy = character.below(4) == 0
     drawPacing(&character)
-    // Five has no factor in common with the other divisors of seeds, so all combinations occur.
-    consumes = seed % 5 == 3
+    consumes = seed % 15 == 3
     imports = seed % 16 == 5
     // A segment must hold an entry.
     if imports { segmentSize = 65_536 }
