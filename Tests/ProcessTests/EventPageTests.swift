@@ -25,14 +25,14 @@ extension ProcessTests {
         "events",
         [
           ([2], []),
-          ([4, 4], ["bill  COMPLETED"]),
+          ([4], ["bill  COMPLETED"]),
           ([1], ["12}"]),
           ([1, 2], ["is delayed until", "cancelled"]),
           ([1, 3, 5], []),
           (nil, ["would replay 2 events", "1 of 1 event", #""key":"vm-2","replayed":true"#]),
           (nil, ["execution.completed", "execution.failed"]),
         ])
-      #expect(parts[2].matches(of: /started/).count == 1)
+      #expect(!parts[2].contains(", started "), "the filter has let vm-3 through")
       #expect(parts[3].matches(of: /sync +(RUNNING|COMPLETED)/).count == 2)
     }
 

@@ -282,7 +282,8 @@ def fetched(w, request):
 method("Fetch", behind, NAMED | {"count": Acts(1)}, send=fetched)
 method("Fetch:wait", created, {"wait": Acts("1s")}, send=fetched)
 MARKS = {"marks.offset": Acts(), "marks.token": Acts()}
-REJECTION = MARKS | {
+REJECTION = {
+    **dict.fromkeys(MARKS, Acts(given={"final": True})),
     "delay": Acts("0s"),
     "reason": Acts("why", {"final": True}),
     "final": Acts(True),
@@ -363,7 +364,7 @@ def is_slow(w, answer):
 BY_TIME = {"first_offset": None, "range.start_time": PAST}
 method(
     "ReplayEvents",
-    lambda w: settled(w) | {"first_offset": w.offsets[0]},
+    lambda w: settled(w) | {"first_offset": w.offsets[0], "rate": {"permits": 1000}},
     NAMED
     | NARROWING
     | {
@@ -376,7 +377,7 @@ method(
             lambda w: w.job, {"filter.names": ["*.b"]}, seeing(lambda w: len(w.executions()))
         ),
         "rate.permits": Acts(1, {"rate": {"permits": 10**8, "period": "3600s"}}, is_slow),
-        "rate.period": Acts("86400s", {"rate.permits": 1000}, is_slow),
+        "rate.period": Acts("86400s", then=is_slow),
         "validate_only": Acts(True),
     },
     then=STATE,
