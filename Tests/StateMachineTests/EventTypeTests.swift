@@ -145,6 +145,7 @@ import Units
   @Test func narrowedOperatorRulesOnlyItsOwnNames() {
     var node = SingleNode.withTwoTeams()
     node.grant("bob", .operator, Binding(names: ["vm.*", "job.*"]))
+    node.emitter("a", nil)
     node.grant("mo", .operator, Binding(modules: ["a"]))
     node.declare("bill.sent")
     #expect(node.declare(EventType(name: "vm.**"), by: "bob").isSuccess)

@@ -51,9 +51,13 @@ import Units
     #expect(node.history == rare + others.suffix(3))
     // What stays costs a step neither a read of executions nor an entry.
     var planner = RetentionPlanner()
-    guard case .read(let reads, let run)? = planner.begin(node.machine, now: node.clock),
-      case .answer(let answer) = run.resume(reads.map(node.read))
-    else { throw KeepingTests.Missing() }
+    var step = planner.begin(node.machine, now: node.clock)
+    while case .read(let reads, let run) = step {
+      let found = reads.map(node.read)
+      #expect(found.joined().isEmpty)
+      step = run.resume(found)
+    }
+    guard case .answer(let answer) = step else { throw KeepingTests.Missing() }
     #expect(planner.end(answer).command == nil)
     #expect(node.send(.deleteJob, DeleteJobRequest(job: "rare")).isSuccess)
     node.clean()

@@ -10,7 +10,11 @@ import Units
   /// The runtime's events in the recorded logs, which reach nearly all of them.
   private func recordedEvents() throws -> [EventRecord] {
     var events: [EventRecord] = []
-    for name in ReleasedLogTests.ofRelease020 {
+    let wanted = Set(RuntimeEvents.names.filter { !$0.hasPrefix("consumer.") })
+    let logs = ReleasedLogTests.ofRelease020
+    let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
+    for name in first + logs.filter({ !first.contains($0) })
+    where !wanted.isSubset(of: events.map(\.name)) {
       let file = ReleasedLogTests.folder.appendingPathComponent(name)
       var (machine, output) = (StateMachine(), ApplyOutput(wantsAnswers: false))
       for entry in try ReleasedLog(Bytes(Data(contentsOf: file))).entries {
@@ -24,7 +28,8 @@ import Units
           .compactMap { EventRecord(offset: 0, $0.value ?? []) }
       }
     }
-    return events
+    // Release 0.2.0 let a publisher named `carillon` pass for the runtime.
+    return events.filter { !$0.name.hasPrefix("vm.") }
   }
 
   private func newerEvents() -> [EventRecord] {
