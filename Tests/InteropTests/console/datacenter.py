@@ -255,7 +255,8 @@ class Datacenter(Cluster):
         eventually("progress", lambda: self.get(f"/executions/{made['running']}").get("progress"))
         self.post("/events", name="power.restored", source="ups-2", payload={"minutes": 4})
         made["event"] = self.get("/events/vm.created")["events"][0]["id"]
-        made["delayed"] = self.post("/events", name="lease.ended", notBeforeTime=next_week())["id"]
+        later = {"name": "lease.ended", "notBeforeTime": next_week()}
+        made["delayed"] = self.post("/events", events=[later])["items"][0]["id"]
         schema = {"type": "object", "required": ["address"]}
         self.post("/eventTypes", name="vm.created", description="A machine is up", schema=schema)
         self.consumer("cmdb", "vm.*", startOffset=1, description="Keeps the inventory current")

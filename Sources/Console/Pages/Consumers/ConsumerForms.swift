@@ -39,7 +39,7 @@ enum ConsumerForms {
     ]
     var form = form("Move", fields, visit)
     form.about = """
-      It has acknowledged up to offset \(consumer.acknowledgedOffset), and is \
+      It is done up to offset \(consumer.acknowledgedOffset), and is \
       \(consumer.lag.of("event")) behind. It forgets what is pending and in flight. \
       Its dead letters stay.
       """

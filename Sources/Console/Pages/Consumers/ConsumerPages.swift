@@ -32,7 +32,9 @@ enum ConsumerPages {
         one.name,
         [
           .link(one.name, one.link), badge(one),
-          .line(.selection(one.filter), .author(of: one.pause, bytes: 160)), lag(one),
+          .line(
+            .selection(one.filter),
+            one.pause.map { .muted("paused \(HTML.author(of: $0, bytes: 160))") }), lag(one),
           .span(one.oldestPendingTime.map { visit.now - $0 }), .text(one.inFlight.grouped),
           .count(one.deadLetters, one.link), .count(one.lost, one.link), pauseButton(one, visit),
         ])

@@ -25,7 +25,8 @@ extension Consumer: NamedResource {
         "lag": "\(lagText), \(NumberText.grouped(UInt64(inFlight))) in flight",
         "oldest": moment(oldestPendingTime),
         "position":
-          "acknowledged up to #\(acknowledgedOffset), delivered up to #\(deliveredOffset)",
+          "done up to #\(acknowledgedOffset)"
+          + (deliveredOffset > acknowledgedOffset ? ", delivered up to #\(deliveredOffset)" : ""),
         "done": count(acknowledged, " acknowledged"), "redelivered": count(redeliveries),
         "coalesced": count(coalesced),
         "dead": count(deadLetters, "; see clusterctl consumer dead-letters list \(name)"),

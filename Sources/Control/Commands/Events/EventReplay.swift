@@ -42,8 +42,13 @@ struct EventReplay: ClusterCommand {
       }
     } start: { _, validateOnly in
       request.validateOnly = validateOnly
-      return try await Problem.showing(filter: request.filter?.predicate) {
-        try await cluster.write(Methods.EventService.replayEvents, request)
+      do {
+        return try await cluster.write(Methods.EventService.replayEvents, request)
+      } catch var problem as Problem {
+        if problem.field == "filter.names", selection.given["filter.names"] == nil {
+          problem.hint = "a job that is no listener needs --events, as in --events 'vm.*'"
+        }
+        throw problem.showing(filter: request.filter?.predicate ?? "", example: nil)
       }
     }
   }
