@@ -81,7 +81,7 @@ step_target() {
 # A suite that is not named runs in `processes`.
 loaded_suites='^ProcessTests\..*\b(Leader|Member|FullDisk|WrongReport)Tests/'
 light_suites='^ProcessTests\..*\b(Start|Check|Service|ServedMethods|Doctor|Operator|Operations|OtherUser'
-light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|SchedulePage|Tutorial|MembershipPage)Tests/'
+light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|EventPage|SchedulePage|Tutorial|MembershipPage)Tests/'
 
 # skip_unless_full SUITES: the flags that leave these out of a short run.
 skip_unless_full() { [ "$full" = yes ] || printf '%s\n' --skip "\\b($1)Tests/"; }
