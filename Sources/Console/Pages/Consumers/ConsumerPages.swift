@@ -166,10 +166,9 @@ enum ConsumerPages {
     let order = HTML.line(
       Consumer.orders.first { $0.key == consumer.mode }.map { .text($0.value) },
       consumer.coalesce ? "only the newest waiting event of a key" : nil)
-    let position: HTML = """
-      acknowledged up to offset \(consumer.acknowledgedOffset), \
-      delivered up to \(consumer.deliveredOffset)
-      """
+    let (done, delivered) = (consumer.acknowledgedOffset, consumer.deliveredOffset)
+    let position: HTML =
+      "done up to offset \(done)\(if: delivered > done, ", delivered up to \(delivered)")"
     return .facts([
       ("Events", .selection(consumer.filter)), ("Order", order),
       ("Job", .link(consumer.job, .job(consumer.job))), ("Position", position),

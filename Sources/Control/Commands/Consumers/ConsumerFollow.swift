@@ -20,7 +20,7 @@ struct ConsumerFollow: ClusterCommand {
   /// A signal is noticed between fetches, so that no event stays in flight.
   private static let maxWait = Timeout.seconds(1)
   /// A long `--timeout` must not keep it at a silent node.
-  private static let callTimeout = Timeout.seconds(10)
+  private static let callTimeout = Timeout.seconds(5)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Consumer.completion) var consumer: String
@@ -39,12 +39,12 @@ struct ConsumerFollow: ClusterCommand {
     let reader = ConsumerReader(consumer: stored.name, cluster: cluster)
     Interruption.observe()
     while left > 0, !isOver() {
-      let deliveries = try await retrying(until: isOver) {
+      let deliveries = try await retrying(on: cluster, until: isOver) {
         try await reader.fetch(
           UInt32(min(left, ConsumerFollow.maxBatch)), wait: ConsumerFollow.maxWait)
       }
       try reader.print(deliveries)
-      try await retrying(until: isOver) { try await reader.acknowledge(deliveries) }
+      try await retrying(on: cluster, until: isOver) { try await reader.acknowledge(deliveries) }
       left -= deliveries.count
     }
     if let count, left > 0 {
@@ -52,7 +52,9 @@ struct ConsumerFollow: ClusterCommand {
     }
   }
 
-  private func retrying<Value>(until isOver: () -> Bool, _ call: () async throws -> Value)
+  private func retrying<Value>(
+    on cluster: Cluster, until isOver: () -> Bool, _ call: () async throws -> Value
+  )
     async throws -> Value
   {
     var hasWarned = false
@@ -65,6 +67,8 @@ struct ConsumerFollow: ClusterCommand {
         if !hasWarned { Terminal.printError("warning: \(problem.message); trying again") }
         hasWarned = true
         try await Task.sleep(for: .milliseconds(200))
+        // Unlike a fetch, a read is hedged, and so finds the successor of a leader that hangs.
+        _ = try? await Consumer.get(consumer, on: cluster)
       }
     }
   }
