@@ -25,8 +25,10 @@ extension EndReport {
       let place = Int(match.1), events.indices.contains(place)
     else { return refusal.message }
     var sentence = refusal.message
-    if sentence.hasPrefix(refusal.field + ": ") {
-      sentence.removeFirst(refusal.field.count + 2)
+    // The message of a schema mismatch begins with the field without its JSON pointer.
+    let fields = [refusal.field, String(refusal.field.prefix { $0 != "/" })]
+    if let field = fields.first(where: { sentence.hasPrefix($0 + ": ") }) {
+      sentence.removeFirst(field.count + 2)
     }
     let member = match.2.isEmpty ? "" : "\(match.2): "
     return "line \(events[place].line) on descriptor 4: \(member)\(sentence)"
