@@ -1,7 +1,7 @@
 """One healthy cluster, and five with real faults. They run at the same time."""
 
 from clusters import MIB, Cluster
-from nodes import BIN, eventually
+from nodes import BIN
 
 
 class Healthy(Cluster):
@@ -203,10 +203,9 @@ class Consumers(Cluster):
     )
 
     def furnish(self):
-        api = self.nodes[0].api
-        consumer = {"name": "cmdb", "filter": {"names": ["vm.*"]}}
         # A new cluster raises its machine version a moment after its start.
-        eventually("a consumer", lambda: api.ask("POST", "/consumers", consumer).status == 200)
+        create = "clusterctl consumer create cmdb --events 'vm.*'"
+        self.run(["sh", "-c", f"until {create}; do sleep 0.2; done"])
         for _ in range(2):
             self.ctl("event", "publish", "vm.created")
         reject = "clusterctl consumer reject cmdb --final"
