@@ -73,6 +73,17 @@ import Units
     #expect(records.count { $0.contains(#""replayed":true"#) } == 150)
   }
 
+  @Test func traceNamesTheEventThatAReplayStartedFrom() throws {
+    var node = SingleNode()
+    node.job("a", retention: nil)
+    node.publish(numbered: 0..<1)
+    try node.runToEnd(replay { ($0.into, $0.filter) = (.job("a"), EventFilter(names: ["vm.*"])) })
+    let session = node.session()
+    let request = TraceEventRequest(id: node.dispatch([session]).first?.execution.text ?? "")
+    let root = node.query(.traceEvent, request).message(TraceEventResponse.self)?.nodes.first
+    #expect(root?.kind == .event(TraceEventResponse.TracedEvent(name: "vm.changed", offset: 2)))
+  }
+
   @Test func seekByTimeAgreesWithAScanAcrossHoles() {
     var node = SingleNode()
     var random = SeededGenerator(seed: 3)

@@ -41,8 +41,19 @@ struct OperationStart {
       guard start.tally.isComplete || now - began >= min(limit, call.deadline - now) else {
         return count(start, .stale, isDryRun: isDryRun)
       }
-      finish(start, isDryRun: isDryRun)
+      finish(start, isDryRun: isDryRun, warnings: retentionWarning(start.spec))
     }
+  }
+
+  private func retentionWarning(_ spec: OperationSpec) -> AnswerWarnings? {
+    guard let offset = spec.offsetOfStartTime, offset > 1,
+      let first = context.node.readMachine({ $0.firstEvent }), offset <= first
+    else { return nil }
+    return AnswerWarnings(
+      [
+        "retention has removed the events before #\(first), and the range may have had some of them"
+      ],
+      in: \Operation.warnings)
   }
 
   func backfill(_ request: BackfillScheduleRequest) throws(Failure) {

@@ -61,7 +61,7 @@ struct ConsumerDefinition: Sendable {
     let delay = backoff.delay ?? .seconds(1)
     if backoff.backoff == .unspecified { backoff.backoff = .exponential }
     backoff.delay = delay
-    backoff.maxDelay = backoff.maxDelay ?? max(delay, .seconds(300))
+    backoff.maxDelay = max(delay, backoff.maxDelay ?? .seconds(300))
     message.backoff = backoff
   }
 

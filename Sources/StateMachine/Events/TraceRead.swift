@@ -127,10 +127,31 @@ struct TraceRead: Sendable {
           if rounds < TraceRead.mostRounds { return trace.buildTree(found[0]) }
           trace.response.more += UInt64(grown)
         }
+        if rootJob == nil { return trace.addRootEvent() }
         let creation = rootJob.flatMap { job in
           found.last?.first.flatMap { NewExecutionRecord(job: job, id: root, $0.value) }
         }
         return .answer(trace.answer(creation).encoded())
+      })
+  }
+
+  /// Names the root, if it is an event that its entry has published.
+  private func addRootEvent() -> QueryStep {
+    .read(
+      [.get(Keys.key(.eventIndex, root.index.rawValue))],
+      QueryRun { found in
+        guard let range = EventReads.range(found.first) else { return .answer(response.encoded()) }
+        return .read(
+          [range],
+          QueryRun { found in
+            var response = response
+            if let event = found[0].lazy.compactMap(EventReads.event).first(where: { $0.id == root }
+            ) {
+              response.nodes[0].kind = .event(
+                TraceEventResponse.TracedEvent(name: event.name, offset: event.offset))
+            }
+            return .answer(response.encoded())
+          })
       })
   }
 

@@ -107,6 +107,9 @@ extension OperationSpec {
     self.events = events
   }
 
+  /// The offset at which a replay by time begins, once it is counted.
+  public var offsetOfStartTime: UInt64? { events.flatMap { $0.start == .epoch ? nil : $0.first } }
+
   /// The time between two items at a rate; zero without one.
   public static func spacing(of rate: RateLimit?) throws(Failure) -> Timeout {
     guard let rate else { return .zero }
