@@ -109,8 +109,4 @@ extension SingleNode {
     }
     Issue.record("the leader never sleeps")
   }
-
-  func expectSameAfterRestart() throws {
-    #expect(try reloaded().memoryLines == machine.memoryLines)
-  }
 }

@@ -147,8 +147,10 @@ struct TraceRead: Sendable {
             var response = response
             if let event = found[0].lazy.compactMap(EventReads.event).first(where: { $0.id == root }
             ) {
+              // The key of a runtime event names a record, which the caller may not see.
+              let key = event.source == StateMachine.systemSource ? "" : event.key
               response.nodes[0].kind = .event(
-                TraceEventResponse.TracedEvent(name: event.name, offset: event.offset))
+                TraceEventResponse.TracedEvent(name: event.name, offset: event.offset, key: key))
             }
             return .answer(response.encoded())
           })

@@ -16,7 +16,7 @@ enum Trace {
       return node.id == id || parents.contains(node.id)
     }
     guard let trace, nodes.count > 1 else { return "" }
-    // A trace does not describe its root if that is an event.
+    // A trace does not describe its root if that is a delayed event, or the node is older.
     if nodes[0].kind == nil,
       let root: Event = try await visit.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: nodes[0].id))
