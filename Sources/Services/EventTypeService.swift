@@ -2,6 +2,7 @@ internal import GRPC
 internal import Messages
 internal import Node
 internal import StateMachine
+internal import Units
 
 /// The methods of `carillon.v1.EventService` that are about event types.
 struct EventTypeService {
@@ -9,17 +10,48 @@ struct EventTypeService {
 
   func register(into router: inout Router) {
     typealias Method = Methods.EventService
-    context.registerWrite(&router, Method.createEventType, .createEventType) {
+    define(&router, Method.createEventType, .createEventType) {
       (body) throws(Failure) in
       try EventTypeService.check(CreateEventTypeRequest(decoding: body).eventType)
     }
-    context.registerWrite(&router, Method.updateEventType, .updateEventType) {
+    define(&router, Method.updateEventType, .updateEventType) {
       (body) throws(Failure) in
       try EventTypeService.check(UpdateEventTypeRequest(decoding: body).eventType)
     }
     context.registerWrite(&router, Method.deleteEventType, .deleteEventType)
     context.registerRead(&router, Method.getEventType, .getEventType)
     context.registerRead(&router, Method.listEventTypes, .listEventTypes)
+  }
+
+  private func define(
+    _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
+    check: @escaping ServiceContext.Check
+  ) {
+    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
+      let submit = { (command: Command) in
+        context.submit(command, after: context.stateCheck(of: command), for: call) {
+          call.finish($0.with(warnings(about: $0)))
+        }
+      }
+      context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
+        try check(body)
+        return nil
+      }
+    }
+  }
+
+  private func warnings(about answer: NodeAnswer) -> AnswerWarnings? {
+    guard let type = try? EventType(decoding: answer.result.get()),
+      type.consumersWin || type.retention?.encoded().isEmpty == false,
+      let pairs = context.node.readMachine({
+        $0.unprotectedTypes(beside: type.name, consumersWin: type.consumersWin)
+      })
+    else { return nil }
+    let warnings = pairs.prefix(10).map {
+      "'\($0.narrow)' has a retention of its own, so consumers_win of '\($0.wide)' does not keep its "
+        + "events: set consumers_win on it too"
+    }
+    return AnswerWarnings(warnings, in: \EventType.warnings)
   }
 
   private static func check(_ type: EventType?) throws(Failure) {

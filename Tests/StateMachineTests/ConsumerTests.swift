@@ -137,6 +137,24 @@ import Units
     #expect(node.fetchResponse().gap == nil)
   }
 
+  @Test(arguments: [
+    ("vm.*", true, ["vm.created"]), ("vm.*", false, []), ("vm.created", true, []),
+    ("disk.full", false, ["disk.full"]), ("disk.full", true, []), ("**", false, []),
+  ])
+  func typeThatEscapesAWiderOnesProtectionIsFound(
+    name: String, consumersWin: Bool, narrow: [String]
+  ) {
+    var node = SingleNode()
+    for type in [
+      EventType(name: "vm.created", retention: .init(count: 5)),
+      EventType(name: "disk.*", consumersWin: true),
+    ] {
+      #expect(node.send(.createEventType, CreateEventTypeRequest(eventType: type)).isSuccess)
+    }
+    let pairs = node.machine.unprotectedTypes(beside: name, consumersWin: consumersWin)
+    #expect(pairs.map(\.narrow) == narrow)
+  }
+
   @Test func restoredClusterHoldsConsumers() throws {
     var node = try RecoverTests.recovered(holds: true)
     node.createConsumer { $0.start = .startOffset(1) }

@@ -22,6 +22,8 @@ import Units
     let inFlight = node.fetch()
     let operation = try node.runToEnd(replay())
     #expect((operation.total, operation.done, operation.skipped) == (4, 3, 1))
+    let spec = try #require(node.machine.operations.all.last).spec
+    #expect(node.machine.shortfall(of: spec) == (nil, inFlight[0].mark.offset))
     #expect(node.fetch().isEmpty)
     try node.expectSameAfterRestart()
     node.acknowledge(inFlight)

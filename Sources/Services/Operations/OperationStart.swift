@@ -41,19 +41,23 @@ struct OperationStart {
       guard start.tally.isComplete || now - began >= min(limit, call.deadline - now) else {
         return count(start, .stale, isDryRun: isDryRun)
       }
-      finish(start, isDryRun: isDryRun, warnings: retentionWarning(start.spec))
+      finish(start, isDryRun: isDryRun, warnings: replayWarnings(start.spec))
     }
   }
 
-  private func retentionWarning(_ spec: OperationSpec) -> AnswerWarnings? {
-    guard let offset = spec.offsetOfStartTime, offset > 1,
-      let first = context.node.readMachine({ $0.firstEvent }), offset <= first
-    else { return nil }
-    return AnswerWarnings(
-      [
-        "retention has removed the events before #\(first), and the range may have had some of them"
-      ],
-      in: \Operation.warnings)
+  private func replayWarnings(_ spec: OperationSpec) -> AnswerWarnings? {
+    let shortfall = context.node.readMachine { $0.shortfall(of: spec) }
+    var warnings: [String] = []
+    if let first = shortfall?.trimmedBefore {
+      warnings.append(
+        "retention has removed the events before #\(first), which may be in the range")
+    }
+    if let first = shortfall?.unreadFrom {
+      warnings.append(
+        "the consumer has yet to handle events from #\(first) on: it gets those anyway, so the replay "
+          + "skips them")
+    }
+    return AnswerWarnings(warnings, in: \Operation.warnings)
   }
 
   func backfill(_ request: BackfillScheduleRequest) throws(Failure) {

@@ -34,6 +34,20 @@ extension StateMachine {
       type: type.name, id: type.id, version: type.version, source: type.definition.schema)
   }
 
+  /// The pairs of this type and another, in which the more specific one's retention takes events from
+  /// the one whose consumers win.
+  public func unprotectedTypes(beside name: String, consumersWin: Bool) -> [(
+    narrow: String, wide: String
+  )] {
+    let own = TypePattern(name)
+    return eventTypes.rules.compactMap { other in
+      guard other != own, other.overlaps(own), (other < own) == consumersWin,
+        (eventTypes[other.text]?.hardCap == nil) == consumersWin
+      else { return nil }
+      return consumersWin ? (other.text, name) : (name, other.text)
+    }
+  }
+
   /// The shortest age at which retention removes such events; nil if consumers win for all of them.
   func eventAge(of matcher: EventMatcher) -> Timeout? {
     guard !eventTypes.rules.isEmpty else { return settings.eventAge }

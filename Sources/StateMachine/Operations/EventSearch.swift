@@ -96,6 +96,18 @@ extension StateMachine {
     }
   }
 
+  /// Why a counted replay may give less than it was asked for: retention has cut into its range of time,
+  /// or its consumer has not got through it.
+  public func shortfall(of spec: OperationSpec) -> (trimmedBefore: UInt64?, unreadFrom: UInt64?) {
+    guard spec.kind == .replay, let range = spec.events else { return (nil, nil) }
+    let isTrimmed = range.start != .epoch && events.first > 1 && range.first <= events.first
+    let unread = consumers.resources.index(of: range.target.id).flatMap {
+      consumers[$0].window.inOrder.first
+        ?? (consumers[$0].progress.backlog > 0 ? consumers[$0].progress.next : nil)
+    }
+    return (isTrimmed ? events.first : nil, unread.flatMap { $0 <= range.last ? $0 : nil })
+  }
+
   private func resolve(_ selection: inout EventSelection, of spec: inout OperationSpec)
     throws(Refusal)
   {

@@ -28,6 +28,18 @@ struct EventSelection: Hashable, Sendable {
 
   var eventFilter: EventFilter { (try? EventFilter(decoding: filter)) ?? EventFilter() }
 
+  /// What a replay selects, for people to read. Names are patterns here.
+  var filterText: String {
+    let filter = eventFilter
+    let terms = [
+      "offset >= \(first)", "offset <= \(last)",
+      filter.names.map { "name = \($0)" }.joined(separator: " OR "),
+      filter.source.isEmpty ? "" : "source = \(filter.source)",
+      filter.key.isEmpty ? "" : "key = \(filter.key)", filter.predicate,
+    ]
+    return terms.filter { !$0.isEmpty }.joined(separator: " AND ")
+  }
+
   func write(to record: inout RecordWriter) {
     record.flag(target.isJob)
     record.id(target.id)
@@ -106,9 +118,6 @@ extension OperationSpec {
     }
     self.events = events
   }
-
-  /// The offset at which a replay by time begins, once it is counted.
-  public var offsetOfStartTime: UInt64? { events.flatMap { $0.start == .epoch ? nil : $0.first } }
 
   /// The time between two items at a rate; zero without one.
   public static func spacing(of rate: RateLimit?) throws(Failure) -> Timeout {

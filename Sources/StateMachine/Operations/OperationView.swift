@@ -50,8 +50,7 @@ extension Rendering {
     if spec.kind == .backfill {
       message.range = TimeRange(startTime: spec.backfill.start, endTime: spec.backfill.end)
     } else if let events = spec.events, spec.kind == .replay {
-      message.selection = Selection(
-        filter: "offset >= \(events.first) AND offset <= \(events.last)")
+      message.selection = Selection(filter: events.filterText)
       if events.start != .epoch {
         message.range = TimeRange(
           startTime: events.start, endTime: events.end == .epoch ? nil : events.end)

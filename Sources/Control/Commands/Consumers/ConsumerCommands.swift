@@ -136,7 +136,7 @@ struct ConsumerSeek: ClusterCommand {
   }
 
   private func target(on cluster: Cluster) async throws -> (SeekConsumerRequest.To, String) {
-    if toStart { return (.offset(1), "the oldest event") }
+    if toStart || offset == 0 || offset == 1 { return (.offset(1), "the oldest event") }
     if let offset { return (.offset(offset), "#\(offset)") }
     if let time {
       let moment = try MomentText.local(.past).read(time, "--time").local
