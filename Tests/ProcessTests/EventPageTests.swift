@@ -25,7 +25,7 @@ extension ProcessTests {
         "events",
         [
           ([2], []),
-          ([4], ["bill  COMPLETED"]),
+          ([4, 4], ["bill  COMPLETED", "key vm-4"]),
           ([1], ["12}"]),
           ([1, 2], ["is delayed until", "cancelled"]),
           ([1, 3, 5], []),
