@@ -112,8 +112,16 @@ def two_types(w):
     return {"filter": f"name:{w.name}"}
 
 
+def drop_warnings(_, answer):
+    """A type has one until the leader has counted its events."""
+    for one in [answer, *answer.get("event_types", [])] if isinstance(answer, dict) else []:
+        one.pop("warnings", None)
+
+
 def stored(w, _):
-    return w.attempt("GetEventType", event_type=f"{w.name}.a")
+    found = w.attempt("GetEventType", event_type=f"{w.name}.a")
+    drop_warnings(w, found)
+    return found
 
 
 def with_a_consumer(w):
@@ -156,11 +164,12 @@ method(
     CHANGE | {"update_mask": Acts("labels", OWNED), "expected_version": STALE},
     then=stored,
 )
-method("GetEventType", declared, {"event_type": Acts()}, reads=True)
+method("GetEventType", declared, {"event_type": Acts()}, then=drop_warnings, reads=True)
 method(
     "ListEventTypes",
     two_types,
     pages("ListEventTypes", "owner = x", filter=lambda w: f"name:{w.name}"),
+    then=drop_warnings,
     reads=True,
 )
 method(

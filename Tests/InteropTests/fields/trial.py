@@ -8,12 +8,13 @@ from .api import METHODS, Refused, put, sample
 from .cases import OWN, SCENES, Acts, Guards, Repeats, Same, Shown, Warns
 from .world import World
 
+# These change by themselves between two reads.
+MOVING = {"seen_time", "detail", "acknowledged_offset", "delivered_offset", "counting"}
 # These differ between two worlds whatever the request says.
-VOLATILE = {
+VOLATILE = MOVING | {
     *("token", "grant", "offset", "index", "first_offset", "last_offset", "position", "digest"),
-    *("duration", "usual_duration", "estimate", "seen_time", "to_be_computed", "next_run_time"),
-    *("behind", "detail", "touches", "hash", "version", "manifest"),
-    *("acknowledged_offset", "delivered_offset", "counting"),
+    *("duration", "usual_duration", "estimate", "to_be_computed", "next_run_time"),
+    *("behind", "touches", "hash", "version", "manifest"),
 }
 
 
@@ -105,7 +106,7 @@ class Trials:
                 None if control_succeeds and not succeeds else f"with: {seen}; without: {control}"
             )
         controls = self.controls_of(name, path, field, case)
-        hidden = {"seen_time", "detail"} if world.is_shared else VOLATILE
+        hidden = MOVING if world.is_shared else VOLATILE
         echo = None if isinstance(case, Shown) else field.name
         hidden = hidden - {field.name} if isinstance(case, Shown) else hidden
         seen = neutral(seen, world, hidden, echo)
