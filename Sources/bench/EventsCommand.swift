@@ -62,6 +62,11 @@ struct EventsCommand: AsyncParsableCommand {
     try await measure("filtered_history", events) {
       try await load.readHistory("payload.size < 1", expecting: (events + 99) / 100)
     }
+    // The reads above share the processors with the compaction of what was just published.
+    try await Task.sleep(for: .milliseconds(min(events / 50, 60_000)))
+    try await measure("settled_history", events) {
+      try await load.readHistory("", expecting: events)
+    }
     try await reportMemory("memory_kib")
     try await load.createConsumer(lag: events, maxInFlight: members * batch)
     try await reportMemory("memory_behind_kib")
