@@ -27,10 +27,7 @@ struct EventScan: Sendable {
   }
 
   static func read(_ range: Range<UInt64>, limit: Int = pageSize) -> StoreRead {
-    .scan(
-      Keys.Range(
-        lower: Keys.key(.event, range.lowerBound), upper: Keys.key(.event, range.upperBound)),
-      reversed: false, limit: limit, bytes: 1 << 20)
+    .events(range, limit: limit, bytes: 1 << 20)
   }
 
   func run(page: Int = 0, then: @escaping @Sendable (EventScan) -> QueryStep) -> QueryStep {
