@@ -33,18 +33,31 @@ enum Comments {
     carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket.
     carillon.v1.Deduplication At most one live execution per key.
     carillon.v1.Placement Which workers may run it.
-    carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`.
+    carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
+    carillon.v1.Placement.preferred Among the workers that may run it and have room, those that match this come first.
     carillon.v1.Target On how many matching workers.
     carillon.v1.Target.stop_after Failures after which no further wave begins; 0 is never.
     carillon.v1.PoolClaim Units of a pool that one execution takes.
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
-    carillon.v1.ResourceLimits.strict What a module demands: refuse to run where the host cannot enforce all of it.
+    carillon.v1.ResourceLimits.network Whether a handler in a sandbox has the host's network. Other handlers always have it.
+    carillon.v1.ResourceLimits.strict Run only on a host that enforces all of these limits.
     carillon.v1.Retention How long finished executions are kept.
     carillon.v1.Retention.keep_last Of each job, so many of the newest completed, failed and cancelled executions stay whatever the rules say. If it is absent, 3 of each stay, but not against an age below an hour or the job's own count and bytes.
     carillon.v1.Retention.Rule The strictest of the three bounds applies.
     carillon.v1.SecretReference A secret by name and where the handler finds it.
     carillon.v1.SecretReference.environment The name of an environment variable.
-    carillon.v1.SecretReference.descriptor The number of a file descriptor, from 5.
+    carillon.v1.SecretReference.descriptor The number of a file descriptor, 5 to 9.
+    carillon.v1.SecretReference.file The name of an environment variable that has the path of a file with the value.
+    carillon.v1.Isolation How far a handler is kept from its host.
+    carillon.v1.MaskingPolicy What a worker replaces in an attempt's log, beside the values of its secrets.
+    carillon.v1.MaskingPolicy.defaults Bearer tokens, passwords in URLs and assignments, private keys. Absent is true.
+    carillon.v1.MaskingPolicy.rules Regular expressions.
+    carillon.v1.NotifyPolicy Who hears of a job's trouble, and of which.
+    carillon.v1.NotifyPolicy.to Mail addresses, and names of channels.
+    carillon.v1.NotifyPolicy.on Empty is all.
+    carillon.v1.NotifyPolicy.longer_than For RAN_TOO_LONG: how long an attempt may run. Absent is never.
+    carillon.v1.NotifyPolicy.start_within For DID_NOT_START: how long an execution may wait after it was due. Absent is 15 minutes.
+    carillon.v1.NotifyPolicy.success_within For NO_SUCCESS: how old the last success may be. Absent is never.
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
     carillon.v1.ExclusionWindow.cron When it opens.
@@ -121,6 +134,7 @@ enum Comments {
     carillon.v1.Execution.cancelling RUNNING, and asked to stop.
     carillon.v1.Execution.end_reason Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
     carillon.v1.Execution.causation The event that a listener answered, or that caused it.
+    carillon.v1.Execution.placement As its request had it.
     carillon.v1.Execution.redacted Fields masked by redaction rules.
     carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
     carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
@@ -134,6 +148,7 @@ enum Comments {
     carillon.v1.Attempt.reason Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
     carillon.v1.Attempt.handler_duration How long the handler ran by its worker's clock, without the ways to and from the cluster.
     carillon.v1.Attempt.log_bytes The log's size and what it lacks, as the worker counted them.
+    carillon.v1.Attempt.host The label `host` of its worker, if the execution was placed or ran a command.
     carillon.v1.DueTime The due time of a schedule that an execution stands for.
     carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
     carillon.v1.ExecutionProgress.percent 0 to 100.
@@ -142,6 +157,7 @@ enum Comments {
     carillon.v1.EnqueueRequest.queue Empty is the job's.
     carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
     carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
+    carillon.v1.EnqueueRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
     carillon.v1.EnqueueRequest.children A flow: all of it in one entry.
     carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
     carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
@@ -363,6 +379,15 @@ enum Comments {
     carillon.v1.Job.retention What it leaves out comes from the cluster's settings.
     carillon.v1.Job.child_policy What a flow's parent does when a child does not complete.
     carillon.v1.Job.indexed_labels At most four labels by which lists find its executions through an index.
+    carillon.v1.Job.command Instead of `handler`: a command line or a script for `shell`, or a script that begins with `#!`. Unless the job sets them, a command has no timeout, no retries and no limit on the size of files.
+    carillon.v1.Job.shell An absolute path; empty is /bin/sh.
+    carillon.v1.Job.input The standard input of a command, instead of the payload.
+    carillon.v1.Job.environment Variables for the command or handler. Nothing in the values is expanded.
+    carillon.v1.Job.directory Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
+    carillon.v1.Job.user As whom it runs; empty is the worker's own user. It waits for a worker that may become this one.
+    carillon.v1.Job.wait_for_background The attempt lasts until the processes that it left in the background have ended. Else they are killed.
+    carillon.v1.Job.at_boot Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
+    carillon.v1.Job.writable_paths What a handler in a sandbox may write beside its own directory: absolute paths.
     carillon.v1.Job.next_run_time Output only.
     carillon.v1.Job.bundle Of the bundle that the newest executions use.
     carillon.v1.Job.usual_duration The median of the last five attempts that completed.
@@ -371,11 +396,13 @@ enum Comments {
     carillon.v1.Job.last_success The execution that last ended COMPLETED, and the one that last ended FAILED, TIMEOUT or EXPIRED.
     carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
     carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
+    carillon.v1.Job.owner The `owner` of the ApplyJobs that made it.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
     carillon.v1.GetJobRequest.job Name or id.
     carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.
     carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
     carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
+    carillon.v1.ExecuteJobRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
     carillon.v1.ExecuteJobRequest.force By this trigger the dedup key and the overlap rules do not count.
     carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
     carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
@@ -434,6 +461,7 @@ enum Comments {
     carillon.v1.Secret.value Input only.
     carillon.v1.Secret.modules Modules that may use it; empty is all.
     carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
+    carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
     carillon.v1.Settings.warnings About the request that this answers.
     carillon.v1.ListSettingsHistoryResponse.settings Newest first.
     carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
@@ -449,6 +477,10 @@ enum Comments {
     carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
     carillon.v1.Capabilities What a worker's host can run. It may change during a session.
     carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
+    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
+    carillon.v1.Capabilities.users As whom it can run a handler, its own user first; `*` is anybody.
+    carillon.v1.Capabilities.boot_id Differs after each boot of its host.
+    carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
     carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
     carillon.v1.Welcome.last_answered The last sequence number that was answered.
     carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
@@ -458,6 +490,7 @@ enum Comments {
     carillon.v1.Lease.last_outcome Of the last attempt.
     carillon.v1.Lease.event The event that a listener answers.
     carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
+    carillon.v1.Lease.masking The job's, with the cluster's rules.
     carillon.v1.ChildResult What a parent is told of a child; bodies by page.
     carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
     carillon.v1.Fail An attempt that did not.

@@ -129,6 +129,8 @@ public struct Execution: WireMessage {
     case backfill
     case replay
     case handler
+    /// `Job.at_boot`.
+    case boot
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -144,6 +146,7 @@ public struct Execution: WireMessage {
       case 7: self = .backfill
       case 8: self = .replay
       case 9: self = .handler
+      case 10: self = .boot
       default: self = .unrecognized(rawValue)
       }
     }
@@ -160,6 +163,7 @@ public struct Execution: WireMessage {
       case .backfill: 7
       case .replay: 8
       case .handler: 9
+      case .boot: 10
       case .unrecognized(let value): value
       }
     }
@@ -176,11 +180,12 @@ public struct Execution: WireMessage {
       case .backfill: "BACKFILL"
       case .replay: "REPLAY"
       case .handler: "HANDLER"
+      case .boot: "BOOT"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .call, .manual, .schedule, .event, .parent, .requeue, .backfill, .replay, .handler]
+    public static let allCases: [Self] = [.unspecified, .call, .manual, .schedule, .event, .parent, .requeue, .backfill, .replay, .handler, .boot]
   }
 
   public var id: String = ""
@@ -248,6 +253,7 @@ public struct Execution: WireMessage {
   }
   private var approvalBox: Box<ApprovalState>?
   public var pools: [PoolClaim] = []
+  /// As its request had it.
   public var placement: Placement?
   public var target: Target? {
     get { targetBox?.value }
@@ -556,8 +562,10 @@ public struct Attempt: WireMessage {
   /// The log's size and what it lacks, as the worker counted them.
   public var logBytes: UInt64 = 0
   public var logDroppedBytes: UInt64 = 0
+  /// The label `host` of its worker, if the execution was placed or ran a command.
+  public var host: String = ""
 
-  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: Timeout? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0) {
+  public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: Timeout? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
     self.number = number
     self.worker = worker
     self.session = session
@@ -580,6 +588,7 @@ public struct Attempt: WireMessage {
     self.handlerDuration = handlerDuration
     self.logBytes = logBytes
     self.logDroppedBytes = logDroppedBytes
+    self.host = host
   }
 
   public init() {}
@@ -725,6 +734,7 @@ public struct EnqueueRequest: WireMessage {
     set { timeoutsBox = newValue.map { Box($0) } }
   }
   private var timeoutsBox: Box<Timeouts>?
+  /// `required` applies beside the job's, `preferred` instead of the job's.
   public var placement: Placement?
   public var pools: [PoolClaim] = []
   public var parent: String = ""
@@ -1325,7 +1335,7 @@ public struct RefuseExecutionRequest: WireMessage {
 extension Execution: @unsafe Carried {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(59) }
+  public static var rules: MessageRules { MessageRules(62) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -1682,7 +1692,7 @@ extension Execution: @unsafe Carried {
 extension Waiting: @unsafe Carried {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(60) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -1745,7 +1755,7 @@ extension Waiting: @unsafe Carried {
 extension Attempt: @unsafe Carried {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(61) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -1789,6 +1799,7 @@ extension Attempt: @unsafe Carried {
     if unsafe c.pointee.handler_duration != nil { self.handlerDuration = try unsafe Reading.timeout(c.pointee.handler_duration, "handler_duration") }
     self.logBytes = unsafe c.pointee.log_bytes
     self.logDroppedBytes = unsafe c.pointee.log_dropped_bytes
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
   }
 
   @inline(never)
@@ -1844,6 +1855,9 @@ extension Attempt: @unsafe Carried {
     }
     unsafe c.pointee.log_bytes = logBytes
     unsafe c.pointee.log_dropped_bytes = logDroppedBytes
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1870,6 +1884,7 @@ extension Attempt: @unsafe Carried {
     writer.field("handlerDuration", handlerDuration)
     writer.field("logBytes", logBytes)
     writer.field("logDroppedBytes", logDroppedBytes)
+    writer.field("host", host)
     writer.endObject()
   }
 }
@@ -1877,7 +1892,7 @@ extension Attempt: @unsafe Carried {
 extension DueTime: @unsafe Carried {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -1962,7 +1977,7 @@ extension DueTime: @unsafe Carried {
 extension ExecutionProgress: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -2009,7 +2024,7 @@ extension ExecutionProgress: @unsafe Carried {
 extension ApprovalState: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -2066,7 +2081,7 @@ extension ApprovalState: @unsafe Carried {
 extension EnqueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -2246,7 +2261,7 @@ extension EnqueueRequest: @unsafe Carried {
 extension EnqueueResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -2308,7 +2323,7 @@ extension EnqueueResponse: @unsafe Carried {
 extension EnqueueBatchRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -2351,7 +2366,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
 extension EnqueueBatchResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -2394,7 +2409,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
 extension GetExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -2439,7 +2454,7 @@ extension GetExecutionRequest: @unsafe Carried {
 extension ListExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -2515,7 +2530,7 @@ extension ListExecutionsRequest: @unsafe Carried {
 extension ListExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -2577,7 +2592,7 @@ extension ListExecutionsResponse: @unsafe Carried {
 extension AwaitExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -2616,7 +2631,7 @@ extension AwaitExecutionRequest: @unsafe Carried {
 extension CancelExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -2668,7 +2683,7 @@ extension CancelExecutionRequest: @unsafe Carried {
 extension DeleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -2710,7 +2725,7 @@ extension DeleteExecutionRequest: @unsafe Carried {
 extension RequeueExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -2770,7 +2785,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
 extension RequeueExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -2830,7 +2845,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
 extension RequeueExecutionsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -2892,7 +2907,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
 extension DiscardExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -2936,7 +2951,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
 extension CancelExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -2990,7 +3005,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
 extension LogLine: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -3046,7 +3061,7 @@ extension LogLine: @unsafe Carried {
 extension ListLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -3102,7 +3117,7 @@ extension ListLogsRequest: @unsafe Carried {
 extension ListLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3168,7 +3183,7 @@ extension ListLogsResponse: @unsafe Carried {
 extension FollowExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3218,7 +3233,7 @@ extension FollowExecutionRequest: @unsafe Carried {
 extension FollowExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3300,7 +3315,7 @@ extension FollowExecutionResponse: @unsafe Carried {
 extension ListOutcomesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -3344,7 +3359,7 @@ extension ListOutcomesRequest: @unsafe Carried {
 extension ListOutcomesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -3386,7 +3401,7 @@ extension ListOutcomesResponse: @unsafe Carried {
 extension ListOutcomesResponse.Minute: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -3440,7 +3455,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
 extension GetFlowRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3490,7 +3505,7 @@ extension GetFlowRequest: @unsafe Carried {
 extension FlowNode: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3542,7 +3557,7 @@ extension FlowNode: @unsafe Carried {
 extension GetFlowResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3589,7 +3604,7 @@ extension GetFlowResponse: @unsafe Carried {
 extension ApproveExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3633,7 +3648,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
 extension RefuseExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

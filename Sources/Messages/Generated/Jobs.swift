@@ -67,6 +67,32 @@ public struct Job: WireMessage {
   public var childPolicy: Execution.ChildPolicy = .unspecified
   /// At most four labels by which lists find its executions through an index.
   public var indexedLabels: [IndexedLabel] = []
+  /// Instead of `handler`: a command line or a script for `shell`, or a script that begins with `#!`. Unless
+  /// the job sets them, a command has no timeout, no retries and no limit on the size of files.
+  public var command: String = ""
+  /// An absolute path; empty is /bin/sh.
+  public var shell: String = ""
+  /// The standard input of a command, instead of the payload.
+  public var input: String = ""
+  /// Variables for the command or handler. Nothing in the values is expanded.
+  public var environment: [Label] = []
+  /// Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
+  public var directory: String = ""
+  /// As whom it runs; empty is the worker's own user. It waits for a worker that may become this one.
+  public var user: String = ""
+  /// The attempt lasts until the processes that it left in the background have ended. Else they are killed.
+  public var waitForBackground: Bool = false
+  /// Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
+  public var atBoot: Bool = false
+  public var isolation: Isolation.Mode = .unspecified
+  /// What a handler in a sandbox may write beside its own directory: absolute paths.
+  public var writablePaths: [String] = []
+  public var masking: MaskingPolicy?
+  public var notify: NotifyPolicy? {
+    get { notifyBox?.value }
+    set { notifyBox = newValue.map { Box($0) } }
+  }
+  private var notifyBox: Box<NotifyPolicy>?
   /// Output only.
   public var nextRunTime: Instant?
   public var lastRunTime: Instant?
@@ -92,8 +118,10 @@ public struct Job: WireMessage {
   public var runtime: String = ""
   /// The due time in `next_run_time` will be left out: SkipDueTimes.
   public var nextRunSkipped: Bool = false
+  /// The `owner` of the ApplyJobs that made it.
+  public var owner: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -124,6 +152,17 @@ public struct Job: WireMessage {
     self.logs = logs
     self.childPolicy = childPolicy
     self.indexedLabels = indexedLabels
+    self.command = command
+    self.shell = shell
+    self.input = input
+    self.environment = environment
+    self.directory = directory
+    self.user = user
+    self.waitForBackground = waitForBackground
+    self.atBoot = atBoot
+    self.isolation = isolation
+    self.writablePaths = writablePaths
+    self.masking = masking
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -136,10 +175,12 @@ public struct Job: WireMessage {
     self.lastFailure = lastFailure
     self.runtime = runtime
     self.nextRunSkipped = nextRunSkipped
+    self.owner = owner
     self.rateBox = rate.map { Box($0) }
     self.targetBox = target.map { Box($0) }
     self.resourcesBox = resources.map { Box($0) }
     self.retentionBox = retention.map { Box($0) }
+    self.notifyBox = notify.map { Box($0) }
     self.disabledBox = disabled.map { Box($0) }
   }
 
@@ -339,6 +380,7 @@ public struct ExecuteJobRequest: WireMessage {
   public var wait: Bool = false
   public var queue: String = ""
   public var priority: UInt32 = 0
+  /// `required` applies beside the job's, `preferred` instead of the job's.
   public var placement: Placement?
   public var target: Target?
   public var labels: [Label] = []
@@ -458,7 +500,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe Carried {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -542,6 +584,26 @@ extension Job: @unsafe Carried {
     if unsafe c.pointee.n_indexed_labels > 0 {
       self.indexedLabels = try unsafe Reading.messages(c.pointee.n_indexed_labels, c.pointee.indexed_labels, "indexed_labels")
     }
+    if unsafe c.pointee.command.len > 0 { self.command = try unsafe Reading.text(c.pointee.command, "command") }
+    if unsafe c.pointee.shell.len > 0 { self.shell = try unsafe Reading.text(c.pointee.shell, "shell") }
+    if unsafe c.pointee.input.len > 0 { self.input = try unsafe Reading.text(c.pointee.input, "input") }
+    if unsafe c.pointee.n_environment > 0 {
+      self.environment = try unsafe Reading.labels(c.pointee.n_environment, "environment") { place in unsafe (c.pointee.environment[place]?.pointee.key, c.pointee.environment[place]?.pointee.value) }
+    }
+    if unsafe c.pointee.directory.len > 0 { self.directory = try unsafe Reading.text(c.pointee.directory, "directory") }
+    if unsafe c.pointee.user.len > 0 { self.user = try unsafe Reading.text(c.pointee.user, "user") }
+    self.waitForBackground = unsafe c.pointee.wait_for_background != 0
+    self.atBoot = unsafe c.pointee.at_boot != 0
+    self.isolation = Isolation.Mode(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.isolation.rawValue))
+    if unsafe c.pointee.n_writable_paths > 0 {
+      self.writablePaths = try unsafe Reading.texts(c.pointee.n_writable_paths, c.pointee.writable_paths, "writable_paths")
+    }
+    if unsafe c.pointee.masking != nil {
+      self.masking = try unsafe Reading.message(c.pointee.masking, "masking")
+    }
+    if unsafe c.pointee.notify != nil {
+      self.notify = try unsafe Reading.message(c.pointee.notify, "notify")
+    }
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -565,6 +627,7 @@ extension Job: @unsafe Carried {
     }
     if unsafe c.pointee.runtime.len > 0 { self.runtime = try unsafe Reading.text(c.pointee.runtime, "runtime") }
     self.nextRunSkipped = unsafe c.pointee.next_run_skipped != 0
+    if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
   }
 
   @inline(never)
@@ -673,6 +736,42 @@ extension Job: @unsafe Carried {
       unsafe c.pointee.n_indexed_labels = indexedLabels.count
       unsafe c.pointee.indexed_labels = Writing.messages(indexedLabels)
     }
+    if !command.isEmpty {
+      unsafe c.pointee.command = Writing.bytes(command)
+    }
+    if !shell.isEmpty {
+      unsafe c.pointee.shell = Writing.bytes(shell)
+    }
+    if !input.isEmpty {
+      unsafe c.pointee.input = Writing.bytes(input)
+    }
+    if !environment.isEmpty {
+      unsafe c.pointee.n_environment = environment.count
+      unsafe c.pointee.environment = Writing.labels(environment, Carillon__V1__Job__EnvironmentEntry.self) { entry, key, value in
+        unsafe carillon__v1__job__environment_entry__init(entry)
+        unsafe entry.pointee.key = key
+        unsafe entry.pointee.value = value
+      }
+    }
+    if !directory.isEmpty {
+      unsafe c.pointee.directory = Writing.bytes(directory)
+    }
+    if !user.isEmpty {
+      unsafe c.pointee.user = Writing.bytes(user)
+    }
+    unsafe c.pointee.wait_for_background = waitForBackground ? 1 : 0
+    unsafe c.pointee.at_boot = atBoot ? 1 : 0
+    unsafe c.pointee.isolation = .init(rawValue: .init(truncatingIfNeeded: isolation.rawValue))
+    if !writablePaths.isEmpty {
+      unsafe c.pointee.n_writable_paths = writablePaths.count
+      unsafe c.pointee.writable_paths = Writing.all(writablePaths)
+    }
+    if let masking {
+      unsafe c.pointee.masking = Writing.message(masking)
+    }
+    if let notify {
+      unsafe c.pointee.notify = Writing.message(notify)
+    }
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -710,6 +809,9 @@ extension Job: @unsafe Carried {
       unsafe c.pointee.runtime = Writing.bytes(runtime)
     }
     unsafe c.pointee.next_run_skipped = nextRunSkipped ? 1 : 0
+    if !owner.isEmpty {
+      unsafe c.pointee.owner = Writing.bytes(owner)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -748,6 +850,18 @@ extension Job: @unsafe Carried {
     writer.field("logs", logs)
     writer.field("childPolicy", childPolicy)
     writer.field("indexedLabels", indexedLabels)
+    writer.field("command", command)
+    writer.field("shell", shell)
+    writer.field("input", input)
+    writer.field("environment", labels: environment)
+    writer.field("directory", directory)
+    writer.field("user", user)
+    writer.field("waitForBackground", waitForBackground)
+    writer.field("atBoot", atBoot)
+    writer.field("isolation", isolation)
+    writer.field("writablePaths", writablePaths)
+    writer.field("masking", masking)
+    writer.field("notify", notify)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -761,6 +875,7 @@ extension Job: @unsafe Carried {
     writer.field("lastFailure", lastFailure)
     writer.field("runtime", runtime)
     writer.field("nextRunSkipped", nextRunSkipped)
+    writer.field("owner", owner)
     writer.endObject()
   }
 }
@@ -768,7 +883,7 @@ extension Job: @unsafe Carried {
 extension IndexedLabel: @unsafe Carried {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -812,7 +927,7 @@ extension IndexedLabel: @unsafe Carried {
 extension EndedExecution: @unsafe Carried {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -856,7 +971,7 @@ extension EndedExecution: @unsafe Carried {
 extension CreateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(232) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -900,7 +1015,7 @@ extension CreateJobRequest: @unsafe Carried {
 extension GetJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(233) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -939,7 +1054,7 @@ extension GetJobRequest: @unsafe Carried {
 extension ListJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(234) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -996,7 +1111,7 @@ extension ListJobsRequest: @unsafe Carried {
 extension ListJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(235) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -1058,7 +1173,7 @@ extension ListJobsResponse: @unsafe Carried {
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(236) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -1110,7 +1225,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(237) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -1158,7 +1273,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(238) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -1200,7 +1315,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(239) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -1247,7 +1362,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(240) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -1339,7 +1454,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(241) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -1392,7 +1507,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(242) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -1434,7 +1549,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -48,6 +48,7 @@ public struct Settings: WireMessage {
   public var historyAge: Timeout?
   public var historyCount: UInt64 = 0
   public var auditAge: Timeout?
+  /// Regular expressions for what workers mask in the logs of all jobs.
   public var redactionRules: [String] = []
   public var eventsMustBeDeclared: Bool = false
   public var followSystemZones: Bool = false
@@ -152,7 +153,7 @@ public struct ListSettingsHistoryResponse: WireMessage {
 extension Settings: @unsafe Carried {
   typealias Carrier = Carillon__V1__Settings
   public static var typeName: String { "carillon.v1.Settings" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__settings()
   }
@@ -350,7 +351,7 @@ extension Settings: @unsafe Carried {
 extension GetSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetSettingsRequest
   public static var typeName: String { "carillon.v1.GetSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_settings_request()
   }
@@ -384,7 +385,7 @@ extension GetSettingsRequest: @unsafe Carried {
 extension UpdateSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_settings_request()
   }
@@ -436,7 +437,7 @@ extension UpdateSettingsRequest: @unsafe Carried {
 extension ListSettingsHistoryRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSettingsHistoryRequest
   public static var typeName: String { "carillon.v1.ListSettingsHistoryRequest" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_request()
   }
@@ -478,7 +479,7 @@ extension ListSettingsHistoryRequest: @unsafe Carried {
 extension ListSettingsHistoryResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSettingsHistoryResponse
   public static var typeName: String { "carillon.v1.ListSettingsHistoryResponse" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_settings_history_response()
   }

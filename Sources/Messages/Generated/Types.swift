@@ -307,8 +307,9 @@ public struct Deduplication: WireMessage {
 
 /// Which workers may run it.
 public struct Placement: WireMessage {
-  /// Over worker labels: `rack = "b4" AND disk = "ssd"`.
+  /// Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
   public var required: String = ""
+  /// Among the workers that may run it and have room, those that match this come first.
   public var preferred: String = ""
 
   public init(required: String = "", preferred: String = "") {
@@ -402,8 +403,9 @@ public struct ResourceLimits: WireMessage {
   public var fileBytes: UInt64 = 0
   public var scratchBytes: UInt64 = 0
   public var cpuPermille: UInt32 = 0
+  /// Whether a handler in a sandbox has the host's network. Other handlers always have it.
   public var network: Bool = false
-  /// What a module demands: refuse to run where the host cannot enforce all of it.
+  /// Run only on a host that enforces all of these limits.
   public var strict: Bool = false
 
   public init(memoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, processes: UInt32 = 0, openFiles: UInt32 = 0, fileBytes: UInt64 = 0, scratchBytes: UInt64 = 0, cpuPermille: UInt32 = 0, network: Bool = false, strict: Bool = false) {
@@ -472,16 +474,152 @@ public struct SecretReference: WireMessage {
   public enum Delivery: Hashable, Sendable {
     /// The name of an environment variable.
     case environment(String)
-    /// The number of a file descriptor, from 5.
+    /// The number of a file descriptor, 5 to 9.
     case descriptor(UInt32)
+    /// The name of an environment variable that has the path of a file with the value.
+    case file(String)
   }
 
   public var name: String = ""
+  /// If it is absent, the value is in the file `$CARILLON_SECRETS/NAME`.
   public var delivery: Delivery?
 
   public init(name: String = "", delivery: Delivery? = nil) {
     self.name = name
     self.delivery = delivery
+  }
+
+  public init() {}
+}
+
+/// How far a handler is kept from its host.
+public struct Isolation: WireMessage {
+  public enum Mode: WireEnum {
+    case unspecified
+    /// It has the host, but sees no other attempt, bundle or file of the node. The default.
+    case host
+    /// Also its own processes, a read-only system, and a network only with `resources.network`.
+    case sandbox
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .host
+      case 2: self = .sandbox
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .host: 1
+      case .sandbox: 2
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "MODE_UNSPECIFIED"
+      case .host: "HOST"
+      case .sandbox: "SANDBOX"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .host, .sandbox]
+  }
+
+
+  public init() {}
+}
+
+/// What a worker replaces in an attempt's log, beside the values of its secrets.
+public struct MaskingPolicy: WireMessage {
+  public var defaults: Bool?
+  /// Regular expressions.
+  public var rules: [String] = []
+
+  public init(defaults: Bool? = nil, rules: [String] = []) {
+    self.defaults = defaults
+    self.rules = rules
+  }
+
+  public init() {}
+}
+
+/// Who hears of a job's trouble, and of which.
+public struct NotifyPolicy: WireMessage {
+  public enum Kind: WireEnum {
+    case unspecified
+    /// An execution ended FAILED or TIMEOUT, and the one before it did not.
+    case failed
+    case recovered
+    case ranTooLong
+    case didNotStart
+    case noSuccess
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .failed
+      case 2: self = .recovered
+      case 3: self = .ranTooLong
+      case 4: self = .didNotStart
+      case 5: self = .noSuccess
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .failed: 1
+      case .recovered: 2
+      case .ranTooLong: 3
+      case .didNotStart: 4
+      case .noSuccess: 5
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "KIND_UNSPECIFIED"
+      case .failed: "FAILED"
+      case .recovered: "RECOVERED"
+      case .ranTooLong: "RAN_TOO_LONG"
+      case .didNotStart: "DID_NOT_START"
+      case .noSuccess: "NO_SUCCESS"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess]
+  }
+
+  /// Mail addresses, and names of channels.
+  public var to: [String] = []
+  /// Empty is all.
+  public var on: [NotifyPolicy.Kind] = []
+  /// For RAN_TOO_LONG: how long an attempt may run. Absent is never.
+  public var longerThan: Timeout?
+  /// For DID_NOT_START: how long an execution may wait after it was due. Absent is 15 minutes.
+  public var startWithin: Timeout?
+  /// For NO_SUCCESS: how old the last success may be. Absent is never.
+  public var successWithin: Timeout?
+
+  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: Timeout? = nil, startWithin: Timeout? = nil, successWithin: Timeout? = nil) {
+    self.to = to
+    self.on = on
+    self.longerThan = longerThan
+    self.startWithin = startWithin
+    self.successWithin = successWithin
   }
 
   public init() {}
@@ -1458,6 +1596,8 @@ extension SecretReference: @unsafe Carried {
       self.delivery = .environment(try unsafe Reading.text(c.pointee.environment, "environment"))
     case 3:
       self.delivery = .descriptor(unsafe c.pointee.descriptor)
+    case 4:
+      self.delivery = .file(try unsafe Reading.text(c.pointee.file, "file"))
     default: break
     }
   }
@@ -1475,6 +1615,9 @@ extension SecretReference: @unsafe Carried {
     case .descriptor(let value):
       unsafe c.pointee.delivery_case = .init(rawValue: 3)
       unsafe c.pointee.descriptor = value
+    case .file(let value):
+      unsafe c.pointee.delivery_case = .init(rawValue: 4)
+      unsafe c.pointee.file = Writing.bytes(value)
     case nil: break
     }
   }
@@ -1487,8 +1630,159 @@ extension SecretReference: @unsafe Carried {
       writer.present("environment", value)
     case .descriptor(let value):
       writer.present("descriptor", value)
+    case .file(let value):
+      writer.present("file", value)
     case nil: break
     }
+    writer.endObject()
+  }
+}
+
+extension Isolation: @unsafe Carried {
+  typealias Carrier = Carillon__V1__Isolation
+  public static var typeName: String { "carillon.v1.Isolation" }
+  public static var rules: MessageRules { MessageRules(19) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__isolation()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier _: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__isolation__init(c)
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.endObject()
+  }
+}
+
+extension MaskingPolicy: @unsafe Carried {
+  typealias Carrier = Carillon__V1__MaskingPolicy
+  public static var typeName: String { "carillon.v1.MaskingPolicy" }
+  public static var rules: MessageRules { MessageRules(20) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__masking_policy()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.defaults_presence_case.rawValue == 1 {
+      self.defaults = unsafe c.pointee.defaults != 0
+    }
+    if unsafe c.pointee.n_rules > 0 {
+      self.rules = try unsafe Reading.texts(c.pointee.n_rules, c.pointee.rules, "rules")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__masking_policy__init(c)
+    if let defaults {
+      unsafe c.pointee.defaults_presence_case = .init(rawValue: 1)
+      unsafe c.pointee.defaults = defaults ? 1 : 0
+    }
+    if !rules.isEmpty {
+      unsafe c.pointee.n_rules = rules.count
+      unsafe c.pointee.rules = Writing.all(rules)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    if let defaults { writer.present("defaults", defaults) }
+    writer.field("rules", rules)
+    writer.endObject()
+  }
+}
+
+extension NotifyPolicy: @unsafe Carried {
+  typealias Carrier = Carillon__V1__NotifyPolicy
+  public static var typeName: String { "carillon.v1.NotifyPolicy" }
+  public static var rules: MessageRules { MessageRules(21) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__notify_policy()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_to > 0 {
+      self.to = try unsafe Reading.texts(c.pointee.n_to, c.pointee.to, "to")
+    }
+    if unsafe c.pointee.n_on > 0 {
+      self.on = unsafe Reading.enums(c.pointee.n_on) { place in unsafe Int32(truncatingIfNeeded: c.pointee.on[place].rawValue) }
+    }
+    if unsafe c.pointee.longer_than != nil { self.longerThan = try unsafe Reading.timeout(c.pointee.longer_than, "longer_than") }
+    if unsafe c.pointee.start_within != nil { self.startWithin = try unsafe Reading.timeout(c.pointee.start_within, "start_within") }
+    if unsafe c.pointee.success_within != nil { self.successWithin = try unsafe Reading.timeout(c.pointee.success_within, "success_within") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__notify_policy__init(c)
+    if !to.isEmpty {
+      unsafe c.pointee.n_to = to.count
+      unsafe c.pointee.to = Writing.all(to)
+    }
+    if !on.isEmpty {
+      unsafe c.pointee.n_on = on.count
+      unsafe c.pointee.on = Writing.enums(on) { .init(rawValue: .init(truncatingIfNeeded: $0)) }
+    }
+    if let longerThan {
+      unsafe c.pointee.longer_than = Writing.timeout(longerThan)
+    }
+    if let startWithin {
+      unsafe c.pointee.start_within = Writing.timeout(startWithin)
+    }
+    if let successWithin {
+      unsafe c.pointee.success_within = Writing.timeout(successWithin)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("to", to)
+    writer.field("on", on)
+    writer.field("longerThan", longerThan)
+    writer.field("startWithin", startWithin)
+    writer.field("successWithin", successWithin)
     writer.endObject()
   }
 }
@@ -1496,7 +1790,7 @@ extension SecretReference: @unsafe Carried {
 extension LogPolicy: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogPolicy
   public static var typeName: String { "carillon.v1.LogPolicy" }
-  public static var rules: MessageRules { MessageRules(19) }
+  public static var rules: MessageRules { MessageRules(22) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_policy()
   }
@@ -1536,7 +1830,7 @@ extension LogPolicy: @unsafe Carried {
 extension ExclusionWindow: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExclusionWindow
   public static var typeName: String { "carillon.v1.ExclusionWindow" }
-  public static var rules: MessageRules { MessageRules(20) }
+  public static var rules: MessageRules { MessageRules(23) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exclusion_window()
   }
@@ -1590,7 +1884,7 @@ extension ExclusionWindow: @unsafe Carried {
 extension TraceContext: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceContext
   public static var typeName: String { "carillon.v1.TraceContext" }
-  public static var rules: MessageRules { MessageRules(21) }
+  public static var rules: MessageRules { MessageRules(24) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_context()
   }
@@ -1634,7 +1928,7 @@ extension TraceContext: @unsafe Carried {
 extension EventDraft: @unsafe Carried {
   typealias Carrier = Carillon__V1__EventDraft
   public static var typeName: String { "carillon.v1.EventDraft" }
-  public static var rules: MessageRules { MessageRules(22) }
+  public static var rules: MessageRules { MessageRules(25) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_draft()
   }
@@ -1720,7 +2014,7 @@ extension EventDraft: @unsafe Carried {
 extension ItemError: @unsafe Carried {
   typealias Carrier = Carillon__V1__ItemError
   public static var typeName: String { "carillon.v1.ItemError" }
-  public static var rules: MessageRules { MessageRules(23) }
+  public static var rules: MessageRules { MessageRules(26) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__item_error()
   }

@@ -350,7 +350,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__child_policy__descriptor 
   carillon__v1__execution__child_policy__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_number[10] =
+static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_number[11] =
 {
   { "ORIGIN_UNSPECIFIED", "CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED", 0 },
   { "CALL", "CARILLON__V1__EXECUTION__ORIGIN__CALL", 1 },
@@ -362,13 +362,15 @@ static const ProtobufCEnumValue carillon__v1__execution__origin__enum_values_by_
   { "BACKFILL", "CARILLON__V1__EXECUTION__ORIGIN__BACKFILL", 7 },
   { "REPLAY", "CARILLON__V1__EXECUTION__ORIGIN__REPLAY", 8 },
   { "HANDLER", "CARILLON__V1__EXECUTION__ORIGIN__HANDLER", 9 },
+  { "BOOT", "CARILLON__V1__EXECUTION__ORIGIN__BOOT", 10 },
 };
 static const ProtobufCIntRange carillon__v1__execution__origin__value_ranges[] = {
-{0, 0},{0, 10}
+{0, 0},{0, 11}
 };
-static const ProtobufCEnumValueIndex carillon__v1__execution__origin__enum_values_by_name[10] =
+static const ProtobufCEnumValueIndex carillon__v1__execution__origin__enum_values_by_name[11] =
 {
   { "BACKFILL", 7 },
+  { "BOOT", 10 },
   { "CALL", 1 },
   { "EVENT", 4 },
   { "HANDLER", 9 },
@@ -386,9 +388,9 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   "Origin",
   "Carillon__V1__Execution__Origin",
   "carillon.v1",
-  10,
+  11,
   carillon__v1__execution__origin__enum_values_by_number,
-  10,
+  11,
   carillon__v1__execution__origin__enum_values_by_name,
   1,
   carillon__v1__execution__origin__value_ranges,
@@ -1454,7 +1456,7 @@ const ProtobufCEnumDescriptor carillon__v1__attempt__outcome__descriptor =
   carillon__v1__attempt__outcome__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[22] =
+static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[23] =
 {
   {
     "number",
@@ -1720,6 +1722,18 @@ static const ProtobufCFieldDescriptor carillon__v1__attempt__field_descriptors[2
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "host",
+    23,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Attempt, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
   16,   /* field[16] = cpu_time */
@@ -1729,6 +1743,7 @@ static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
   9,   /* field[9] = exit_code */
   19,   /* field[19] = handler_duration */
   14,   /* field[14] = handler_version */
+  22,   /* field[22] = host */
   20,   /* field[20] = log_bytes */
   21,   /* field[21] = log_dropped_bytes */
   12,   /* field[12] = log_end */
@@ -1748,7 +1763,7 @@ static const unsigned carillon__v1__attempt__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__attempt__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 22 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
 {
@@ -1758,7 +1773,7 @@ const ProtobufCMessageDescriptor carillon__v1__attempt__descriptor =
   "Carillon__V1__Attempt",
   "carillon.v1",
   sizeof(Carillon__V1__Attempt),
-  22,
+  23,
   carillon__v1__attempt__field_descriptors,
   carillon__v1__attempt__field_indices_by_name,
   1,  carillon__v1__attempt__number_ranges,

@@ -13,6 +13,12 @@ void   carillon__v1__job__labels_entry__init
   static const Carillon__V1__Job__LabelsEntry init_value = CARILLON__V1__JOB__LABELS_ENTRY__INIT;
   *message = init_value;
 }
+void   carillon__v1__job__environment_entry__init
+                     (Carillon__V1__Job__EnvironmentEntry         *message)
+{
+  static const Carillon__V1__Job__EnvironmentEntry init_value = CARILLON__V1__JOB__ENVIRONMENT_ENTRY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message)
 {
@@ -160,7 +166,58 @@ const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__job__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[47] =
+static const ProtobufCFieldDescriptor carillon__v1__job__environment_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job__EnvironmentEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job__EnvironmentEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job__environment_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__job__environment_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Job.EnvironmentEntry",
+  "EnvironmentEntry",
+  "Carillon__V1__Job__EnvironmentEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Job__EnvironmentEntry),
+  2,
+  carillon__v1__job__environment_entry__field_descriptors,
+  carillon__v1__job__environment_entry__field_indices_by_name,
+  1,  carillon__v1__job__environment_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[60] =
 {
   {
     "name",
@@ -571,6 +628,66 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[47] =
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "command",
+    35,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shell",
+    36,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, shell),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "input",
+    37,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, input),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    38,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Job, n_environment),
+    offsetof(Carillon__V1__Job, environment),
+    &carillon__v1__job__environment_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "directory",
+    39,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, directory),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "next_run_time",
     40,
     PROTOBUF_C_LABEL_NONE,
@@ -726,36 +843,141 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[47] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "owner",
+    53,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, owner),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    54,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "wait_for_background",
+    55,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, wait_for_background),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_boot",
+    56,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, at_boot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "isolation",
+    57,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, isolation),
+    &carillon__v1__isolation__mode__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "writable_paths",
+    58,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Job, n_writable_paths),
+    offsetof(Carillon__V1__Job, writable_paths),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "masking",
+    59,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, masking),
+    &carillon__v1__masking_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "notify",
+    60,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, notify),
+    &carillon__v1__notify_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
-  38,   /* field[38] = bundle */
+  55,   /* field[55] = at_boot */
+  43,   /* field[43] = bundle */
   32,   /* field[32] = child_policy */
+  34,   /* field[34] = command */
   12,   /* field[12] = concurrency */
   9,   /* field[9] = config */
-  39,   /* field[39] = counts */
+  44,   /* field[44] = counts */
   15,   /* field[15] = create_time */
   18,   /* field[18] = creator */
   20,   /* field[20] = deduplication */
   6,   /* field[6] = description */
-  42,   /* field[42] = disabled */
+  38,   /* field[38] = directory */
+  47,   /* field[47] = disabled */
   5,   /* field[5] = enabled */
+  37,   /* field[37] = environment */
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
   4,   /* field[4] = handler */
   1,   /* field[1] = id */
   33,   /* field[33] = indexed_labels */
+  36,   /* field[36] = input */
+  56,   /* field[56] = isolation */
   17,   /* field[17] = labels */
-  37,   /* field[37] = last_execution */
-  44,   /* field[44] = last_failure */
-  35,   /* field[35] = last_run_time */
-  36,   /* field[36] = last_state */
-  43,   /* field[43] = last_success */
+  42,   /* field[42] = last_execution */
+  49,   /* field[49] = last_failure */
+  40,   /* field[40] = last_run_time */
+  41,   /* field[41] = last_state */
+  48,   /* field[48] = last_success */
   31,   /* field[31] = logs */
+  58,   /* field[58] = masking */
   3,   /* field[3] = module */
   0,   /* field[0] = name */
-  46,   /* field[46] = next_run_skipped */
-  34,   /* field[34] = next_run_time */
+  51,   /* field[51] = next_run_skipped */
+  39,   /* field[39] = next_run_time */
+  59,   /* field[59] = notify */
+  52,   /* field[52] = owner */
   24,   /* field[24] = payload_schema */
   21,   /* field[21] = placement */
   28,   /* field[28] = pools */
@@ -765,22 +987,25 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   23,   /* field[23] = resources */
   26,   /* field[26] = retention */
   10,   /* field[10] = retry */
-  45,   /* field[45] = runtime */
+  50,   /* field[50] = runtime */
   13,   /* field[13] = schedule */
   27,   /* field[27] = secrets */
+  35,   /* field[35] = shell */
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
   16,   /* field[16] = update_time */
-  40,   /* field[40] = usual_duration */
+  53,   /* field[53] = user */
+  45,   /* field[45] = usual_duration */
   2,   /* field[2] = version */
-  41,   /* field[41] = warnings */
+  54,   /* field[54] = wait_for_background */
+  46,   /* field[46] = warnings */
+  57,   /* field[57] = writable_paths */
   14,   /* field[14] = zone */
 };
-static const ProtobufCIntRange carillon__v1__job__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 40, 34 },
-  { 0, 47 }
+  { 0, 60 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -790,10 +1015,10 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  47,
+  60,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
-  2,  carillon__v1__job__number_ranges,
+  1,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

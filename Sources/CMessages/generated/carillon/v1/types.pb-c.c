@@ -109,6 +109,24 @@ void   carillon__v1__secret_reference__init
   static const Carillon__V1__SecretReference init_value = CARILLON__V1__SECRET_REFERENCE__INIT;
   *message = init_value;
 }
+void   carillon__v1__isolation__init
+                     (Carillon__V1__Isolation         *message)
+{
+  static const Carillon__V1__Isolation init_value = CARILLON__V1__ISOLATION__INIT;
+  *message = init_value;
+}
+void   carillon__v1__masking_policy__init
+                     (Carillon__V1__MaskingPolicy         *message)
+{
+  static const Carillon__V1__MaskingPolicy init_value = CARILLON__V1__MASKING_POLICY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__notify_policy__init
+                     (Carillon__V1__NotifyPolicy         *message)
+{
+  static const Carillon__V1__NotifyPolicy init_value = CARILLON__V1__NOTIFY_POLICY__INIT;
+  *message = init_value;
+}
 void   carillon__v1__log_policy__init
                      (Carillon__V1__LogPolicy         *message)
 {
@@ -1481,7 +1499,7 @@ const ProtobufCMessageDescriptor carillon__v1__retention__descriptor =
   (ProtobufCMessageInit) carillon__v1__retention__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__secret_reference__field_descriptors[3] =
+static const ProtobufCFieldDescriptor carillon__v1__secret_reference__field_descriptors[4] =
 {
   {
     "name",
@@ -1519,16 +1537,29 @@ static const ProtobufCFieldDescriptor carillon__v1__secret_reference__field_desc
     0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "file",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__SecretReference, delivery_case),
+    offsetof(Carillon__V1__SecretReference, file),
+    NULL,
+    &protobuf_c_empty_string,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__secret_reference__field_indices_by_name[] = {
   2,   /* field[2] = descriptor */
   1,   /* field[1] = environment */
+  3,   /* field[3] = file */
   0,   /* field[0] = name */
 };
 static const ProtobufCIntRange carillon__v1__secret_reference__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 3 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__secret_reference__descriptor =
 {
@@ -1538,11 +1569,236 @@ const ProtobufCMessageDescriptor carillon__v1__secret_reference__descriptor =
   "Carillon__V1__SecretReference",
   "carillon.v1",
   sizeof(Carillon__V1__SecretReference),
-  3,
+  4,
   carillon__v1__secret_reference__field_descriptors,
   carillon__v1__secret_reference__field_indices_by_name,
   1,  carillon__v1__secret_reference__number_ranges,
   (ProtobufCMessageInit) carillon__v1__secret_reference__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__isolation__mode__enum_values_by_number[3] =
+{
+  { "MODE_UNSPECIFIED", "CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED", 0 },
+  { "HOST", "CARILLON__V1__ISOLATION__MODE__HOST", 1 },
+  { "SANDBOX", "CARILLON__V1__ISOLATION__MODE__SANDBOX", 2 },
+};
+static const ProtobufCIntRange carillon__v1__isolation__mode__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex carillon__v1__isolation__mode__enum_values_by_name[3] =
+{
+  { "HOST", 1 },
+  { "MODE_UNSPECIFIED", 0 },
+  { "SANDBOX", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__isolation__mode__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Isolation.Mode",
+  "Mode",
+  "Carillon__V1__Isolation__Mode",
+  "carillon.v1",
+  3,
+  carillon__v1__isolation__mode__enum_values_by_number,
+  3,
+  carillon__v1__isolation__mode__enum_values_by_name,
+  1,
+  carillon__v1__isolation__mode__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+#define carillon__v1__isolation__field_descriptors NULL
+#define carillon__v1__isolation__field_indices_by_name NULL
+#define carillon__v1__isolation__number_ranges NULL
+const ProtobufCMessageDescriptor carillon__v1__isolation__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Isolation",
+  "Isolation",
+  "Carillon__V1__Isolation",
+  "carillon.v1",
+  sizeof(Carillon__V1__Isolation),
+  0,
+  carillon__v1__isolation__field_descriptors,
+  carillon__v1__isolation__field_indices_by_name,
+  0,  carillon__v1__isolation__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__isolation__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__masking_policy__field_descriptors[2] =
+{
+  {
+    "defaults",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    offsetof(Carillon__V1__MaskingPolicy, defaults_presence_case),
+    offsetof(Carillon__V1__MaskingPolicy, defaults),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_ONEOF,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "rules",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__MaskingPolicy, n_rules),
+    offsetof(Carillon__V1__MaskingPolicy, rules),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__masking_policy__field_indices_by_name[] = {
+  0,   /* field[0] = defaults */
+  1,   /* field[1] = rules */
+};
+static const ProtobufCIntRange carillon__v1__masking_policy__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.MaskingPolicy",
+  "MaskingPolicy",
+  "Carillon__V1__MaskingPolicy",
+  "carillon.v1",
+  sizeof(Carillon__V1__MaskingPolicy),
+  2,
+  carillon__v1__masking_policy__field_descriptors,
+  carillon__v1__masking_policy__field_indices_by_name,
+  1,  carillon__v1__masking_policy__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__masking_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[6] =
+{
+  { "KIND_UNSPECIFIED", "CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED", 0 },
+  { "FAILED", "CARILLON__V1__NOTIFY_POLICY__KIND__FAILED", 1 },
+  { "RECOVERED", "CARILLON__V1__NOTIFY_POLICY__KIND__RECOVERED", 2 },
+  { "RAN_TOO_LONG", "CARILLON__V1__NOTIFY_POLICY__KIND__RAN_TOO_LONG", 3 },
+  { "DID_NOT_START", "CARILLON__V1__NOTIFY_POLICY__KIND__DID_NOT_START", 4 },
+  { "NO_SUCCESS", "CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS", 5 },
+};
+static const ProtobufCIntRange carillon__v1__notify_policy__kind__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[6] =
+{
+  { "DID_NOT_START", 4 },
+  { "FAILED", 1 },
+  { "KIND_UNSPECIFIED", 0 },
+  { "NO_SUCCESS", 5 },
+  { "RAN_TOO_LONG", 3 },
+  { "RECOVERED", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.NotifyPolicy.Kind",
+  "Kind",
+  "Carillon__V1__NotifyPolicy__Kind",
+  "carillon.v1",
+  6,
+  carillon__v1__notify_policy__kind__enum_values_by_number,
+  6,
+  carillon__v1__notify_policy__kind__enum_values_by_name,
+  1,
+  carillon__v1__notify_policy__kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descriptors[5] =
+{
+  {
+    "to",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__NotifyPolicy, n_to),
+    offsetof(Carillon__V1__NotifyPolicy, to),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "on",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_ENUM,
+    offsetof(Carillon__V1__NotifyPolicy, n_on),
+    offsetof(Carillon__V1__NotifyPolicy, on),
+    &carillon__v1__notify_policy__kind__descriptor,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "longer_than",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, longer_than),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_within",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, start_within),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "success_within",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, success_within),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__notify_policy__field_indices_by_name[] = {
+  2,   /* field[2] = longer_than */
+  1,   /* field[1] = on */
+  3,   /* field[3] = start_within */
+  4,   /* field[4] = success_within */
+  0,   /* field[0] = to */
+};
+static const ProtobufCIntRange carillon__v1__notify_policy__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.NotifyPolicy",
+  "NotifyPolicy",
+  "Carillon__V1__NotifyPolicy",
+  "carillon.v1",
+  sizeof(Carillon__V1__NotifyPolicy),
+  5,
+  carillon__v1__notify_policy__field_descriptors,
+  carillon__v1__notify_policy__field_indices_by_name,
+  1,  carillon__v1__notify_policy__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__notify_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__log_policy__overflow__enum_values_by_number[3] =

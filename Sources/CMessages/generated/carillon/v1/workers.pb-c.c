@@ -37,6 +37,18 @@ void   carillon__v1__capabilities__init
   static const Carillon__V1__Capabilities init_value = CARILLON__V1__CAPABILITIES__INIT;
   *message = init_value;
 }
+void   carillon__v1__launch__environment_entry__init
+                     (Carillon__V1__Launch__EnvironmentEntry         *message)
+{
+  static const Carillon__V1__Launch__EnvironmentEntry init_value = CARILLON__V1__LAUNCH__ENVIRONMENT_ENTRY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__launch__init
+                     (Carillon__V1__Launch         *message)
+{
+  static const Carillon__V1__Launch init_value = CARILLON__V1__LAUNCH__INIT;
+  *message = init_value;
+}
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message)
 {
@@ -738,7 +750,7 @@ const ProtobufCMessageDescriptor carillon__v1__hello__descriptor =
   (ProtobufCMessageInit) carillon__v1__hello__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descriptors[4] =
 {
   {
     "runtimes",
@@ -752,14 +764,53 @@ static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "features",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Capabilities, n_features),
+    offsetof(Carillon__V1__Capabilities, features),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "users",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Capabilities, n_users),
+    offsetof(Carillon__V1__Capabilities, users),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "boot_id",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Capabilities, boot_id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__capabilities__field_indices_by_name[] = {
+  3,   /* field[3] = boot_id */
+  1,   /* field[1] = features */
   0,   /* field[0] = runtimes */
+  2,   /* field[2] = users */
 };
 static const ProtobufCIntRange carillon__v1__capabilities__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 4 }
 };
 const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
 {
@@ -769,11 +820,204 @@ const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
   "Carillon__V1__Capabilities",
   "carillon.v1",
   sizeof(Carillon__V1__Capabilities),
-  1,
+  4,
   carillon__v1__capabilities__field_descriptors,
   carillon__v1__capabilities__field_indices_by_name,
   1,  carillon__v1__capabilities__number_ranges,
   (ProtobufCMessageInit) carillon__v1__capabilities__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__launch__environment_entry__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch__EnvironmentEntry, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "value",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch__EnvironmentEntry, value),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__launch__environment_entry__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = value */
+};
+static const ProtobufCIntRange carillon__v1__launch__environment_entry__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Launch.EnvironmentEntry",
+  "EnvironmentEntry",
+  "Carillon__V1__Launch__EnvironmentEntry",
+  "carillon.v1",
+  sizeof(Carillon__V1__Launch__EnvironmentEntry),
+  2,
+  carillon__v1__launch__environment_entry__field_descriptors,
+  carillon__v1__launch__environment_entry__field_indices_by_name,
+  1,  carillon__v1__launch__environment_entry__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__launch__environment_entry__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[9] =
+{
+  {
+    "command",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, command),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "shell",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, shell),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "input",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, input),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "environment",
+    4,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Launch, n_environment),
+    offsetof(Carillon__V1__Launch, environment),
+    &carillon__v1__launch__environment_entry__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "directory",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, directory),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "user",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, user),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "wait_for_background",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, wait_for_background),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "isolation",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, isolation),
+    &carillon__v1__isolation__mode__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "writable_paths",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Launch, n_writable_paths),
+    offsetof(Carillon__V1__Launch, writable_paths),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__launch__field_indices_by_name[] = {
+  0,   /* field[0] = command */
+  4,   /* field[4] = directory */
+  3,   /* field[3] = environment */
+  2,   /* field[2] = input */
+  7,   /* field[7] = isolation */
+  1,   /* field[1] = shell */
+  5,   /* field[5] = user */
+  6,   /* field[6] = wait_for_background */
+  8,   /* field[8] = writable_paths */
+};
+static const ProtobufCIntRange carillon__v1__launch__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 9 }
+};
+const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Launch",
+  "Launch",
+  "Carillon__V1__Launch",
+  "carillon.v1",
+  sizeof(Carillon__V1__Launch),
+  9,
+  carillon__v1__launch__field_descriptors,
+  carillon__v1__launch__field_indices_by_name,
+  1,  carillon__v1__launch__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__launch__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__welcome__field_descriptors[12] =
@@ -1008,7 +1252,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[36] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[38] =
 {
   {
     "execution",
@@ -1442,6 +1686,30 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[36]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "launch",
+    37,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, launch),
+    &carillon__v1__launch__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "masking",
+    38,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, masking),
+    &carillon__v1__masking_policy__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
@@ -1464,7 +1732,9 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   20,   /* field[20] = labels */
   22,   /* field[22] = last_error */
   21,   /* field[21] = last_outcome */
+  36,   /* field[36] = launch */
   27,   /* field[27] = logs */
+  37,   /* field[37] = masking */
   8,   /* field[8] = max_attempts */
   11,   /* field[11] = module */
   25,   /* field[25] = origin */
@@ -1484,7 +1754,7 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__lease__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 36 }
+  { 0, 38 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -1494,7 +1764,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  36,
+  38,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
   1,  carillon__v1__lease__number_ranges,

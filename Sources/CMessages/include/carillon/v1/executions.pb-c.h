@@ -91,7 +91,8 @@ typedef enum _Carillon__V1__Execution__Origin {
   CARILLON__V1__EXECUTION__ORIGIN__REQUEUE = 6,
   CARILLON__V1__EXECUTION__ORIGIN__BACKFILL = 7,
   CARILLON__V1__EXECUTION__ORIGIN__REPLAY = 8,
-  CARILLON__V1__EXECUTION__ORIGIN__HANDLER = 9
+  CARILLON__V1__EXECUTION__ORIGIN__HANDLER = 9,
+  CARILLON__V1__EXECUTION__ORIGIN__BOOT = 10
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__EXECUTION__ORIGIN)
 } Carillon__V1__Execution__Origin;
 typedef enum _Carillon__V1__Waiting__Reason {
@@ -290,6 +291,7 @@ struct  Carillon__V1__Attempt
   Google__Protobuf__Duration *handler_duration;
   uint64_t log_bytes;
   uint64_t log_dropped_bytes;
+  ProtobufCBinaryData host;
   Carillon__V1__Attempt__ExitCodePresenceCase exit_code_presence_case;
   union {
     int32_t exit_code;
@@ -297,7 +299,7 @@ struct  Carillon__V1__Attempt
 };
 #define CARILLON__V1__ATTEMPT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__attempt__descriptor) \
-    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, {0,NULL}, NULL, 0, 0, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
+    , 0, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, 0, 0, 0, NULL, {0,NULL}, 0, NULL, 0,NULL, {0,NULL}, NULL, 0, 0, {0,NULL}, CARILLON__V1__ATTEMPT__EXIT_CODE_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__DueTime

@@ -25,6 +25,7 @@ PROTOBUF_C__BEGIN_DECLS
 
 typedef struct Carillon__V1__Job Carillon__V1__Job;
 typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
+typedef struct Carillon__V1__Job__EnvironmentEntry Carillon__V1__Job__EnvironmentEntry;
 typedef struct Carillon__V1__IndexedLabel Carillon__V1__IndexedLabel;
 typedef struct Carillon__V1__EndedExecution Carillon__V1__EndedExecution;
 typedef struct Carillon__V1__CreateJobRequest Carillon__V1__CreateJobRequest;
@@ -70,6 +71,17 @@ struct  Carillon__V1__Job__LabelsEntry
 };
 #define CARILLON__V1__JOB__LABELS_ENTRY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__labels_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Job__EnvironmentEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__JOB__ENVIRONMENT_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__environment_entry__descriptor) \
     , {0,NULL}, {0,NULL} }
 
 
@@ -119,6 +131,20 @@ struct  Carillon__V1__Job
   Carillon__V1__Execution__ChildPolicy child_policy;
   size_t n_indexed_labels;
   Carillon__V1__IndexedLabel **indexed_labels;
+  ProtobufCBinaryData command;
+  ProtobufCBinaryData shell;
+  ProtobufCBinaryData input;
+  size_t n_environment;
+  Carillon__V1__Job__EnvironmentEntry **environment;
+  ProtobufCBinaryData directory;
+  ProtobufCBinaryData user;
+  protobuf_c_boolean wait_for_background;
+  protobuf_c_boolean at_boot;
+  Carillon__V1__Isolation__Mode isolation;
+  size_t n_writable_paths;
+  ProtobufCBinaryData *writable_paths;
+  Carillon__V1__MaskingPolicy *masking;
+  Carillon__V1__NotifyPolicy *notify;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -134,6 +160,7 @@ struct  Carillon__V1__Job
   Carillon__V1__EndedExecution *last_failure;
   ProtobufCBinaryData runtime;
   protobuf_c_boolean next_run_skipped;
+  ProtobufCBinaryData owner;
   Carillon__V1__Job__EnabledPresenceCase enabled_presence_case;
   union {
     protobuf_c_boolean enabled;
@@ -141,7 +168,7 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__IndexedLabel
@@ -340,6 +367,9 @@ struct  Carillon__V1__ApplyJobsResponse
 /* Carillon__V1__Job__LabelsEntry methods */
 void   carillon__v1__job__labels_entry__init
                      (Carillon__V1__Job__LabelsEntry         *message);
+/* Carillon__V1__Job__EnvironmentEntry methods */
+void   carillon__v1__job__environment_entry__init
+                     (Carillon__V1__Job__EnvironmentEntry         *message);
 /* Carillon__V1__Job methods */
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message);
@@ -392,6 +422,9 @@ void   carillon__v1__apply_jobs_response__init
 
 typedef void (*Carillon__V1__Job__LabelsEntry_Closure)
                  (const Carillon__V1__Job__LabelsEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Job__EnvironmentEntry_Closure)
+                 (const Carillon__V1__Job__EnvironmentEntry *message,
                   void *closure_data);
 typedef void (*Carillon__V1__Job_Closure)
                  (const Carillon__V1__Job *message,
@@ -449,6 +482,7 @@ typedef void (*Carillon__V1__ApplyJobsResponse_Closure)
 
 extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__indexed_label__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__ended_execution__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_job_request__descriptor;

@@ -35,6 +35,9 @@ typedef struct Carillon__V1__Approval Carillon__V1__Approval;
 typedef struct Carillon__V1__Retention Carillon__V1__Retention;
 typedef struct Carillon__V1__Retention__Rule Carillon__V1__Retention__Rule;
 typedef struct Carillon__V1__SecretReference Carillon__V1__SecretReference;
+typedef struct Carillon__V1__Isolation Carillon__V1__Isolation;
+typedef struct Carillon__V1__MaskingPolicy Carillon__V1__MaskingPolicy;
+typedef struct Carillon__V1__NotifyPolicy Carillon__V1__NotifyPolicy;
 typedef struct Carillon__V1__LogPolicy Carillon__V1__LogPolicy;
 typedef struct Carillon__V1__ExclusionWindow Carillon__V1__ExclusionWindow;
 typedef struct Carillon__V1__TraceContext Carillon__V1__TraceContext;
@@ -74,6 +77,21 @@ typedef enum _Carillon__V1__Target__Mode {
   CARILLON__V1__TARGET__MODE__ALL = 3
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__TARGET__MODE)
 } Carillon__V1__Target__Mode;
+typedef enum _Carillon__V1__Isolation__Mode {
+  CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED = 0,
+  CARILLON__V1__ISOLATION__MODE__HOST = 1,
+  CARILLON__V1__ISOLATION__MODE__SANDBOX = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__ISOLATION__MODE)
+} Carillon__V1__Isolation__Mode;
+typedef enum _Carillon__V1__NotifyPolicy__Kind {
+  CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED = 0,
+  CARILLON__V1__NOTIFY_POLICY__KIND__FAILED = 1,
+  CARILLON__V1__NOTIFY_POLICY__KIND__RECOVERED = 2,
+  CARILLON__V1__NOTIFY_POLICY__KIND__RAN_TOO_LONG = 3,
+  CARILLON__V1__NOTIFY_POLICY__KIND__DID_NOT_START = 4,
+  CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__NOTIFY_POLICY__KIND)
+} Carillon__V1__NotifyPolicy__Kind;
 typedef enum _Carillon__V1__LogPolicy__Overflow {
   CARILLON__V1__LOG_POLICY__OVERFLOW__OVERFLOW_UNSPECIFIED = 0,
   CARILLON__V1__LOG_POLICY__OVERFLOW__TRUNCATE = 1,
@@ -312,7 +330,8 @@ struct  Carillon__V1__Retention
 typedef enum {
   CARILLON__V1__SECRET_REFERENCE__DELIVERY__NOT_SET = 0,
   CARILLON__V1__SECRET_REFERENCE__DELIVERY_ENVIRONMENT = 2,
-  CARILLON__V1__SECRET_REFERENCE__DELIVERY_DESCRIPTOR = 3
+  CARILLON__V1__SECRET_REFERENCE__DELIVERY_DESCRIPTOR = 3,
+  CARILLON__V1__SECRET_REFERENCE__DELIVERY_FILE = 4
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__SECRET_REFERENCE__DELIVERY__CASE)
 } Carillon__V1__SecretReference__DeliveryCase;
 
@@ -324,11 +343,58 @@ struct  Carillon__V1__SecretReference
   union {
     ProtobufCBinaryData environment;
     uint32_t descriptor;
+    ProtobufCBinaryData file;
   };
 };
 #define CARILLON__V1__SECRET_REFERENCE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret_reference__descriptor) \
     , {0,NULL}, CARILLON__V1__SECRET_REFERENCE__DELIVERY__NOT_SET, {0} }
+
+
+struct  Carillon__V1__Isolation
+{
+  ProtobufCMessage base;
+};
+#define CARILLON__V1__ISOLATION__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__isolation__descriptor) \
+     }
+
+
+typedef enum {
+  CARILLON__V1__MASKING_POLICY__DEFAULTS_PRESENCE__NOT_SET = 0,
+  CARILLON__V1__MASKING_POLICY__DEFAULTS_PRESENCE_DEFAULTS = 1
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__MASKING_POLICY__DEFAULTS_PRESENCE__CASE)
+} Carillon__V1__MaskingPolicy__DefaultsPresenceCase;
+
+struct  Carillon__V1__MaskingPolicy
+{
+  ProtobufCMessage base;
+  size_t n_rules;
+  ProtobufCBinaryData *rules;
+  Carillon__V1__MaskingPolicy__DefaultsPresenceCase defaults_presence_case;
+  union {
+    protobuf_c_boolean defaults;
+  };
+};
+#define CARILLON__V1__MASKING_POLICY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__masking_policy__descriptor) \
+    , 0,NULL, CARILLON__V1__MASKING_POLICY__DEFAULTS_PRESENCE__NOT_SET, {0} }
+
+
+struct  Carillon__V1__NotifyPolicy
+{
+  ProtobufCMessage base;
+  size_t n_to;
+  ProtobufCBinaryData *to;
+  size_t n_on;
+  Carillon__V1__NotifyPolicy__Kind *on;
+  Google__Protobuf__Duration *longer_than;
+  Google__Protobuf__Duration *start_within;
+  Google__Protobuf__Duration *success_within;
+};
+#define CARILLON__V1__NOTIFY_POLICY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notify_policy__descriptor) \
+    , 0,NULL, 0,NULL, NULL, NULL, NULL }
 
 
 struct  Carillon__V1__LogPolicy
@@ -461,6 +527,15 @@ void   carillon__v1__retention__init
 /* Carillon__V1__SecretReference methods */
 void   carillon__v1__secret_reference__init
                      (Carillon__V1__SecretReference         *message);
+/* Carillon__V1__Isolation methods */
+void   carillon__v1__isolation__init
+                     (Carillon__V1__Isolation         *message);
+/* Carillon__V1__MaskingPolicy methods */
+void   carillon__v1__masking_policy__init
+                     (Carillon__V1__MaskingPolicy         *message);
+/* Carillon__V1__NotifyPolicy methods */
+void   carillon__v1__notify_policy__init
+                     (Carillon__V1__NotifyPolicy         *message);
 /* Carillon__V1__LogPolicy methods */
 void   carillon__v1__log_policy__init
                      (Carillon__V1__LogPolicy         *message);
@@ -532,6 +607,15 @@ typedef void (*Carillon__V1__Retention_Closure)
 typedef void (*Carillon__V1__SecretReference_Closure)
                  (const Carillon__V1__SecretReference *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Isolation_Closure)
+                 (const Carillon__V1__Isolation *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__MaskingPolicy_Closure)
+                 (const Carillon__V1__MaskingPolicy *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__NotifyPolicy_Closure)
+                 (const Carillon__V1__NotifyPolicy *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__LogPolicy_Closure)
                  (const Carillon__V1__LogPolicy *message,
                   void *closure_data);
@@ -577,6 +661,11 @@ extern const ProtobufCMessageDescriptor carillon__v1__approval__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__retention__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__retention__rule__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__secret_reference__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__isolation__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__isolation__mode__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__notify_policy__kind__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__log_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__log_policy__overflow__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__exclusion_window__descriptor;

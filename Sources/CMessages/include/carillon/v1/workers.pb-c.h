@@ -26,6 +26,8 @@ typedef struct Carillon__V1__HandlerName Carillon__V1__HandlerName;
 typedef struct Carillon__V1__Hello Carillon__V1__Hello;
 typedef struct Carillon__V1__Hello__LabelsEntry Carillon__V1__Hello__LabelsEntry;
 typedef struct Carillon__V1__Capabilities Carillon__V1__Capabilities;
+typedef struct Carillon__V1__Launch Carillon__V1__Launch;
+typedef struct Carillon__V1__Launch__EnvironmentEntry Carillon__V1__Launch__EnvironmentEntry;
 typedef struct Carillon__V1__Welcome Carillon__V1__Welcome;
 typedef struct Carillon__V1__Lease Carillon__V1__Lease;
 typedef struct Carillon__V1__Lease__LabelsEntry Carillon__V1__Lease__LabelsEntry;
@@ -174,10 +176,46 @@ struct  Carillon__V1__Capabilities
   ProtobufCMessage base;
   size_t n_runtimes;
   ProtobufCBinaryData *runtimes;
+  size_t n_features;
+  ProtobufCBinaryData *features;
+  size_t n_users;
+  ProtobufCBinaryData *users;
+  ProtobufCBinaryData boot_id;
 };
 #define CARILLON__V1__CAPABILITIES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__capabilities__descriptor) \
-    , 0,NULL }
+    , 0,NULL, 0,NULL, 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__Launch__EnvironmentEntry
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  ProtobufCBinaryData value;
+};
+#define CARILLON__V1__LAUNCH__ENVIRONMENT_ENTRY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__environment_entry__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__Launch
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData command;
+  ProtobufCBinaryData shell;
+  ProtobufCBinaryData input;
+  size_t n_environment;
+  Carillon__V1__Launch__EnvironmentEntry **environment;
+  ProtobufCBinaryData directory;
+  ProtobufCBinaryData user;
+  protobuf_c_boolean wait_for_background;
+  Carillon__V1__Isolation__Mode isolation;
+  size_t n_writable_paths;
+  ProtobufCBinaryData *writable_paths;
+};
+#define CARILLON__V1__LAUNCH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__launch__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL }
 
 
 struct  Carillon__V1__Welcome
@@ -256,10 +294,12 @@ struct  Carillon__V1__Lease
   ProtobufCBinaryData schedule;
   ProtobufCBinaryData correlation;
   Google__Protobuf__Duration *without_contact;
+  Carillon__V1__Launch *launch;
+  Carillon__V1__MaskingPolicy *masking;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL }
 
 
 struct  Carillon__V1__ChildResult
@@ -916,6 +956,12 @@ void   carillon__v1__hello__init
 /* Carillon__V1__Capabilities methods */
 void   carillon__v1__capabilities__init
                      (Carillon__V1__Capabilities         *message);
+/* Carillon__V1__Launch__EnvironmentEntry methods */
+void   carillon__v1__launch__environment_entry__init
+                     (Carillon__V1__Launch__EnvironmentEntry         *message);
+/* Carillon__V1__Launch methods */
+void   carillon__v1__launch__init
+                     (Carillon__V1__Launch         *message);
 /* Carillon__V1__Welcome methods */
 void   carillon__v1__welcome__init
                      (Carillon__V1__Welcome         *message);
@@ -1071,6 +1117,12 @@ typedef void (*Carillon__V1__Hello_Closure)
 typedef void (*Carillon__V1__Capabilities_Closure)
                  (const Carillon__V1__Capabilities *message,
                   void *closure_data);
+typedef void (*Carillon__V1__Launch__EnvironmentEntry_Closure)
+                 (const Carillon__V1__Launch__EnvironmentEntry *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Launch_Closure)
+                 (const Carillon__V1__Launch *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Welcome_Closure)
                  (const Carillon__V1__Welcome *message,
                   void *closure_data);
@@ -1220,6 +1272,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__handler_name__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hello__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hello__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__launch__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor;

@@ -1,0 +1,16 @@
+/// What a job may need of a worker beside a runtime. The raw values are those of
+/// `Capabilities.features`.
+public enum WorkerFeature: String, Hashable, Sendable, CaseIterable {
+  case commands
+  /// It sets the environment, the directory and the user that a job names.
+  case launch
+  case secrets
+  case masking
+  case sandbox
+
+  // Limits that its host enforces.
+  case memory
+  case processes
+  case cpu
+  case scratch
+}
