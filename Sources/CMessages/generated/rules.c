@@ -1907,6 +1907,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
+  {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -4092,6 +4093,7 @@ const char *const carillon_field_names[] = {
   "features",
   "users",
   "boot_id",
+  "boot_time",
   NULL,
   "command",
   "shell",
@@ -4670,52 +4672,52 @@ const carillon_message_rule carillon_message_rules[] = {
   {1874, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
   {1878, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
   {1883, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1900, 5, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1905, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {1915, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1928, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1967, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {1973, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {1981, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {1997, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {2001, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {2008, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {2018, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {2020, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {2024, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {2029, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {2042, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {2044, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2046, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2049, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2057, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2063, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2068, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2070, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2073, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2076, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2080, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2082, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2084, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2088, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2092, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2098, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2102, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2106, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2108, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2112, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2115, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2119, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2122, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2126, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2129, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2133, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2135, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2140, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2165, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2170, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2175, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2177, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1900, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {1906, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {1916, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {1929, 39, 65535, 0, 0}, /* carillon.v1.Lease */
+  {1968, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {1974, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {1982, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {1998, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {2002, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {2009, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {2019, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {2021, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {2025, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {2030, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2043, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2045, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2047, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2050, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2058, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2064, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2069, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2071, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2074, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2077, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2081, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2083, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2085, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2089, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2093, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2099, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2103, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2107, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2109, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2113, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2116, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2120, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2123, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2127, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2130, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2134, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2136, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2141, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2166, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2171, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2176, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2178, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

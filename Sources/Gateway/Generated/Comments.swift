@@ -480,6 +480,7 @@ enum Comments {
     carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
     carillon.v1.Capabilities.users As whom it can run a handler, its own user first; `*` is anybody.
     carillon.v1.Capabilities.boot_id Differs after each boot of its host.
+    carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
     carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
     carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
     carillon.v1.Welcome.last_answered The last sequence number that was answered.

@@ -60,7 +60,11 @@ public struct Hello: WireMessage {
   public var anyHandler: Bool = false
   public var host: String = ""
   public var process: UInt32 = 0
-  public var capabilities: Capabilities?
+  public var capabilities: Capabilities? {
+    get { capabilitiesBox?.value }
+    set { capabilitiesBox = newValue.map { Box($0) } }
+  }
+  private var capabilitiesBox: Box<Capabilities>?
 
   public init(name: String = "", version: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, labels: [Label] = [], session: String = "", lastGrant: UInt64 = 0, held: [HeldLease] = [], unanswered: [UInt64] = [], isolation: [String] = [], ttl: Timeout? = nil, anyHandler: Bool = false, host: String = "", process: UInt32 = 0, capabilities: Capabilities? = nil) {
     self.name = name
@@ -78,7 +82,7 @@ public struct Hello: WireMessage {
     self.anyHandler = anyHandler
     self.host = host
     self.process = process
-    self.capabilities = capabilities
+    self.capabilitiesBox = capabilities.map { Box($0) }
   }
 
   public init() {}
@@ -95,12 +99,15 @@ public struct Capabilities: WireMessage {
   public var users: [String] = []
   /// Differs after each boot of its host.
   public var bootId: String = ""
+  /// When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
+  public var bootTime: Instant?
 
-  public init(runtimes: [String] = [], features: [String] = [], users: [String] = [], bootId: String = "") {
+  public init(runtimes: [String] = [], features: [String] = [], users: [String] = [], bootId: String = "", bootTime: Instant? = nil) {
     self.runtimes = runtimes
     self.features = features
     self.users = users
     self.bootId = bootId
+    self.bootTime = bootTime
   }
 
   public init() {}
@@ -1018,7 +1025,11 @@ public struct Worker: WireMessage {
   public var host: String = ""
   public var process: UInt32 = 0
   public var ttl: Timeout?
-  public var capabilities: Capabilities?
+  public var capabilities: Capabilities? {
+    get { capabilitiesBox?.value }
+    set { capabilitiesBox = newValue.map { Box($0) } }
+  }
+  private var capabilitiesBox: Box<Capabilities>?
 
   public init(name: String = "", id: String = "", version: UInt64 = 0, state: Worker.State = .unspecified, softwareVersion: String = "", queues: [String] = [], handlers: [HandlerName] = [], capacity: UInt32 = 0, busy: UInt32 = 0, leases: [HeldLease] = [], node: String = "", seenTime: Instant? = nil, isolation: [String] = [], drain: WorkResponse.Drain? = nil, completed: UInt64 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", failed: UInt64 = 0, host: String = "", process: UInt32 = 0, ttl: Timeout? = nil, capabilities: Capabilities? = nil) {
     self.name = name
@@ -1044,7 +1055,7 @@ public struct Worker: WireMessage {
     self.host = host
     self.process = process
     self.ttl = ttl
-    self.capabilities = capabilities
+    self.capabilitiesBox = capabilities.map { Box($0) }
   }
 
   public init() {}
@@ -1370,6 +1381,7 @@ extension Capabilities: @unsafe Carried {
       self.users = try unsafe Reading.texts(c.pointee.n_users, c.pointee.users, "users")
     }
     if unsafe c.pointee.boot_id.len > 0 { self.bootId = try unsafe Reading.text(c.pointee.boot_id, "boot_id") }
+    if unsafe c.pointee.boot_time != nil { self.bootTime = try unsafe Reading.instant(c.pointee.boot_time, "boot_time") }
   }
 
   @inline(never)
@@ -1390,6 +1402,9 @@ extension Capabilities: @unsafe Carried {
     if !bootId.isEmpty {
       unsafe c.pointee.boot_id = Writing.bytes(bootId)
     }
+    if let bootTime {
+      unsafe c.pointee.boot_time = Writing.instant(bootTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1398,6 +1413,7 @@ extension Capabilities: @unsafe Carried {
     writer.field("features", features)
     writer.field("users", users)
     writer.field("bootId", bootId)
+    writer.field("bootTime", bootTime)
     writer.endObject()
   }
 }

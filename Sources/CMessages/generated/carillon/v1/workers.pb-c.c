@@ -750,7 +750,7 @@ const ProtobufCMessageDescriptor carillon__v1__hello__descriptor =
   (ProtobufCMessageInit) carillon__v1__hello__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descriptors[5] =
 {
   {
     "runtimes",
@@ -800,9 +800,22 @@ static const ProtobufCFieldDescriptor carillon__v1__capabilities__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "boot_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Capabilities, boot_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__capabilities__field_indices_by_name[] = {
   3,   /* field[3] = boot_id */
+  4,   /* field[4] = boot_time */
   1,   /* field[1] = features */
   0,   /* field[0] = runtimes */
   2,   /* field[2] = users */
@@ -810,7 +823,7 @@ static const unsigned carillon__v1__capabilities__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__capabilities__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
 {
@@ -820,7 +833,7 @@ const ProtobufCMessageDescriptor carillon__v1__capabilities__descriptor =
   "Carillon__V1__Capabilities",
   "carillon.v1",
   sizeof(Carillon__V1__Capabilities),
-  4,
+  5,
   carillon__v1__capabilities__field_descriptors,
   carillon__v1__capabilities__field_indices_by_name,
   1,  carillon__v1__capabilities__number_ranges,

@@ -181,10 +181,11 @@ struct  Carillon__V1__Capabilities
   size_t n_users;
   ProtobufCBinaryData *users;
   ProtobufCBinaryData boot_id;
+  Google__Protobuf__Timestamp *boot_time;
 };
 #define CARILLON__V1__CAPABILITIES__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__capabilities__descriptor) \
-    , 0,NULL, 0,NULL, 0,NULL, {0,NULL} }
+    , 0,NULL, 0,NULL, 0,NULL, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__Launch__EnvironmentEntry
