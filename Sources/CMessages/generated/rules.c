@@ -1771,6 +1771,112 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 34, 3, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 6, 3, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 0, 13, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 6, 3, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 35, 3, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 281, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 282, 4, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 282, 4, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 282, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 283, 4, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1792,7 +1898,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 281, 4, 0, 0},
+  {65535, 298, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1800,10 +1906,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 281, 4, 1, 0},
+  {65535, 298, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 281, 4, 0, 0},
+  {65535, 298, 4, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1817,7 +1923,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 289, 4, 1, 0},
+  {65535, 306, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1866,7 +1972,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {1, 290, 4, 0, 0},
+  {1, 307, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1874,7 +1980,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 290, 4, 1, 0},
+  {65535, 307, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1889,19 +1995,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 296, 4, 1, 0},
+  {1, 313, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 315, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 0, 1, 0},
@@ -1923,13 +2029,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 315, 4, 0, 0},
   {9, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1963,12 +2069,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 302, 4, 1, 0},
+  {65535, 319, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {9, 0, 0, 0, 0},
-  {9, 299, 4, 0, 0},
+  {9, 316, 4, 0, 0},
   {9, 20, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1983,7 +2089,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 25, 4, 1, 0},
   {1, 68, 4, 1, 0},
-  {1, 306, 4, 0, 0},
+  {1, 323, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1994,14 +2100,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 305, 4, 2, 2},
+  {65535, 322, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 25, 4, 1, 0},
-  {1, 306, 4, 0, 0},
+  {1, 323, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 34, 3, 0, 0},
+  {65535, 36, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2016,7 +2122,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 35, 3, 0, 0},
+  {1, 37, 3, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2035,31 +2141,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 303, 4, 2, 1},
-  {1, 304, 4, 2, 1},
-  {1, 312, 4, 2, 1},
-  {1, 313, 4, 2, 1},
-  {1, 307, 4, 2, 1},
-  {1, 310, 4, 2, 1},
-  {1, 309, 4, 2, 1},
-  {1, 297, 4, 2, 1},
+  {1, 320, 4, 2, 1},
+  {1, 321, 4, 2, 1},
+  {1, 329, 4, 2, 1},
+  {1, 330, 4, 2, 1},
+  {1, 324, 4, 2, 1},
+  {1, 327, 4, 2, 1},
+  {1, 326, 4, 2, 1},
   {1, 314, 4, 2, 1},
-  {9, 298, 4, 2, 1},
+  {1, 331, 4, 2, 1},
+  {9, 315, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 301, 4, 2, 1},
   {1, 318, 4, 2, 1},
-  {1, 319, 4, 2, 1},
-  {1, 316, 4, 2, 1},
-  {1, 300, 4, 2, 1},
-  {1, 320, 4, 2, 1},
-  {65535, 321, 4, 2, 1},
+  {1, 335, 4, 2, 1},
+  {1, 336, 4, 2, 1},
+  {1, 333, 4, 2, 1},
+  {1, 317, 4, 2, 1},
+  {1, 337, 4, 2, 1},
+  {65535, 338, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2072,10 +2178,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 317, 4, 1, 0},
+  {1, 334, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 315, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -2084,80 +2190,80 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 297, 4, 0, 0},
+  {1, 314, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 300, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 295, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 316, 4, 1, 0},
-  {65535, 320, 4, 0, 0},
+  {1, 317, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 312, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 333, 4, 1, 0},
+  {65535, 337, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 312, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 301, 4, 1, 0},
-  {65535, 316, 4, 1, 0},
-  {65535, 320, 4, 0, 0},
+  {65535, 318, 4, 1, 0},
+  {65535, 333, 4, 1, 0},
+  {65535, 337, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 309, 4, 0, 0},
+  {1, 326, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 303, 4, 0, 0},
+  {1, 320, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 304, 4, 0, 0},
+  {1, 321, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 307, 4, 0, 0},
+  {1, 324, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 310, 4, 0, 0},
+  {1, 327, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 36, 3, 0, 0},
+  {1, 38, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 296, 4, 1, 0},
+  {1, 313, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 295, 4, 1, 0},
+  {1, 312, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 320, 4, 32, 0},
+  {9, 337, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2167,14 +2273,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 315, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 339, 4, 1, 0},
+  {65535, 356, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -3957,6 +4063,112 @@ const char *const carillon_field_names[] = {
   "key",
   "validate_only",
   NULL,
+  NULL,
+  NULL,
+  "version",
+  "smtp_url",
+  "sender",
+  "smtp_user",
+  "smtp_password_secret",
+  "allowed_hosts",
+  "console_url",
+  "digest_window",
+  "allow_plaintext",
+  "trusted_certificates",
+  "proxy",
+  "timeout",
+  NULL,
+  "name",
+  "id",
+  "version",
+  "description",
+  "addresses",
+  "url",
+  "url_secret",
+  "format",
+  "signing_secret",
+  "all_jobs",
+  "modules",
+  "on",
+  NULL,
+  NULL,
+  NULL,
+  "create_time",
+  "update_time",
+  NULL,
+  "creator",
+  "warnings",
+  NULL,
+  "id",
+  "kind",
+  "job",
+  "module",
+  "time",
+  "count",
+  "first_time",
+  "execution",
+  "attempt",
+  "host",
+  "reason",
+  "error",
+  "exit_code",
+  "limit",
+  "last_success_time",
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "recipient",
+  "state",
+  "message_id",
+  "tries",
+  "last_error",
+  "next_try_time",
+  "end_time",
+  "job_id",
+  NULL,
+  "settings",
+  "update_mask",
+  "expected_version",
+  "validate_only",
+  NULL,
+  "channel",
+  "validate_only",
+  NULL,
+  "channel",
+  NULL,
+  "page_size",
+  "page_token",
+  NULL,
+  "channels",
+  "next_page_token",
+  NULL,
+  "channel",
+  "update_mask",
+  "expected_version",
+  "validate_only",
+  NULL,
+  "channel",
+  "expected_version",
+  "validate_only",
+  NULL,
+  "page_size",
+  "page_token",
+  "job",
+  "recipient",
+  "undelivered",
+  NULL,
+  "notices",
+  "next_page_token",
+  NULL,
+  "recipient",
+  NULL,
+  "discarded",
+  NULL,
+  "recipient",
+  NULL,
+  "message_id",
+  NULL,
   "name",
   "id",
   "version",
@@ -4655,69 +4867,86 @@ const carillon_message_rule carillon_message_rules[] = {
   {1752, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
   {1755, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
   {1762, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {1768, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1789, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1792, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1797, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1800, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1805, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1809, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1814, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1816, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1820, 43, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1863, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1863, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1868, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1871, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1874, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1878, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1883, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {1900, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {1906, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {1916, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {1929, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {1968, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {1974, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {1982, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {1998, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {2002, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {2009, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {2019, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {2021, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {2025, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {2030, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {2043, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {2045, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2047, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2050, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2058, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2064, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2069, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2071, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2074, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2077, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2081, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2083, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2085, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2089, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2093, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2099, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2103, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2107, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2109, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2113, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2116, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2120, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2123, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2127, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2130, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2134, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2136, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2141, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2166, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2171, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2176, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2178, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1768, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {1783, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {1804, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {1832, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {1832, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {1837, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {1840, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {1842, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {1845, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {1848, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {1853, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {1857, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {1863, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {1866, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {1868, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {1870, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {1872, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {1874, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1895, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1898, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1903, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1906, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1911, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1915, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {1920, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {1922, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {1926, 43, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1969, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1969, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {1974, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {1977, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1980, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1984, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1989, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {2006, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {2012, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {2022, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {2035, 39, 65535, 0, 0}, /* carillon.v1.Lease */
+  {2074, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {2080, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {2088, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {2104, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {2108, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {2115, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {2125, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {2127, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {2131, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {2136, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2149, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2151, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2153, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2156, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2164, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2170, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2175, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2177, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2180, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2183, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2187, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2189, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2191, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2195, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2199, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2205, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2209, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2213, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2215, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2219, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2222, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2226, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2229, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2233, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2236, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2240, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2242, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2247, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2272, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2277, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2282, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2284, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -4926,6 +5155,14 @@ const uint16_t carillon_value_rules[] = {
   0,
   1,
   1,
+  0,
+  9,
+  9,
+  0,
+  65535,
+  65535,
+  65535,
+  65535,
   0,
   65535,
   65535,
@@ -5148,6 +5385,14 @@ const char *const carillon_value_names[] = {
   "STATE_UNSPECIFIED",
   "ENABLED",
   "DISABLED",
+  "FORMAT_UNSPECIFIED",
+  "JSON",
+  "SLACK",
+  "STATE_UNSPECIFIED",
+  "WAITING",
+  "SENDING",
+  "DELIVERED",
+  "DISCARDED",
   "SCOPE_UNSPECIFIED",
   "KEY",
   "QUEUE",
@@ -5199,7 +5444,9 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {193, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
   {198, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
   {202, 3}, /* carillon.v1.Module.State */
-  {205, 5}, /* carillon.v1.Hold.Scope */
-  {210, 3}, /* carillon.v1.LogChunk.Compression */
-  {213, 6}, /* carillon.v1.Worker.State */
+  {205, 3}, /* carillon.v1.NoticeChannel.Format */
+  {208, 5}, /* carillon.v1.JobNotice.State */
+  {213, 5}, /* carillon.v1.Hold.Scope */
+  {218, 3}, /* carillon.v1.LogChunk.Compression */
+  {221, 6}, /* carillon.v1.Worker.State */
 };

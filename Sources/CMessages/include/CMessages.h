@@ -22,6 +22,7 @@
 #include "carillon/v1/jobs.pb-c.h"
 #include "carillon/v1/maintenance.pb-c.h"
 #include "carillon/v1/modules.pb-c.h"
+#include "carillon/v1/notices.pb-c.h"
 #include "carillon/v1/secrets.pb-c.h"
 #include "carillon/v1/settings.pb-c.h"
 #include "carillon/v1/workers.pb-c.h"

@@ -19,6 +19,7 @@
 #include "carillon/v1/jobs.pb-c.h"
 #include "carillon/v1/maintenance.pb-c.h"
 #include "carillon/v1/modules.pb-c.h"
+#include "carillon/v1/notices.pb-c.h"
 #include "carillon/v1/secrets.pb-c.h"
 #include "carillon/v1/settings.pb-c.h"
 #include "carillon/v1/workers.pb-c.h"
@@ -361,6 +362,23 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__validate_manifest_response__problem(void) { return &carillon__v1__validate_manifest_response__problem__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__validate_manifest_response(void) { return &carillon__v1__validate_manifest_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__call_hook_request(void) { return &carillon__v1__call_hook_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__notice_settings(void) { return &carillon__v1__notice_settings__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__notice_channel(void) { return &carillon__v1__notice_channel__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__job_notice(void) { return &carillon__v1__job_notice__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_notice_settings_request(void) { return &carillon__v1__get_notice_settings_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_notice_settings_request(void) { return &carillon__v1__update_notice_settings_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_notice_channel_request(void) { return &carillon__v1__create_notice_channel_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_notice_channel_request(void) { return &carillon__v1__get_notice_channel_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_notice_channels_request(void) { return &carillon__v1__list_notice_channels_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_notice_channels_response(void) { return &carillon__v1__list_notice_channels_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_notice_channel_request(void) { return &carillon__v1__update_notice_channel_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_notice_channel_request(void) { return &carillon__v1__delete_notice_channel_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_notices_request(void) { return &carillon__v1__list_notices_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_notices_response(void) { return &carillon__v1__list_notices_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__discard_notices_request(void) { return &carillon__v1__discard_notices_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__discard_notices_response(void) { return &carillon__v1__discard_notices_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__test_notice_request(void) { return &carillon__v1__test_notice_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__test_notice_response(void) { return &carillon__v1__test_notice_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__secret__labels_entry(void) { return &carillon__v1__secret__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__secret(void) { return &carillon__v1__secret__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__create_secret_request(void) { return &carillon__v1__create_secret_request__descriptor; }

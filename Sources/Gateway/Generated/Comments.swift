@@ -456,6 +456,43 @@ enum Comments {
     carillon.v1.ValidateManifestResponse.module What it would be.
     carillon.v1.ValidateManifestResponse.Problem.path JSON pointer.
     carillon.v1.CallHookRequest.key The event's key, instead of the one that the route takes from the payload.
+    carillon.v1.NoticeService.UpdateNoticeSettings Messages that wait for their next try are tried at once.
+    carillon.v1.NoticeService.DeleteNoticeChannel Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
+    carillon.v1.NoticeService.ListNotices The undelivered notices and the last 2,000 others, newest first.
+    carillon.v1.NoticeService.DiscardNotices Gives up the undelivered notices of a recipient, such as a mistyped address.
+    carillon.v1.NoticeService.TestNotice The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call fails with FAILED_PRECONDITION and the reason. Nothing is stored.
+    carillon.v1.NoticeSettings.smtp_url `smtp://host:port` or `smtps://host:port`. Without it, mail waits.
+    carillon.v1.NoticeSettings.sender The address that mail comes from. Required with `smtp_url`.
+    carillon.v1.NoticeSettings.smtp_password_secret The name of the secret that has the password.
+    carillon.v1.NoticeSettings.allowed_hosts What webhooks may reach: `host`, `host:port`, `*.domain` or `*`. Empty is nothing. The mail server needs no entry.
+    carillon.v1.NoticeSettings.console_url Where people reach the console, for links. Empty is the leader's own address.
+    carillon.v1.NoticeSettings.digest_window A notice is sent once 3 s have passed without another for its recipient, or after this time. After three messages in a row, a recipient gets one in this time. 1 s to 1 day; absent is 1 minute.
+    carillon.v1.NoticeSettings.allow_plaintext `smtp://` demands STARTTLS, except on loopback. This sends without TLS; not with `smtp_user`.
+    carillon.v1.NoticeSettings.trusted_certificates PEM. They are trusted beside the system's.
+    carillon.v1.NoticeSettings.proxy The URL of a proxy for webhooks.
+    carillon.v1.NoticeSettings.timeout For one try. 1 s to 5 minutes; absent is 30 s.
+    carillon.v1.NoticeChannel Recipients under a name. It has one of `addresses`, `url` and `url_secret`.
+    carillon.v1.NoticeChannel.addresses At most 16. Each is a recipient of its own, so that one that is refused delays no other.
+    carillon.v1.NoticeChannel.url Of a webhook. Only admins see what follows its host.
+    carillon.v1.NoticeChannel.url_secret The name of a secret that has the URL.
+    carillon.v1.NoticeChannel.signing_secret The name of the secret with which a webhook is signed.
+    carillon.v1.NoticeChannel.all_jobs Beside the jobs that name it, it hears of all jobs, or of those of these modules.
+    carillon.v1.NoticeChannel.on What it hears of through `all_jobs` and `modules`. Empty is all.
+    carillon.v1.NoticeChannel.warnings About the request that this answers.
+    carillon.v1.JobNotice A change in how a job fares, for one recipient.
+    carillon.v1.JobNotice.job Empty if the backlog was full: it then stands for `count` notices of various jobs.
+    carillon.v1.JobNotice.count How many changes it stands for. A waiting notice is folded into the next of its job and kind.
+    carillon.v1.JobNotice.first_time Of the first of them.
+    carillon.v1.JobNotice.reason For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED or QUEUE_FULL.
+    carillon.v1.JobNotice.error What the attempt reported, or why the execution waits.
+    carillon.v1.JobNotice.limit The `longer_than`, `start_within` or `success_within` that has passed.
+    carillon.v1.JobNotice.recipient A mail address, or the name of a channel.
+    carillon.v1.JobNotice.last_error Why its recipient's last message was not delivered, or what is missing to send one.
+    carillon.v1.JobNotice.end_time When it was delivered or discarded.
+    carillon.v1.UpdateNoticeSettingsRequest.update_mask Without it, all settings are replaced.
+    carillon.v1.ListNoticesRequest.job The name of a job.
+    carillon.v1.ListNoticesRequest.undelivered Only WAITING and SENDING.
+    carillon.v1.TestNoticeRequest.recipient A mail address, or the name of a channel.
     carillon.v1.SecretService.ResolveSecrets For a held lease.
     carillon.v1.Secret Never answers its value.
     carillon.v1.Secret.value Input only.

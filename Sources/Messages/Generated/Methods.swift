@@ -815,6 +815,70 @@ public enum Methods {
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
 
+  /// `carillon.v1.NoticeService`
+  public enum NoticeService {
+    public static let name = "carillon.v1.NoticeService"
+
+    public static let getNoticeSettings = Method(
+      path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
+      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(281))
+    /// Messages that wait for their next try are tried at once.
+    public static let updateNoticeSettings = Method(
+      path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
+      since: 9, requestRules: MessageRules(285), responseRules: MessageRules(281))
+    public static let createNoticeChannel = Method(
+      path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
+      since: 9, requestRules: MessageRules(286), responseRules: MessageRules(282))
+    public static let getNoticeChannel = Method(
+      path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
+      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(282))
+    public static let listNoticeChannels = Method(
+      path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
+      since: nil, requestRules: MessageRules(288), responseRules: MessageRules(289))
+    public static let updateNoticeChannel = Method(
+      path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
+      since: 9, requestRules: MessageRules(290), responseRules: MessageRules(282))
+    /// Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
+    public static let deleteNoticeChannel = Method(
+      path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
+      since: 9, requestRules: MessageRules(291), responseRules: MessageRules(0))
+    /// The undelivered notices and the last 2,000 others, newest first.
+    public static let listNotices = Method(
+      path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
+      since: nil, requestRules: MessageRules(292), responseRules: MessageRules(293))
+    /// Gives up the undelivered notices of a recipient, such as a mistyped address.
+    public static let discardNotices = Method(
+      path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
+      since: 9, requestRules: MessageRules(294), responseRules: MessageRules(295))
+    /// The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call
+    /// fails with FAILED_PRECONDITION and the reason. Nothing is stored.
+    public static let testNotice = Method(
+      path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
+      since: nil, requestRules: MessageRules(296), responseRules: MessageRules(297))
+
+    public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice]
+  }
+
   /// `carillon.v1.SecretService`
   public enum SecretService {
     public static let name = "carillon.v1.SecretService"
@@ -823,28 +887,28 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: nil, requestRules: MessageRules(282), responseRules: MessageRules(281))
+      since: nil, requestRules: MessageRules(299), responseRules: MessageRules(298))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(283), responseRules: MessageRules(284))
+      since: nil, requestRules: MessageRules(300), responseRules: MessageRules(301))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name}", body: "secret")],
-      since: nil, requestRules: MessageRules(285), responseRules: MessageRules(281))
+      since: nil, requestRules: MessageRules(302), responseRules: MessageRules(298))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret}", body: "")],
-      since: nil, requestRules: MessageRules(286), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(303), responseRules: MessageRules(0))
     /// For a held lease.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(288))
+      since: nil, requestRules: MessageRules(304), responseRules: MessageRules(305))
 
     public static let all: [Method] = [createSecret, listSecrets, updateSecret, deleteSecret, resolveSecrets]
   }
@@ -857,17 +921,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(291), responseRules: MessageRules(290))
+      since: nil, requestRules: MessageRules(308), responseRules: MessageRules(307))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(292), responseRules: MessageRules(290))
+      since: 1, requestRules: MessageRules(309), responseRules: MessageRules(307))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(293), responseRules: MessageRules(294))
+      since: nil, requestRules: MessageRules(310), responseRules: MessageRules(311))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -880,68 +944,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(311), responseRules: MessageRules(315))
+      since: 1, requestRules: MessageRules(328), responseRules: MessageRules(332))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(322), responseRules: MessageRules(323))
+      since: 1, requestRules: MessageRules(339), responseRules: MessageRules(340))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(324), responseRules: MessageRules(325))
+      since: nil, requestRules: MessageRules(341), responseRules: MessageRules(342))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(326), responseRules: MessageRules(327))
+      since: nil, requestRules: MessageRules(343), responseRules: MessageRules(344))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(328), responseRules: MessageRules(329))
+      since: 1, requestRules: MessageRules(345), responseRules: MessageRules(346))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(330), responseRules: MessageRules(331))
+      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(348))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(332), responseRules: MessageRules(333))
+      since: 1, requestRules: MessageRules(349), responseRules: MessageRules(350))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(334), responseRules: MessageRules(335))
+      since: 1, requestRules: MessageRules(351), responseRules: MessageRules(352))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(336), responseRules: MessageRules(337))
+      since: 1, requestRules: MessageRules(353), responseRules: MessageRules(354))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(338), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(355), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(340), responseRules: MessageRules(341))
+      since: nil, requestRules: MessageRules(357), responseRules: MessageRules(358))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(342), responseRules: MessageRules(339))
+      since: nil, requestRules: MessageRules(359), responseRules: MessageRules(356))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(343), responseRules: MessageRules(339))
+      since: 1, requestRules: MessageRules(360), responseRules: MessageRules(356))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }
@@ -1004,6 +1068,7 @@ public enum Methods {
     all += JobService.all
     all += MaintenanceService.all
     all += ModuleService.all
+    all += NoticeService.all
     all += SecretService.all
     all += SettingsService.all
     all += WorkerService.all

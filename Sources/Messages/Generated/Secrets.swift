@@ -151,7 +151,7 @@ public struct ResolveSecretsResponse: WireMessage {
 extension Secret: @unsafe Carried {
   typealias Carrier = Carillon__V1__Secret
   public static var typeName: String { "carillon.v1.Secret" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__secret()
   }
@@ -247,7 +247,7 @@ extension Secret: @unsafe Carried {
 extension CreateSecretRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateSecretRequest
   public static var typeName: String { "carillon.v1.CreateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_secret_request()
   }
@@ -291,7 +291,7 @@ extension CreateSecretRequest: @unsafe Carried {
 extension ListSecretsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -343,7 +343,7 @@ extension ListSecretsRequest: @unsafe Carried {
 extension ListSecretsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -390,7 +390,7 @@ extension ListSecretsResponse: @unsafe Carried {
 extension UpdateSecretRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -442,7 +442,7 @@ extension UpdateSecretRequest: @unsafe Carried {
 extension DeleteSecretRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -487,7 +487,7 @@ extension DeleteSecretRequest: @unsafe Carried {
 extension ResolveSecretsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -542,7 +542,7 @@ extension ResolveSecretsRequest: @unsafe Carried {
 extension ResolveSecretsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -584,7 +584,7 @@ extension ResolveSecretsResponse: @unsafe Carried {
 extension ResolveSecretsResponse.Value: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }
