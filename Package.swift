@@ -117,6 +117,7 @@ let package = Package(
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
     module("JSONSchema", ["Units", "Messages"]),
+    module("Masking", ["JSONSchema", "Units"]),
     module(
       "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"],
       settings: yieldsLargeStructs),
@@ -154,7 +155,8 @@ let package = Package(
     module(
       "Services",
       [
-        "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Messages",
+        "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
+        "Messages",
         "Certificates", "Functions", "Telemetry", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
@@ -166,12 +168,13 @@ let package = Package(
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Console",
-      ["Gateway", "Client", "Archives", "GRPC", "Messages", "SystemClock", "Units"] + http + nio,
+      ["Gateway", "Client", "Archives", "GRPC", "Masking", "Messages", "SystemClock", "Units"]
+        + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
     module(
       "Worker",
       [
-        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Messages",
+        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Masking", "Messages",
         "SystemClock", "Units",
         logging,
       ] + nio),
@@ -242,6 +245,7 @@ let package = Package(
       exclude: ["Scripts", "JSONScripts"]),
     tests("JournalTests", ["Journal", "Units"], exclude: ["Cases"]),
     tests("JSONSchemaTests", ["TestKit", "JSONSchema", "Messages", "Units"]),
+    tests("MaskingTests", ["Masking", "Messages", "Units"]),
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests", ["StateMachine", "ReleasedLog", "Messages", "Units"],
@@ -331,7 +335,8 @@ let package = Package(
     tests(
       "WorkerTests",
       [
-        "TestKit", "Worker", "Sandbox", "SandboxHost", "Client", "GRPC", "Messages", "Units",
+        "TestKit", "Worker", "Sandbox", "SandboxHost", "Client", "GRPC", "Masking", "Messages",
+        "Units",
         "Telemetry", "NetworkTestKit", logging,
       ] + nio),
     tests(

@@ -268,7 +268,7 @@ extension Refusal {
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "
           + "catch_up_window, chain_depth, chain_budget, retention, event_retention, audit_age, "
-          + "consumers, events_must_be_declared"
+          + "consumers, events_must_be_declared, redaction_rules, no_default_masking, confine_roles"
       case .eventType:
         "description, schema, retention, hard_cap_bytes, consumers_win, owner, labels"
       default: ""

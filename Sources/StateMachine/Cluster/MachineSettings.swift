@@ -45,6 +45,11 @@ public struct MachineSettings: Hashable, Sendable {
   public var chainBudget: UInt64 = 10_000
   /// Audit events are kept for at least this long, in milliseconds.
   public var keepAudit: UInt64 = 90 * 86_400_000
+  /// 1 if the default patterns are masked only for jobs that ask for it.
+  var noDefaultMasking: UInt64 = 0
+  var redactionRules: [String] = []
+  /// 1 if narrowed roles are kept from the events and queues of others.
+  var confineRoles: UInt64 = 0
 
   /// Grows with every change.
   public var number: UInt64 = 1
@@ -97,6 +102,8 @@ public struct MachineSettings: Hashable, Sendable {
       ("event_total_bytes", \.eventBound.bytes, unlimited),
       ("consumers", \.consumers, 1...100_000),
       ("events_must_be_declared", \.eventsMustBeDeclared, 0...1),
+      ("no_default_masking", \.noDefaultMasking, 0...1),
+      ("confine_roles", \.confineRoles, 0...1),
     ]
 
   /// Names and values, in the order of the record.
@@ -120,6 +127,7 @@ public struct MachineSettings: Hashable, Sendable {
     record.number(number)
     record.time(updated)
     record.text(author)
+    if !redactionRules.isEmpty { record.texts(redactionRules) }
     return record.bytes
   }
 
@@ -134,6 +142,7 @@ public struct MachineSettings: Hashable, Sendable {
     number = record.number()
     updated = record.time()
     author = record.text()
+    if !record.isAtEnd { redactionRules = record.texts() }
     if record.isDamaged { return nil }
   }
 

@@ -16,7 +16,13 @@ enum SettingsReading {
     var wanted = values(message, version: version)
     if version >= .functions { wanted += try retentionBounds(message, mask) }
     for path in mask where !wanted.contains(where: { covers(path, $0.name) }) {
-      throw .notUpdatable(.settings, path: path)
+      guard version >= .functions, path == "redaction_rules" else {
+        throw .notUpdatable(.settings, path: path)
+      }
+    }
+    if version >= .functions, mask.isEmpty || mask.contains("redaction_rules") {
+      try MaskingCheck.check(rules: message.redactionRules, "settings.redaction_rules")
+      new.redactionRules = message.redactionRules
     }
     for item in wanted {
       guard mask.isEmpty || mask.contains(where: { covers($0, item.name) }),
@@ -78,6 +84,8 @@ enum SettingsReading {
     if version >= .functions {
       wanted += [
         ("consumers", "consumers", UInt64(message.consumers)),
+        ("no_default_masking", "no_default_masking", message.noDefaultMasking ? 1 : 0),
+        ("confine_roles", "confine_roles", message.confineRoles ? 1 : 0),
         (
           "events_must_be_declared", "events_must_be_declared", message.eventsMustBeDeclared ? 1 : 0
         ),

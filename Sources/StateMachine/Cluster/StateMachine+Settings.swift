@@ -17,7 +17,8 @@ extension StateMachine {
     if request.validateOnly {
       return answer(output) { Rendering.settings(new, at: version).encoded() }
     }
-    if new != settings {
+    // Which texts Swift takes as equal depends on its version of Unicode.
+    if new.encoded() != settings.encoded() {
       new.number += 1
       new.updated = time
       new.author = command.principal
@@ -69,6 +70,9 @@ extension Rendering {
     if version >= .access { settings.auditAge = span(own.keepAudit) }
     if version >= .functions { settings.consumers = UInt32(clamping: own.consumers) }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
+    settings.redactionRules = own.redactionRules
+    settings.noDefaultMasking = own.noDefaultMasking != 0
+    settings.confineRoles = own.confineRoles != 0
     return settings
   }
 }

@@ -20,7 +20,8 @@ extension WorkerState.Attempt {
 
   /// Reads the rest of what the handler wrote.
   mutating func close(_ ended: HandlerExit, at wall: Instant, now: Monotonic) {
-    log.close(now: now)
+    log.close(
+      now: now, isCut: ended.droppedOutput > 0 || ended.reason != .exited || ended.signal != 0)
     logLosses(ended, now, wall)
     handlerReport.close(droppedResult: ended.droppedResult, droppedLines: ended.droppedEvents)
     // The reported error may have another cause, so the log always has this one.

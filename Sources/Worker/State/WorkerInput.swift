@@ -1,3 +1,4 @@
+import Messages
 import Sandbox
 import Units
 
@@ -24,6 +25,8 @@ enum WorkerInput: Hashable, Sendable {
   case supervisorEnded
   /// A line for the log of an attempt that is about to start.
   case warning(token: UInt64, String)
+  /// What to hide in the output of an attempt that is about to start.
+  case masking(token: UInt64, secrets: [Bytes], policy: MaskingPolicy?)
   case bundleReady(String)
   /// `isFinal`: trying again would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

@@ -210,6 +210,9 @@ extension WorkerState {
     var endReport = EndReport(
       execution: attempt.grant.execution, token: attempt.grant.token, failure: failure,
       result: attempt.handlerReport.result)
+    if let failure {
+      endReport.failure?.error = attempt.handlerReport.masker.secrets.mask(failure.error)
+    }
     // Events of a failed attempt are not published, because its next attempt emits them again.
     if failure == nil { endReport.events = attempt.handlerReport.events }
     if let ended {

@@ -1,0 +1,26 @@
+import Messages
+
+/// The bounds of masking rules. `Services` checks their syntax.
+public enum MaskingCheck {
+  /// For a job, and again for the cluster.
+  public static let maxRules = 32
+  public static let maxRuleBytes = 1_024
+
+  static func check(rules: [String], _ field: String) throws(Refusal) {
+    guard rules.count <= maxRules else { throw .tooMany(field, count: rules.count, most: maxRules) }
+    for (index, rule) in rules.enumerated() {
+      try Bounds.check(text: rule, "\(field)[\(index)]", maxRuleBytes)
+    }
+  }
+}
+
+extension MachineSettings {
+  /// The policy of a lease: the job's, completed by the cluster's.
+  func masking(with job: MaskingPolicy?) -> MaskingPolicy? {
+    guard noDefaultMasking != 0 || !redactionRules.isEmpty else { return job }
+    var policy = job ?? MaskingPolicy()
+    if policy.defaults == nil, noDefaultMasking != 0 { policy.defaults = false }
+    policy.rules += redactionRules
+    return policy
+  }
+}
