@@ -1971,6 +1971,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {65535, 0, 1, 0, 0},
   {9, 0, 0, 13, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 307, 4, 0, 0},
   {1, 0, 0, 0, 0},
@@ -4263,6 +4265,8 @@ const char *const carillon_field_names[] = {
   "events_must_be_declared",
   "follow_system_zones",
   "warnings",
+  "no_default_masking",
+  "confine_roles",
   NULL,
   "settings",
   "update_mask",
@@ -4893,60 +4897,60 @@ const carillon_message_rule carillon_message_rules[] = {
   {1915, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
   {1920, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
   {1922, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1926, 43, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1969, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1969, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1974, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1977, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1980, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1984, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1989, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {2006, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {2012, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {2022, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {2035, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {2074, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {2080, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {2088, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {2104, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {2108, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {2115, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {2125, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {2127, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {2131, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {2136, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {2149, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {2151, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2153, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2156, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2164, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2170, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2175, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2177, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2180, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2183, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2187, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2189, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2191, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2195, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2199, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2205, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2209, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2213, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2215, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2219, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2222, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2226, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2229, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2233, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2236, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2240, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2242, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2247, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2272, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2277, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2282, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2284, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1926, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1971, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1971, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {1976, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {1979, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1982, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {1986, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {1991, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {2008, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {2014, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {2024, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {2037, 39, 65535, 0, 0}, /* carillon.v1.Lease */
+  {2076, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {2082, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {2090, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {2106, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {2110, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {2117, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {2127, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {2129, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {2133, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {2138, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2151, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2153, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2155, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2158, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2166, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2172, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2177, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2179, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2182, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2185, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2189, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2191, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2193, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2197, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2201, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2207, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2211, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2215, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2217, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2221, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2224, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2228, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2231, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2235, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2238, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2242, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2244, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2249, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2274, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2279, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2284, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2286, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

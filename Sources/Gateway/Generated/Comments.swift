@@ -500,6 +500,8 @@ enum Comments {
     carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
     carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
     carillon.v1.Settings.warnings About the request that this answers.
+    carillon.v1.Settings.no_default_masking Workers mask the default patterns only for jobs that set `masking.defaults`.
+    carillon.v1.Settings.confine_roles Keeps narrowed roles from the events and queues of others.
     carillon.v1.ListSettingsHistoryResponse.settings Newest first.
     carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
     carillon.v1.HeldLease A lease by its execution and fencing token.

@@ -54,8 +54,12 @@ public struct Settings: WireMessage {
   public var followSystemZones: Bool = false
   /// About the request that this answers.
   public var warnings: [String] = []
+  /// Workers mask the default patterns only for jobs that set `masking.defaults`.
+  public var noDefaultMasking: Bool = false
+  /// Keeps narrowed roles from the events and queues of others.
+  public var confineRoles: Bool = false
 
-  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: Timeout? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: Timeout? = nil, killGrace: Timeout? = nil, attemptTimeout: Timeout? = nil, lateness: Timeout? = nil, catchUpWindow: Timeout? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: Timeout? = nil, historyCount: UInt64 = 0, auditAge: Timeout? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = []) {
+  public init(version: UInt64 = 0, updateTime: Instant? = nil, author: String = "", payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, eventBytes: UInt64 = 0, batchItems: UInt32 = 0, batchBytes: UInt64 = 0, labels: UInt32 = 0, labelValueBytes: UInt32 = 0, idempotencyKeys: UInt64 = 0, idempotencyAge: Timeout? = nil, queueDepth: UInt64 = 0, logBytesPerAttempt: UInt64 = 0, flowDepth: UInt32 = 0, flowWidth: UInt32 = 0, chainDepth: UInt32 = 0, chainBudget: UInt32 = 0, sessions: UInt32 = 0, schedules: UInt32 = 0, consumers: UInt32 = 0, sessionTtl: Timeout? = nil, killGrace: Timeout? = nil, attemptTimeout: Timeout? = nil, lateness: Timeout? = nil, catchUpWindow: Timeout? = nil, retention: Retention? = nil, eventRetention: Retention.Rule? = nil, logBudgetBytesPerSecond: UInt64 = 0, logBudgetPercent: UInt32 = 0, bundleBytes: UInt64 = 0, jobs: UInt32 = 0, liveExecutions: UInt64 = 0, listenersPerEvent: UInt32 = 0, lostLimit: UInt32 = 0, historyAge: Timeout? = nil, historyCount: UInt64 = 0, auditAge: Timeout? = nil, redactionRules: [String] = [], eventsMustBeDeclared: Bool = false, followSystemZones: Bool = false, warnings: [String] = [], noDefaultMasking: Bool = false, confineRoles: Bool = false) {
     self.version = version
     self.updateTime = updateTime
     self.author = author
@@ -97,6 +101,8 @@ public struct Settings: WireMessage {
     self.eventsMustBeDeclared = eventsMustBeDeclared
     self.followSystemZones = followSystemZones
     self.warnings = warnings
+    self.noDefaultMasking = noDefaultMasking
+    self.confineRoles = confineRoles
     self.retentionBox = retention.map { Box($0) }
   }
 
@@ -221,6 +227,8 @@ extension Settings: @unsafe Carried {
     if unsafe c.pointee.n_warnings > 0 {
       self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
     }
+    self.noDefaultMasking = unsafe c.pointee.no_default_masking != 0
+    self.confineRoles = unsafe c.pointee.confine_roles != 0
   }
 
   @inline(never)
@@ -298,6 +306,8 @@ extension Settings: @unsafe Carried {
       unsafe c.pointee.n_warnings = warnings.count
       unsafe c.pointee.warnings = Writing.all(warnings)
     }
+    unsafe c.pointee.no_default_masking = noDefaultMasking ? 1 : 0
+    unsafe c.pointee.confine_roles = confineRoles ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -344,6 +354,8 @@ extension Settings: @unsafe Carried {
     writer.field("eventsMustBeDeclared", eventsMustBeDeclared)
     writer.field("followSystemZones", followSystemZones)
     writer.field("warnings", warnings)
+    writer.field("noDefaultMasking", noDefaultMasking)
+    writer.field("confineRoles", confineRoles)
     writer.endObject()
   }
 }

@@ -37,7 +37,7 @@ void   carillon__v1__list_settings_history_response__init
   static const Carillon__V1__ListSettingsHistoryResponse init_value = CARILLON__V1__LIST_SETTINGS_HISTORY_RESPONSE__INIT;
   *message = init_value;
 }
-static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[42] =
+static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[44] =
 {
   {
     "version",
@@ -543,6 +543,30 @@ static const ProtobufCFieldDescriptor carillon__v1__settings__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "no_default_masking",
+    43,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Settings, no_default_masking),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "confine_roles",
+    44,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Settings, confine_roles),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   23,   /* field[23] = attempt_timeout */
@@ -554,6 +578,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   25,   /* field[25] = catch_up_window */
   17,   /* field[17] = chain_budget */
   16,   /* field[16] = chain_depth */
+  43,   /* field[43] = confine_roles */
   20,   /* field[20] = consumers */
   5,   /* field[5] = event_bytes */
   27,   /* field[27] = event_retention */
@@ -576,6 +601,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
   29,   /* field[29] = log_budget_percent */
   13,   /* field[13] = log_bytes_per_attempt */
   34,   /* field[34] = lost_limit */
+  42,   /* field[42] = no_default_masking */
   3,   /* field[3] = payload_bytes */
   12,   /* field[12] = queue_depth */
   38,   /* field[38] = redaction_rules */
@@ -591,7 +617,7 @@ static const unsigned carillon__v1__settings__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__settings__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 42 }
+  { 0, 44 }
 };
 const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
 {
@@ -601,7 +627,7 @@ const ProtobufCMessageDescriptor carillon__v1__settings__descriptor =
   "Carillon__V1__Settings",
   "carillon.v1",
   sizeof(Carillon__V1__Settings),
-  42,
+  44,
   carillon__v1__settings__field_descriptors,
   carillon__v1__settings__field_indices_by_name,
   1,  carillon__v1__settings__number_ranges,

@@ -79,10 +79,12 @@ struct  Carillon__V1__Settings
   protobuf_c_boolean follow_system_zones;
   size_t n_warnings;
   ProtobufCBinaryData *warnings;
+  protobuf_c_boolean no_default_masking;
+  protobuf_c_boolean confine_roles;
 };
 #define CARILLON__V1__SETTINGS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__settings__descriptor) \
-    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL }
+    , 0, NULL, {0,NULL}, 0, 0, 0, 0, 0, 0, 0, 0, NULL, 0, 0, 0, 0, 0, 0, 0, 0, 0, NULL, NULL, NULL, NULL, NULL, NULL, NULL, 0, 0, 0, 0, 0, 0, 0, NULL, 0, NULL, 0,NULL, 0, 0, 0,NULL, 0, 0 }
 
 
 struct  Carillon__V1__GetSettingsRequest
