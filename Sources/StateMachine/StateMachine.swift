@@ -36,6 +36,8 @@ public struct StateMachine: Sendable {
   var schedules = ScheduleTable()
   var freezes = FreezeTable()
   var sessions = SessionTable()
+  /// By the hash of their names.
+  var hosts: [UInt64: HostRecord] = [:]
   var modules = ModuleTable()
   var events = EventState()
   var eventTypes = EventTypeTable()

@@ -27,6 +27,7 @@ struct Leadership: Sendable {
   var tasksInProgress: LeaderTasks = []
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
+  var placements = PlacementCache()
   /// Whether it was cut short to spread a burst.
   var areGrantsSpread = false
   /// When the first session that pauses between such entries gets grants again.

@@ -19,7 +19,8 @@ extension Replica {
       sessions.sort { ($0.pausesUntil, $0.id) < ($1.pausesUntil, $1.id) }
     }
     let free = sessions.map { FreeSession(session: $0.id, credits: $0.credits) }
-    var pairs = machine.grants(to: free, limit: limits.batchCommands)?.pairs ?? []
+    var pairs = machine.readyWork(
+      for: free, limit: limits.batchCommands, cache: &leadership.placements)
     (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)
     if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }

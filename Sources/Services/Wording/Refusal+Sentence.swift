@@ -80,6 +80,11 @@ extension Refusal {
         + "this is wanted"
 
     // Events and consumers.
+    case .badSelector(_, let text):
+      "\(LabelSelector.problem(of: text) ?? "it cannot be read"); a selector is like 'host = db1' or "
+        + "'rack = b4 AND cores >= 16'"
+    case .tooManyPlacements(let most):
+      "live executions may have \(most) different placements of their own: wait for some, or cancel them"
     case .badFilter: "it is no filter over events, such as 'payload.size > 10'"
     case .offsetOutOfRange(_, let offset, let first, let last):
       "#\(offset) is outside the log: "

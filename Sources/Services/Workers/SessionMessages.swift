@@ -27,7 +27,7 @@ extension Node {
   /// Nil while the machine version in force has none.
   func capabilities(of session: RecordID) -> Capabilities? {
     guard machineVersion >= .functions else { return nil }
-    return Capabilities(runtimes: readMachine { $0.session(session)?.runtimes } ?? [])
+    return readMachine { $0.session(session)?.capabilities } ?? Capabilities()
   }
 
   /// Nil unless the session drains.

@@ -83,10 +83,15 @@ enum Admission {
     {
       return false
     }
+    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
+    if machine.jobs[version: version].requirements != nil
+      || machine.executions[slot].placement != nil
+    {
+      return canRun(kind(of: slot, in: machine), at: place, in: machine)
+    }
     // Taking single fields avoids a copy of the session and one of the definition.
     let queues = machine.sessions[place].queues
     let handlers = machine.sessions[place].handlers
-    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
     if let runtime = machine.jobs[version: version].runtime,
       !machine.sessions[place].calls(
         runtime, module: machine.jobs[version: version].definition.module,
@@ -102,6 +107,16 @@ enum Admission {
   }
 
   // MARK: Workers
+
+  static func kind(of slot: Int32, in machine: StateMachine) -> ReadyIndex.KindName {
+    machine.jobs.kindName(
+      machine.executions[slot].version, machine.executions[slot].queue,
+      machine.executions[slot].placement)
+  }
+
+  static func canRun(_ kind: ReadyIndex.KindName, at place: Int, in machine: StateMachine) -> Bool {
+    machine.sessions[place].canRun(kind, from: machine.queues[kind.queue].name, at: machine.version)
+  }
 
   /// Whether a worker with these rights may get an execution.
   static func permits(_ rights: AccessRights, _ slot: Int32, in machine: StateMachine) -> Bool {
@@ -131,14 +146,15 @@ enum Admission {
 
   /// O(sessions), so only answers to users call it.
   static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
-    let version = machine.jobs.startingVersion(of: machine.executions[slot].version)
-    let definition = machine.jobs[version: version].definition
-    let queue = machine.queues[machine.executions[slot].queue].name
-    let runtime = machine.jobs[version: version].runtime
+    let kind = kind(of: slot, in: machine)
+    let queue = machine.queues[kind.queue].name
     var workers = Workers()
-    for session in machine.sessions.sessions
-    where session.runs(queue: queue, module: definition.module, handler: definition.handler) {
-      if !session.calls(runtime, module: definition.module, handler: definition.handler) {
+    for place in machine.sessions.candidates(for: kind.requirements) {
+      let session = machine.sessions[place]
+      guard session.runs(kind, from: queue),
+        kind.requirements?.gap(of: session, at: machine.version) == nil
+      else { continue }
+      if !session.calls(kind.runtime, module: kind.module, handler: kind.handler) {
         workers.unable.append(session)
       } else if machine.access.isOn,
         !permits(machine.access.rights(of: session.principal), slot, in: machine)
@@ -168,6 +184,19 @@ extension SessionState {
   /// does not cover a handler without a module, which is a file on the worker's own disk.
   public func runs(queue: String, module: String, handler: String) -> Bool {
     SessionState.runs(queues, handlers, queue: queue, module: module, handler: handler)
+  }
+
+  /// A command without a module brings all that it needs, so the worker's handlers do not matter.
+  func runs(_ kind: ReadyIndex.KindName, from queue: String) -> Bool {
+    let isLoose = kind.module.isEmpty && kind.requirements?.isCommand == true
+    return SessionState.runs(
+      queues, isLoose ? [] : handlers, queue: queue, module: kind.module, handler: kind.handler)
+  }
+
+  /// Whether it could run such work, if it had room and the right.
+  func canRun(_ kind: ReadyIndex.KindName, from queue: String, at version: UInt32) -> Bool {
+    runs(kind, from: queue) && calls(kind.runtime, module: kind.module, handler: kind.handler)
+      && kind.requirements?.gap(of: self, at: version) == nil
   }
 
   /// Whether it can call a handler that needs `runtime`. A worker that names the handler itself has

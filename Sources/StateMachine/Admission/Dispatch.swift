@@ -15,10 +15,10 @@ public struct FreeSession: Hashable, Sendable {
 }
 
 extension StateMachine {
-  /// Grants of ready executions to sessions that asked for more; nil if there are none.
-  public func grants(to sessions: [FreeSession], limit: Int) -> GrantCommand? {
-    let pairs = readyWork(for: sessions, limit: limit)
-    return pairs.isEmpty ? nil : GrantCommand(pairs: pairs)
+  /// For a single round, which has no use for a cache.
+  public func readyWork(for sessions: [FreeSession], limit: Int = 1_000) -> [GrantCommand.Pair] {
+    var cache = PlacementCache()
+    return readyWork(for: sessions, limit: limit, cache: &cache)
   }
 
   /// Pairs of executions that may start and sessions that may run them, for a `GrantCommand`.
@@ -28,15 +28,22 @@ extension StateMachine {
   /// start. No other grant may be in flight at this call.
   ///
   /// - Complexity: O(sessions + queues with ready work + kinds that the sessions may run + pairs),
-  ///   without logarithms. Work that no session may run and jobs at their limit cost nothing.
+  ///   without logarithms. Work that no session may run and jobs at their limit cost nothing, but for
+  ///   one look into the cache for each kind with requirements.
   public func readyWork(
-    for sessions: [FreeSession], limit: Int = 1_000
+    for sessions: [FreeSession], limit: Int, cache: inout PlacementCache
   ) -> [GrantCommand.Pair] {
-    guard Admission.waitReason(ofAllIn: self) == nil, !jobs.ready.queues.isEmpty, !sessions.isEmpty
-    else { return [] }
+    guard Admission.waitReason(ofAllIn: self) == nil, !sessions.isEmpty else { return [] }
+    let demanding = jobs.ready.demanding.filter {
+      Admission.waitReason(ofQueue: jobs.ready[kind: $0].name.queue, in: queues) == nil
+        && cache.prepare($0, in: self)
+    }
+    guard !jobs.ready.queues.isEmpty || !demanding.isEmpty else { return [] }
     var dispatch = Dispatch(self, sessions, limit: limit)
     guard dispatch.credits > 0 else { return [] }
-    dispatch.run(self)
+    swap(&dispatch.cache, &cache)
+    dispatch.run(self, demanding: demanding)
+    swap(&dispatch.cache, &cache)
     return dispatch.pairs
   }
 }
@@ -46,6 +53,9 @@ private struct Dispatch {
   private(set) var pairs: [GrantCommand.Pair] = []
   private(set) var credits = 0
   private let limit: Int
+  var cache = PlacementCache()
+  /// By the session's place.
+  private var free: [Free]
   private var sessionGroups: [SessionGroup] = []
   /// How many executions are in `pairs`, by slot.
   private var plannedByJob: [Int32: Int] = [:]
@@ -59,29 +69,27 @@ private struct Dispatch {
     var runtimes: [String]
     /// Nil if they may serve everything.
     var rights: AccessRights?
-    var sessions: [Free] = []
+    var places: [Int] = []
     /// The index of the next session.
     var position = 0
 
-    /// Reserves capacity for one execution.
-    mutating func next() -> RecordID? {
-      while !sessions.isEmpty {
-        if position >= sessions.count { position = 0 }
-        guard sessions[position].credits > 0 else {
-          sessions.remove(at: position)
+    mutating func next(among free: [Free]) -> Int? {
+      while !places.isEmpty {
+        if position >= places.count { position = 0 }
+        guard free[places[position]].credits > 0 else {
+          places.remove(at: position)
           continue
         }
-        sessions[position].credits -= 1
         position += 1
-        return sessions[position - 1].id
+        return places[position - 1]
       }
       return nil
     }
   }
 
   private struct Free {
-    var id: RecordID
-    var credits: Int
+    var credits = 0
+    var sessionGroup = 0
   }
 
   /// A kind of work, and the groups of sessions that may run it.
@@ -89,6 +97,8 @@ private struct Dispatch {
     var kind: Int32
     /// Indices in `sessionGroups`.
     var sessionGroups: [Int]
+    /// Whether the kind has requirements. Its sessions are in the cache then, and not in groups.
+    var isDemanding = false
     /// The index in `sessionGroups` of the next one to use.
     var position = 0
     /// The index of the kind's next sort key.
@@ -116,6 +126,7 @@ private struct Dispatch {
 
   init(_ machine: StateMachine, _ sessions: [FreeSession], limit: Int) {
     self.limit = limit
+    free = Array(repeating: Free(), count: machine.sessions.sessions.count)
     for session in sessions {
       guard let place = machine.sessions.place(of: session.session) else { continue }
       let room = min(session.credits, machine.sessions[place].room)
@@ -135,15 +146,19 @@ private struct Dispatch {
             queues: state.queues, handlers: state.handlers, runtimes: state.runtimes, rights: rights
           ))
       }
-      sessionGroups[sessionGroup].sessions.append(Free(id: session.session, credits: room))
+      sessionGroups[sessionGroup].places.append(place)
+      free[place] = Free(credits: room, sessionGroup: sessionGroup)
       credits += room
     }
   }
 
-  mutating func run(_ machine: StateMachine) {
+  mutating func run(_ machine: StateMachine, demanding: [Int32]) {
     findMatches(machine)
     if machine.jobs.ready.hasFunctions { removeSessionsWithoutRuntime(machine) }
     if sessionGroups.contains(where: { $0.rights != nil }) { removeForbiddenMatches(machine) }
+    for kind in demanding {
+      matches.append(Match(kind: kind, sessionGroups: [], isDemanding: true))
+    }
     for priority in UInt8(1)...9 where !matches.isEmpty {
       var round = firstRound(machine, priority)
       while !round.isEmpty {
@@ -290,24 +305,37 @@ private struct Dispatch {
     guard ofJob == nil else { return .groupIsDone }
     let ofQueue = Admission.waitReason(
       ofQueue: queue, in: machine.queues, planned: plannedByQueue[queue] ?? 0)
-    guard ofQueue == nil, let session = session(for: candidate.match) else { return .matchIsDone }
+    guard ofQueue == nil, let place = place(for: candidate.match, machine) else {
+      return .matchIsDone
+    }
+    free[place].credits -= 1
     plannedByJob[job, default: 0] += 1
     plannedByQueue[queue, default: 0] += 1
     credits -= 1
-    pairs.append(GrantCommand.Pair(execution: item.id, session: session))
+    pairs.append(GrantCommand.Pair(execution: item.id, session: machine.sessions[place].id))
     return .started
   }
 
-  /// The next session with capacity, in turn.
-  private mutating func session(for match: Int) -> RecordID? {
+  /// The place of the next session with capacity, in turn.
+  private mutating func place(for match: Int, _ machine: StateMachine) -> Int? {
+    if matches[match].isDemanding {
+      let kind = matches[match].kind
+      return cache.next(for: kind) { [free, sessionGroups] place in
+        guard free[place].credits > 0 else { return false }
+        guard let rights = sessionGroups[free[place].sessionGroup].rights else { return true }
+        let name = machine.jobs.ready[kind: kind].name
+        return rights.serves(
+          queue: machine.queues[name.queue].name, module: name.module, handler: name.handler)
+      }
+    }
     while !matches[match].sessionGroups.isEmpty {
       if matches[match].position >= matches[match].sessionGroups.count {
         matches[match].position = 0
       }
       let sessionGroup = matches[match].sessionGroups[matches[match].position]
-      if let session = sessionGroups[sessionGroup].next() {
+      if let place = sessionGroups[sessionGroup].next(among: free) {
         matches[match].position += 1
-        return session
+        return place
       }
       matches[match].sessionGroups.remove(at: matches[match].position)
     }

@@ -2,7 +2,7 @@ import DequeModule
 import Units
 
 /// Ready executions, indexed by the properties that decide which sessions may run them: queue,
-/// module, handler and runtime. A grant never visits work that no session may run.
+/// module, handler, runtime and requirements. A grant never visits work that no session may run.
 ///
 /// The index is derived from jobs and executions. It is not stored and not part of the digest.
 struct ReadyIndex: Sendable {
@@ -12,6 +12,7 @@ struct ReadyIndex: Sendable {
     var module: String
     var handler: String
     var runtime: HandlerRuntime?
+    var requirements: Requirements?
   }
 
   /// The values that all groups of a job share.
@@ -51,20 +52,24 @@ struct ReadyIndex: Sendable {
     fileprivate(set) var items = ReadyQueue()
     fileprivate(set) var queue: Int32 = -1
     fileprivate(set) var kind: Int32 = -1
-    fileprivate var jobReason: Admission.WaitReason?
+    fileprivate(set) var jobReason: Admission.WaitReason?
     fileprivate var sortKey = SortKey(started: LastStart(), job: .none, group: -1)
     /// One bit for each priority under which the group is in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
+
+    var started: LastStart { sortKey.started }
   }
 
   /// Groups that the same sessions may run.
   struct Kind: Sendable {
     fileprivate(set) var name: KindName
+    /// No other kind has had this number.
+    let serial: UInt64
     /// By priority - 1.
     fileprivate(set) var sortKeys: [Deque<SortKey>]
     fileprivate var groupCount = 0
     fileprivate var listed = 0
-    /// Its index among the kinds of its queue; -1 if nothing of it may start.
+    /// Its index among the kinds of its queue or in `demanding`; -1 if nothing of it may start.
     fileprivate var place = -1
   }
 
@@ -83,6 +88,9 @@ struct ReadyIndex: Sendable {
   private var byQueue: [QueueKinds] = []
   /// Queues with executions that may start, in no order.
   private(set) var queues: [Int32] = []
+  /// Kinds with requirements that may start, in no order. Their queues do not list them.
+  private(set) var demanding: [Int32] = []
+  private var lastSerial: UInt64 = 0
 
   private var functionKinds = 0
 
@@ -206,7 +214,10 @@ struct ReadyIndex: Sendable {
     if let known = names[name] {
       kind = known
     } else {
-      let new = Kind(name: name, sortKeys: Array(repeating: [], count: ReadyQueue.priorities))
+      lastSerial += 1
+      let new = Kind(
+        name: name, serial: lastSerial, sortKeys: Array(repeating: [], count: ReadyQueue.priorities)
+      )
       if let free = freeKinds.popLast() {
         kind = free
         kinds[Int(kind)] = new
@@ -231,6 +242,10 @@ struct ReadyIndex: Sendable {
   }
 
   private mutating func addToQueue(_ kind: Int) {
+    guard kinds[kind].name.requirements == nil else {
+      kinds[kind].place = demanding.count
+      return demanding.append(Int32(kind))
+    }
     let queue = Int(kinds[kind].name.queue)
     while byQueue.count <= queue { byQueue.append(QueueKinds()) }
     kinds[kind].place = byQueue[queue].kinds.count
@@ -241,6 +256,13 @@ struct ReadyIndex: Sendable {
   }
 
   private mutating func removeFromQueue(_ kind: Int) {
+    guard kinds[kind].name.requirements == nil else {
+      demanding.swapAt(kinds[kind].place, demanding.count - 1)
+      kinds[Int(demanding[kinds[kind].place])].place = kinds[kind].place
+      demanding.removeLast()
+      kinds[kind].place = -1
+      return
+    }
     let queue = Int(kinds[kind].name.queue)
     let last = byQueue[queue].kinds.removeLast()
     if last != kind {

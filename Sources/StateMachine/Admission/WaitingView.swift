@@ -48,9 +48,7 @@ extension Rendering {
     case .noWorker:
       return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
     case .workersBusy, nil:
-      let behind = machine.jobs.readyBefore(
-        ReadyQueue.Item(due: live.due, id: live.id, slot: slot), priority: live.priority,
-        live.version, in: live.queue)
+      let behind = machine.jobs.readyBefore(live, at: slot)
       if behind > 0 {
         return Waiting(
           reason: .behind, detail: "\(behind) of '\(job.name)' are before it",
@@ -99,6 +97,8 @@ extension Rendering {
       return
         "the worker '\(first.name)' could run it, and no binding of \(first.principal) permits that"
     }
+    let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
+    if let unmet = unmet(kind, in: machine) { return unmet }
     if machine.sessions.sessions.isEmpty {
       return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"
     }

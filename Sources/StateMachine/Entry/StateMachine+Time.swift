@@ -75,7 +75,7 @@ extension StateMachine {
       executions[item.slot].isReady = true
       queues[execution.queue].delayed -= 1
       jobs.makeReady(
-        execution.version, in: execution.queue,
+        execution.version, in: execution.queue, on: execution.placement,
         ReadyQueue.Item(due: execution.due, id: execution.id, slot: item.slot),
         priority: execution.priority)
     }

@@ -12,12 +12,15 @@ struct AttemptDetails: Hashable, Sendable {
   var unenforced: [String] = []
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
+  var host = ""
 
   /// A bit in the byte of an attempt's outcome: the details follow at the end of the attempt.
   static let mark: UInt8 = 0x80
   /// Longer texts and lists are cut, because a refused report would lose the attempt's outcome.
   static let maxTextBytes = 256
   static let maxUnenforced = 16
+  /// A bit above the signal: the host follows the other fields.
+  private static let hostMark: UInt64 = 1 << 32
 
   init() {}
 
@@ -38,7 +41,7 @@ struct AttemptDetails: Hashable, Sendable {
   var isEmpty: Bool { self == AttemptDetails() }
 
   func write(to record: inout RecordWriter) {
-    record.number(UInt64(signal))
+    record.number(UInt64(signal) | (host.isEmpty ? 0 : AttemptDetails.hostMark))
     record.text(reason)
     record.text(handlerVersion)
     record.span(duration)
@@ -47,10 +50,12 @@ struct AttemptDetails: Hashable, Sendable {
     record.texts(unenforced)
     record.number(logBytes)
     record.number(logDroppedBytes)
+    if !host.isEmpty { record.text(host) }
   }
 
   init(from record: inout RecordReader) {
-    signal = UInt32(truncatingIfNeeded: record.number())
+    let first = record.number()
+    signal = UInt32(truncatingIfNeeded: first)
     reason = record.text()
     handlerVersion = record.text()
     duration = record.span()
@@ -59,10 +64,12 @@ struct AttemptDetails: Hashable, Sendable {
     unenforced = record.texts()
     logBytes = record.number()
     logDroppedBytes = record.number()
+    if first & AttemptDetails.hostMark != 0 { host = record.text() }
   }
 
   func fill(_ attempt: inout Attempt) {
     attempt.signal = signal
+    attempt.host = host
     attempt.reason = reason
     attempt.handlerVersion = handlerVersion
     attempt.handlerDuration = duration == .zero ? nil : duration

@@ -7,7 +7,7 @@ public import Units
 /// ```
 /// version u8 = 1 | number of items | number of shapes, shape × … | item × …
 /// shape: job text | queue text | content type text | priority u8, 0 for the job's
-///        | labels blob, as in a record
+///        | labels blob, as in a record | [placement, if the priority has `placementMark`]
 /// item:  shape | mask u8 | [dedup key text] | [not before] | [delay] | [start by] | [cause, root]
 ///        | payload blob
 /// ```
@@ -23,6 +23,9 @@ public struct EnqueueItemsCommand: Sendable {
     var priority: UInt8 = 0
     /// Encoded as in a record; empty if there are none.
     var labels: ArraySlice<UInt8> = []
+    var placement: PlacementRule?
+
+    static let placementMark: UInt8 = 0x80
   }
 
   struct Item {
@@ -61,10 +64,14 @@ public struct EnqueueItemsCommand: Sendable {
     guard record.byte() == 1 else { return nil }
     count = record.items()
     for _ in 0..<record.items() {
-      shapes.append(
-        Shape(
-          job: record.text(), queue: record.text(), contentType: record.text(),
-          priority: record.byte(), labels: record.slice(record.count())))
+      var shape = Shape(
+        job: record.text(), queue: record.text(), contentType: record.text(),
+        priority: record.byte(), labels: record.slice(record.count()))
+      if shape.priority & Shape.placementMark != 0 {
+        shape.priority ^= Shape.placementMark
+        shape.placement = .read(from: &record)
+      }
+      shapes.append(shape)
     }
     start = record
     if record.isDamaged || shapes.contains(where: { $0.priority > 9 }) { return nil }
@@ -151,7 +158,7 @@ public struct EnqueueItemsCommand: Sendable {
       guard !request.validateOnly else { throw .meaningless("\(path)validate_only") }
       var shape = Shape(
         job: request.job, queue: draft.queue, contentType: draft.contentType,
-        priority: draft.priority ?? 0)
+        priority: draft.priority ?? 0, placement: draft.placement)
       if !repeatsLabels {
         var record = RecordWriter(capacity: 32 * draft.labels.count)
         if !draft.labels.isEmpty { record.labels(draft.labels) }
@@ -176,8 +183,9 @@ public struct EnqueueItemsCommand: Sendable {
       shapes.text(shape.job)
       shapes.text(shape.queue)
       shapes.text(shape.contentType)
-      shapes.byte(shape.priority)
+      shapes.byte(shape.priority | (shape.placement == nil ? 0 : Shape.placementMark))
       shapes.blob(shape.labels)
+      shape.placement?.write(to: &shapes)
       return known.count - 1
     }
 

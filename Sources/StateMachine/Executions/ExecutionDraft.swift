@@ -18,6 +18,7 @@ struct ExecutionDraft {
   var startBy = Instant.epoch
   var cause = RecordID.none
   var root = RecordID.none
+  var placement: PlacementRule?
 
   init(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     if !request.contentType.isEmpty {
@@ -48,6 +49,9 @@ struct ExecutionDraft {
         try Bounds.check(span: delay, "\(path)delay", .hours(24 * 3_660)) ?? .zero
     }
     if let time = request.startByTime { startBy = time }
+    if request.placement != nil {
+      placement = try PlacementRule(request.placement, "\(path)placement")
+    }
     if !request.causation.isEmpty {
       cause = try Bounds.id(request.causation, "\(path)causation")
       root = cause
@@ -69,5 +73,6 @@ extension NewExecution {
     startBy = draft.startBy
     cause = draft.cause
     root = draft.root
+    placement = draft.placement
   }
 }

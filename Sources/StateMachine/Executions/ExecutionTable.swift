@@ -19,6 +19,7 @@ struct ExecutionTable: Sendable {
   /// Every chunk before this one is full.
   private var open = 0
   private var places = PlaceTable()
+  private(set) var placements = LivePlacements()
   /// By slot of the job: its oldest and its newest execution.
   private var ends: ContiguousArray<(first: Int32, last: Int32)> = []
 
@@ -67,11 +68,13 @@ struct ExecutionTable: Sendable {
     chunks[open].summary.insert(execution, at: place, isOnly: isOnly)
     let slot = ExecutionTable.slot(chunk: open, place: place)
     places.set(execution.id, to: slot)
+    if let rule = execution.placement { self[slot].placement = placements.add(rule) }
     link(slot)
     return slot
   }
 
   mutating func remove(_ slot: Int32) {
+    if let rule = self[slot].placement { placements.remove(rule) }
     places.remove(self[slot].id)
     unlink(slot)
     self[slot] = LiveExecution()

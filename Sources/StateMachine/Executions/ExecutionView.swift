@@ -25,6 +25,7 @@ extension Rendering {
     if live.phase == .running {
       execution.attempts = [running(live, worker: execution.worker)]
       execution.attempts[0].handlerVersion = machine.handlerVersion(of: slot)
+      execution.attempts[0].host = machine.host(of: slot)
     } else {
       execution.waiting = waiting(machine, slot)
     }
@@ -40,6 +41,7 @@ extension Rendering {
     execution.jobVersion = version
     execution.queue = queue
     execution.priority = UInt32(live.priority)
+    execution.placement = live.placement?.message
     execution.attempt = UInt32(live.attempt)
     execution.cancelling = live.cancelling != nil
     execution.cancelReason = live.cancelNote ?? ""
@@ -83,6 +85,7 @@ extension Rendering {
     execution.createTime = creation.created
     execution.dueTime = creation.due
     execution.labels = creation.labels
+    execution.placement = creation.placement?.message
     execution.creator = creation.principal
     execution.dedupKey = creation.dedupKey
     execution.origin = origin(creation.origin)
@@ -193,6 +196,7 @@ extension Rendering {
     case .followUp: .handler
     case .requeue: .requeue
     case .backfill: .backfill
+    case .boot: .boot
     }
   }
 

@@ -74,6 +74,8 @@ struct LiveExecution: Sendable, Hashable {
   var labelHashes: [UInt64] = []
   /// Nil if it was created before the ledger was opened.
   var footprint: Footprint?
+  /// Its own, beside that of its job.
+  var placement: PlacementRule?
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
@@ -160,9 +162,10 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is left out if it is 0.
-    let more: UInt8 = footprint == nil ? 0 : 1
+    let more: UInt8 = (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2)
     if more != 0 { record.byte(more) }
     footprint?.write(to: &record)
+    placement?.write(to: &record)
   }
 
   /// A decoded record; the caller finds the slots.
@@ -220,6 +223,7 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 128 != 0 { live.labelHashes = record.numbers() }
     let more = record.isAtEnd ? 0 : record.byte()
     if more & 1 != 0 { live.footprint = Footprint(from: &record) }
+    if more & 2 != 0 { live.placement = .read(from: &record) }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

@@ -11,6 +11,7 @@ public enum ExecutionOrigin: UInt8, Hashable, Sendable, CaseIterable {
   case followUp = 6
   case requeue = 7
   case backfill = 8
+  case boot = 9
 }
 
 /// The part of an execution that is written once, at its creation.
@@ -39,6 +40,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var requeuedFrom = RecordID.none
   /// Of a requeue, from machine version 9 on.
   var inherited: ExecutionCause?
+  var placement: PlacementRule?
   public var labels: [Label] = []
   public var contentType = ""
   /// Payloads above this many bytes have a record of their own, so that lists need not read them.
@@ -99,6 +101,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     if let payload { record.blob(payload) }
     if backfill != .none { record.id(backfill) }
     inherited?.write(to: &record)
+    placement?.write(to: &record)
   }
 
   public init?(job: RecordID, id: RecordID, _ bytes: Bytes) {
@@ -138,6 +141,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     if mask & 128 != 0 { payload = record.blob() }
     if origin == .backfill { backfill = record.id() }
     if origin == .requeue, !record.isAtEnd { inherited = ExecutionCause(from: &record) }
+    if !record.isAtEnd { placement = .read(from: &record) }
     if record.isDamaged { return nil }
   }
 }

@@ -67,6 +67,7 @@ struct PendingBatch: Sendable {
     new.priority = shape.priority == 0 ? nil : shape.priority
     new.contentType = shape.contentType
     new.encodedLabels = shape.labels
+    new.placement = shape.placement
     new.payload = Bytes(item.payload)
     new.principal = principal
     new.trace = trace

@@ -13,6 +13,7 @@ public struct RequeueSource: Hashable, Sendable {
   public var labels: [Label]
   /// Nil before machine version 9, whose builds cannot read a command that has one.
   var cause: ExecutionCause?
+  var placement: PlacementRule?
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,
@@ -35,6 +36,7 @@ public struct RequeueSource: Hashable, Sendable {
       contentType: creation.contentType, priority: creation.priority, root: creation.root,
       labels: creation.labels)
     if version >= .functions { cause = creation.firstCause }
+    placement = creation.placement
   }
 
   /// The first byte of a command that contains sources.
@@ -56,8 +58,9 @@ public struct RequeueSource: Hashable, Sendable {
     record.id(root)
     record.labels(labels)
     guard format == .withCauses else { return }
-    record.flag(cause != nil)
+    record.byte((cause == nil ? 0 : 1) | (placement == nil ? 0 : 2))
     cause?.write(to: &record)
+    placement?.write(to: &record)
   }
 
   init(from record: inout RecordReader, _ format: Format) {
@@ -71,7 +74,9 @@ public struct RequeueSource: Hashable, Sendable {
     for _ in 0..<record.items() {
       labels.append(Label(record.text(), record.text()))
     }
-    if format == .withCauses, record.flag() { cause = ExecutionCause(from: &record) }
+    let mask = format == .withCauses ? record.byte() : 0
+    if mask & 1 != 0 { cause = ExecutionCause(from: &record) }
+    if mask & 2 != 0 { placement = .read(from: &record) }
   }
 }
 

@@ -90,6 +90,7 @@ extension StateMachine {
     if version >= .functions {
       attempt.details = details
       attempt.details.handlerVersion = handlerVersion(of: slot)
+      attempt.details.host = host(of: slot)
     }
     return attempt
   }

@@ -11,6 +11,7 @@ extension StateMachine {
   mutating func enqueueItems(
     _ command: EnqueueItemsCommand, _ invocation: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    try executions.placements.checkRoom(for: command.shapes.compactMap(\.placement))
     let (jobs, tally) = try validate(command, &output)
     var targets: [PendingBatch.Target] = []
     for (shape, job) in zip(command.shapes, jobs) {

@@ -33,6 +33,7 @@ struct NewExecution {
   var chain: [RecordID] = []
   var requeuedFrom = RecordID.none
   var inherited: ExecutionCause?
+  var placement: PlacementRule?
   var principal = ""
   var trace = ""
 
@@ -85,6 +86,7 @@ extension StateMachine {
     live.root = new.root == .none ? id : new.root
     live.chain = new.chain
     live.requeuedFrom = new.requeuedFrom
+    live.placement = new.placement
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
       dedup[live.dedup] = id
@@ -123,6 +125,7 @@ extension StateMachine {
     creation.root = live.root
     creation.requeuedFrom = new.requeuedFrom
     creation.inherited = new.inherited
+    creation.placement = new.placement
     creation.labels = new.labels
     if new.payload.count <= NewExecutionRecord.inlineLimit {
       creation.payload = new.payload
@@ -211,7 +214,7 @@ extension StateMachine {
     if execution.notBefore <= time {
       executions[slot].isReady = true
       jobs.makeReady(
-        execution.version, in: execution.queue,
+        execution.version, in: execution.queue, on: execution.placement,
         ReadyQueue.Item(due: execution.due, id: execution.id, slot: slot),
         priority: execution.priority)
     } else {
@@ -232,7 +235,8 @@ extension StateMachine {
       if before.phase == .waiting { queues[before.queue].delayed -= 1 }
       return
     }
-    jobs.removeReady(before.version, in: before.queue, priority: before.priority, executions)
+    jobs.removeReady(
+      before.version, in: before.queue, on: before.placement, priority: before.priority, executions)
   }
 
   private static func trim(_ delays: inout TimerHeap, of table: ExecutionTable) {

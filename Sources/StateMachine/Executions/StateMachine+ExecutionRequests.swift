@@ -15,6 +15,7 @@ extension StateMachine {
     }
     new.payload = request.payload
     let draft = try ExecutionDraft(request, path)
+    if let rule = draft.placement { try executions.placements.checkRoom(for: [rule]) }
     new.apply(draft, at: time)
     if !draft.queue.isEmpty { new.queue = queues.slot(named: draft.queue) }
     if !command.item.principal.isEmpty { new.principal = command.principal }
@@ -62,7 +63,16 @@ extension StateMachine {
       request.queue.isEmpty
       ? createExecution(new, &output)
       : createExecution(resolveQueue(of: new, named: request.queue, &output), &output)
-    return answer(output) { createdResponse(id).encoded() }
+    return answer(output) {
+      var response = createdResponse(id)
+      if let rule = new.placement, let slot = executions.slot(of: id),
+        let warning = Rendering.placementWarning(
+          ofJob: new.job, queue: executions[slot].queue, rule, in: self)
+      {
+        response.warnings = [warning]
+      }
+      return response.encoded()
+    }
   }
 
   func createdResponse(_ id: RecordID) -> EnqueueResponse {

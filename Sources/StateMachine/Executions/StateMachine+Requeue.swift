@@ -41,6 +41,7 @@ extension StateMachine {
       }
       slots.append(job)
     }
+    try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
     for (place, source) in command.sources.enumerated() {
@@ -55,6 +56,7 @@ extension StateMachine {
       new.cause = source.execution
       new.root = source.root
       new.labels = source.labels
+      new.placement = source.placement
       new.principal = principal
       let id = createExecution(new, &output)
       created.append(id)

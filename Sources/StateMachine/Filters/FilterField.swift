@@ -25,12 +25,16 @@ extension Filter {
 
     init(stringLiteral name: String) { self.init(name, .text) }
 
+    /// Stands for every name, in a `LabelSelector`.
+    static let anyLabel = Field("", .text)
+
     func covers(_ name: String) -> Bool {
       self.name == name || self.name.hasSuffix(".") && name.hasPrefix(self.name)
     }
 
     /// Like `covers`, without Unicode's tables.
     func coversBytes(of name: String) -> Bool {
+      if self == .anyLabel { return !name.isEmpty }
       guard name.utf8.starts(with: self.name.utf8) else { return false }
       guard let next = name.utf8.dropFirst(self.name.utf8.count).first else { return true }
       return kind == .json ? ".[".utf8.contains(next) : self.name.hasSuffix(".")
@@ -42,6 +46,9 @@ extension Filter {
     /// Why the field cannot be compared with `text`; nil if it can.
     func refusal(of text: String, _ op: Operator) -> String? {
       let given = text.count > 80 ? "'\(text.prefix(80))…'" : "'\(text)'"
+      if self == .anyLabel, ![.equal, .notEqual, .has].contains(op), UInt64(text) == nil {
+        return "\(op.rawValue) compares whole numbers, not \(given)"
+      }
       switch kind {
       case .text, .prose, .json: return nil
       case .number: return UInt64(text) == nil ? "\(name) is a whole number, not \(given)" : nil

@@ -7,8 +7,8 @@ struct FilterParser {
   private let fields: [Filter.Field]
   private let readsShortNames: Bool
   private let path: String
-  /// Apply evaluates filters over events, so they compare bytes.
-  private let isOverEvents: Bool
+  /// Apply evaluates filters over events and workers, so they compare bytes.
+  private let comparesBytes: Bool
   var position = 0
   private(set) var terms: [Filter.Term] = []
   private(set) var payloadTerms: [PayloadTerm] = []
@@ -23,7 +23,7 @@ struct FilterParser {
   ///   that do not know these names would read them differently.
   init(_ text: String, fields: [Filter.Field], readsShortNames: Bool, at path: String) {
     self.path = path
-    isOverEvents = fields.contains { $0.kind == .json }
+    comparesBytes = fields.contains { $0.kind == .json || $0 == .anyLabel }
     self.readsShortNames = readsShortNames
     bytes = Bytes(text.utf8)
     self.fields = fields
@@ -72,9 +72,10 @@ struct FilterParser {
     if readsShortNames, let meant = FilterParser.shortNames[name] {
       name = fields.first { meant.contains($0.name) }?.name ?? name
     }
-    let place = fields.firstIndex { isOverEvents ? $0.coversBytes(of: name) : $0.covers(name) }
+    let place = fields.firstIndex { comparesBytes ? $0.coversBytes(of: name) : $0.covers(name) }
     guard let place else {
       position = start
+      if fields == [.anyLabel] { throw refuse("the name of a label is expected") }
       let all = fields.map(\.label)
       throw refuse("'\(name)' cannot be filtered by; \(all.joined(separator: ", ")) can")
     }
@@ -102,7 +103,7 @@ struct FilterParser {
       field: name, place: place, op: op, text: text, isNegated: isNegated,
       time: field.kind == .time ? Instant(rfc3339: text) : nil,
       search: field.kind == .prose && op == .has && text != "*" ? TextSearch(text) : nil,
-      exactSearch: op == .has && (isOverEvents || TextSearch.isSimple(text))
+      exactSearch: op == .has && (comparesBytes || TextSearch.isSimple(text))
         ? TextSearch(text, ignoresCase: false) : nil)
     try add(term)
     guard terms.count(where: { $0.search != nil }) <= Filter.mostSearches else {

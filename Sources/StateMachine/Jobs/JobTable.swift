@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// A definition that is the newest one or that live executions use, and its ready executions.
@@ -8,10 +9,14 @@ struct JobVersion: Sendable {
     didSet {
       labels = nil
       runtime = definition.runtime
+      let job = definition.message
+      (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
   private(set) var runtime: HandlerRuntime?
+  private(set) var requirements: Requirements?
+  private(set) var runsAtBoot = false
   /// Decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
@@ -19,8 +24,15 @@ struct JobVersion: Sendable {
   fileprivate(set) var ready: ReadyQueue?
   /// Groups of `JobTable.ready`, one for each queue in which executions of this version are ready.
   fileprivate(set) var groups: [Int32] = []
+  /// The groups of executions that have a placement of their own.
+  fileprivate(set) var placedGroups: [Destination: Int32] = [:]
   /// Live executions that use it.
   var live = 0
+
+  struct Destination: Hashable, Sendable {
+    var queue: Int32
+    var rule: PlacementRule
+  }
 }
 
 /// Jobs by slot and name, and their versions by slot.
@@ -155,6 +167,7 @@ struct JobTable: Sendable {
 
   private mutating func free(version slot: Int32) {
     for group in versions[Int(slot)].groups { ready.removeGroup(group) }
+    for group in versions[Int(slot)].placedGroups.values.sorted() { ready.removeGroup(group) }
     versions[Int(slot)] = JobVersion()
     freeVersions.append(slot)
   }
@@ -183,17 +196,10 @@ struct JobTable: Sendable {
   }
 
   mutating func makeReady(
-    _ version: Int32, in queue: Int32, _ item: ReadyQueue.Item, priority: UInt8
+    _ version: Int32, in queue: Int32, on rule: PlacementRule? = nil, _ item: ReadyQueue.Item,
+    priority: UInt8
   ) {
-    let group =
-      group(version, queue)
-      ?? {
-        let job = versions[Int(version)].job
-        let new = ready.addGroup(
-          kindName(version, queue), job: jobs[Int(job)].id, status(job))
-        versions[Int(version)].groups.append(new)
-        return new
-      }()
+    let group = group(version, queue, rule) ?? addGroup(version, queue, rule)
     if countsByVersion {
       versions[Int(version)].ready = versions[Int(version)].ready ?? ReadyQueue()
       versions[Int(version)].ready?.insert(item, priority: priority)
@@ -201,13 +207,33 @@ struct JobTable: Sendable {
     ready.insert(item, priority: priority, in: group)
   }
 
+  private mutating func addGroup(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> Int32
+  {
+    let job = versions[Int(version)].job
+    let group = ready.addGroup(kindName(version, queue, rule), job: jobs[Int(job)].id, status(job))
+    if let rule {
+      versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] = group
+    } else {
+      versions[Int(version)].groups.append(group)
+    }
+    return group
+  }
+
   /// Removes an item. `table` must not list it as ready.
   mutating func removeReady(
-    _ version: Int32, in queue: Int32, priority: UInt8, _ table: ExecutionTable
+    _ version: Int32, in queue: Int32, on rule: PlacementRule? = nil, priority: UInt8,
+    _ table: ExecutionTable
   ) {
-    guard let group = group(version, queue) else { return }
+    guard let group = group(version, queue, rule) else { return }
     versions[Int(version)].ready?.remove(priority: priority, table)
     ready.remove(priority: priority, in: group, table)
+    if let rule {
+      guard ready[group: group].items.count == 0 else {
+        return ready.update(group, status(versions[Int(version)].job))
+      }
+      versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] = nil
+      return ready.removeGroup(group)
+    }
     // The group in the version's own queue is kept, since it is soon used again.
     guard queue != versions[Int(version)].queue, ready[group: group].items.count == 0 else {
       return
@@ -216,29 +242,35 @@ struct JobTable: Sendable {
     ready.removeGroup(group)
   }
 
-  /// How many ready executions of a version come before `item` in a queue.
-  func readyBefore(_ item: ReadyQueue.Item, priority: UInt8, _ version: Int32, in queue: Int32)
-    -> Int
-  {
-    group(version, queue).map { ready[group: $0].items.itemsBefore(item, priority: priority) } ?? 0
+  /// How many executions of its group come before a ready one.
+  func readyBefore(_ execution: LiveExecution, at slot: Int32) -> Int {
+    guard let group = group(execution.version, execution.queue, execution.placement) else {
+      return 0
+    }
+    let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: slot)
+    return ready[group: group].items.itemsBefore(item, priority: execution.priority)
   }
 
   /// How many items an execution would displace if it became ready with another priority.
   func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
     let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: 0)
-    guard let group = group(execution.version, execution.queue) else { return 0 }
+    guard let group = group(execution.version, execution.queue, execution.placement) else {
+      return 0
+    }
     return ready[group: group].items.displaced(by: item, priority: priority)
   }
 
-  private func group(_ version: Int32, _ queue: Int32) -> Int32? {
-    versions[Int(version)].groups.first { ready[group: $0].queue == queue }
+  private func group(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> Int32? {
+    if let rule { return versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] }
+    return versions[Int(version)].groups.first { ready[group: $0].queue == queue }
   }
 
-  private func kindName(_ version: Int32, _ queue: Int32) -> ReadyIndex.KindName {
+  func kindName(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> ReadyIndex.KindName {
     let starting = Int(startingVersion(of: version))
     return ReadyIndex.KindName(
       queue: queue, module: versions[starting].definition.module,
-      handler: versions[starting].definition.handler, runtime: versions[starting].runtime)
+      handler: versions[starting].definition.handler, runtime: versions[starting].runtime,
+      requirements: .of(versions[starting].requirements, rule))
   }
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
@@ -253,7 +285,16 @@ struct JobTable: Sendable {
     for version in jobs[Int(job)].versions {
       for group in versions[Int(version)].groups {
         ready.update(group, status)
-        if isRenamed { ready.move(group, to: kindName(version, ready[group: group].queue)) }
+        if isRenamed { ready.move(group, to: kindName(version, ready[group: group].queue, nil)) }
+      }
+      // There may be thousands, so a start moves only its own group back: `removeReady`.
+      guard let any = versions[Int(version)].placedGroups.values.first,
+        isRenamed || ready[group: any].jobReason != status.waitReason
+      else { continue }
+      for (to, group) in versions[Int(version)].placedGroups.sorted(by: { $0.value < $1.value }) {
+        ready.update(
+          group, .init(waitReason: status.waitReason, started: ready[group: group].started))
+        if isRenamed { ready.move(group, to: kindName(version, to.queue, to.rule)) }
       }
     }
   }

@@ -171,6 +171,7 @@ extension StateMachine {
     enqueue.queue = request.queue
     enqueue.priority = request.priority
     enqueue.labels = request.labels
+    enqueue.placement = request.placement
     let planned = try plan(enqueue, command, path: "")
     if let refusal = checkCapacity(planned.job, queue: planned.queue) { throw refusal }
     try checkLimits(queues: [request.queue])

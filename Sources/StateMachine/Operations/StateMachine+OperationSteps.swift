@@ -102,9 +102,11 @@ extension StateMachine {
     guard before.priority != priority else { return }
     executions[slot].priority = priority
     if before.isReady {
-      jobs.removeReady(before.version, in: before.queue, priority: before.priority, executions)
+      jobs.removeReady(
+        before.version, in: before.queue, on: before.placement, priority: before.priority,
+        executions)
       jobs.makeReady(
-        before.version, in: before.queue,
+        before.version, in: before.queue, on: before.placement,
         ReadyQueue.Item(due: before.due, id: before.id, slot: slot), priority: priority)
     }
     putLive(slot, &output)

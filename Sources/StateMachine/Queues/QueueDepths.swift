@@ -70,14 +70,17 @@ struct QueueDepths {
     let general = workers.filter { machine.access.rights(of: $0.principal).hasEverywhere(.worker) }
     let ready = machine.jobs.ready
     let ofAll = QueueDepths.runtimes(of: general.filter { $0.handlers.isEmpty })
-    if !ofAll.isEmpty, !ready.hasFunctions { return add(all, as: .noCapacity) }
+    if !ofAll.isEmpty, !ready.hasFunctions, ready.demanding.isEmpty {
+      return add(all, as: .noCapacity)
+    }
     let ofModules = ofAll.union(
       QueueDepths.runtimes(of: general.filter { $0.handlers.contains("*") }))
     var open = tallies.startable
     if !ofModules.isEmpty {
       let start = open.partition {
-        (ready[kind: $0.kind].name.module.isEmpty ? ofAll : ofModules)
-          .contains(ready[kind: $0.kind].name.runtime)
+        ready[kind: $0.kind].name.requirements == nil
+          && (ready[kind: $0.kind].name.module.isEmpty ? ofAll : ofModules)
+            .contains(ready[kind: $0.kind].name.runtime)
       }
       if let served = ReadyIndex.Tally.sum(open[start...]) { add(served, as: .noCapacity) }
       open.removeSubrange(start...)
@@ -112,11 +115,15 @@ struct QueueDepths {
     guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot else { return nil }
     let kind = machine.jobs.ready[kind: tally.kind].name
     let queue = machine.queues[kind.queue].name
-    for worker in workers {
+    var workers = workers
+    if kind.requirements?.selectors.contains(where: { $0.indexedLabels != nil }) == true {
+      comparisonsLeft -= 1
+      workers = machine.sessions.candidates(for: kind.requirements).map { machine.sessions[$0] }
+    }
+    for worker in workers where !worker.isDraining {
       guard comparisonsLeft > 0 else { return nil }
       comparisonsLeft -= min(comparisonsLeft, 1 + worker.handlers.count)
-      if worker.runs(queue: queue, module: kind.module, handler: kind.handler),
-        worker.calls(kind.runtime, module: kind.module, handler: kind.handler),
+      if worker.canRun(kind, from: queue, at: machine.version),
         !machine.access.isOn
           || Admission.permits(machine.access.rights(of: worker.principal), slot, in: machine)
       {

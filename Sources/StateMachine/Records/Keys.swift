@@ -33,6 +33,7 @@ public import Units
 /// 2E consumer serial          PendingEvent
 /// 2F consumer offset          DeadEvent
 /// 30 session                  SessionState
+/// 31 hash of a host's name    HostRecord
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
 /// 42 root                     number of executions in a chain of causes
@@ -95,6 +96,7 @@ public enum Keys {
     case pendingEvent = 0x2E
     case deadEvent = 0x2F
     case session = 0x30
+    case host = 0x31
     case live = 0x40
     case deadLetter = 0x41
     case root = 0x42

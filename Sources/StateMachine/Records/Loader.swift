@@ -133,6 +133,9 @@ extension StateMachine {
           return false
         }
         machine.sessions.append(session)
+      case .host:
+        guard let hash = key.number(), let host = HostRecord(value) else { return false }
+        machine.hosts[hash] = host
       case .live: return loadLive(key, value)
       case .deadLetter:
         guard let id = key.number(), let letter = DeadLetterRecord(RecordID(id), value) else {

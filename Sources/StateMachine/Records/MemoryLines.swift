@@ -32,7 +32,7 @@ extension StateMachine {
       ) {
         let state = jobs[version: version]
         var ready: [String] = []
-        for group in state.groups.map({ jobs.ready[group: $0] }) {
+        for group in (state.groups + state.placedGroups.values).map({ jobs.ready[group: $0] }) {
           for priority in UInt8(1)...9 {
             var offset = 0
             while let item = group.items.next(
@@ -58,6 +58,9 @@ extension StateMachine {
     }
     lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
     lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
+    for (key, host) in hosts.sorted(by: { $0.key < $1.key }) {
+      add("host", host.encoded(), "\(key)")
+    }
     for session in sessions.sessions {
       add("session", session.encoded(), "\(session.id) \(session.leases)")
     }

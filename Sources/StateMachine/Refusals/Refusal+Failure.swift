@@ -29,7 +29,7 @@ extension Refusal {
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
     case .tooLarge: (.invalidArgument, .payloadTooLarge)
-    case .badFilter: (.invalidArgument, .filterSyntax)
+    case .badFilter, .badSelector: (.invalidArgument, .filterSyntax)
     case .offsetOutOfRange(_, let offset, let first, _):
       (.outOfRange, offset < first ? .offsetTrimmed : .fieldInvalid)
     case .notDelivered, .consumerHasJob: (.failedPrecondition, .fieldInvalid)
@@ -70,7 +70,7 @@ extension Refusal {
     case .eventTypeFull(_, _, let isFinal):
       (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
     case .badHardCap: (.invalidArgument, .fieldInvalid)
-    case .tooManyTypePatterns: (.resourceExhausted, .quotaExceeded)
+    case .tooManyTypePatterns, .tooManyPlacements: (.resourceExhausted, .quotaExceeded)
     case .delayedEventsFull(_, _, let isFinal):
       (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
     case .queueFull: (.resourceExhausted, .queueFull)
@@ -92,7 +92,8 @@ extension Refusal {
       .badID(let field, _), .emptyExpression(let field), .jsonSyntax(let field, _, _),
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
       .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _),
-      .badFilter(let field), .undeclaredEvent(let field, _), .emitterConflict(let field, _),
+      .badFilter(let field), .badSelector(let field, _), .undeclaredEvent(let field, _),
+      .emitterConflict(let field, _),
       .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
       .filtersTooCostly(let field), .notDelivered(let field, _):
       field

@@ -259,6 +259,13 @@ extension Refusal {
       record.shortText(field)
       record.time(after)
       record.time(latest)
+    case .badSelector(let field, let text):
+      record.number(180)
+      record.shortText(field)
+      record.text(text)
+    case .tooManyPlacements(let most):
+      record.number(181)
+      record.integer(most)
     case .badFilter(let field):
       record.number(120)
       record.shortText(field)
@@ -430,6 +437,8 @@ extension Refusal {
     case 113: self = .rightsLost(principal: record.text())
     case 114: self = .signIn(record.value())
     case 115: self = .timeOutOfRange(record.text(), after: record.time(), latest: record.time())
+    case 180: self = .badSelector(record.text(), text: record.text())
+    case 181: self = .tooManyPlacements(most: record.integer())
     case 120: self = .badFilter(record.text())
     case 121:
       self = .offsetOutOfRange(

@@ -53,6 +53,8 @@ public enum Refusal: Error, Hashable, Sendable {
   case badPointer(String, text: String)
   /// `Services` says where a filter is wrong before the request is logged.
   case badFilter(String)
+  case badSelector(String, text: String)
+  case tooManyPlacements(most: Int)
   case offsetOutOfRange(String, offset: UInt64, first: UInt64, last: UInt64)
   /// The field of a consumer needs another setting, such as `mode = KEYED`.
   case needsSetting(String, setting: String)

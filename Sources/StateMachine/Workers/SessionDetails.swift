@@ -84,6 +84,15 @@ struct HandlerBuilds: Hashable, Sendable {
 }
 
 extension StateMachine {
+  /// The host of a running execution, if it is placed or a command.
+  func host(of slot: Int32) -> String {
+    guard
+      executions[slot].placement != nil
+        || jobs[version: executions[slot].version].requirements?.concernsHost == true
+    else { return "" }
+    return sessions.place(of: executions[slot].session).map { sessions[$0].hostLabel } ?? ""
+  }
+
   /// The version that the worker of a running execution has named for its handler.
   func handlerVersion(of slot: Int32) -> String {
     guard let place = sessions.place(of: executions[slot].session), !sessions[place].builds.isEmpty

@@ -22,7 +22,8 @@ public struct SessionState: Sendable, Hashable {
   /// The kinds of isolation that its host enforces.
   public internal(set) var isolation: [String] = []
   /// The runtimes whose functions it can call, as the worker names them.
-  public internal(set) var runtimes: [String] = []
+  public var runtimes: [String] { capabilities.runtimes }
+  public internal(set) var capabilities = Capabilities()
   public internal(set) var host = ""
   public internal(set) var process: UInt32 = 0
   /// Executions that it holds, in the order of their grants; rebuilt from them.
@@ -59,7 +60,7 @@ public struct SessionState: Sendable, Hashable {
     for kind in isolation { record.text(kind) }
     record.text(host)
     record.number(UInt64(process))
-    if !runtimes.isEmpty { record.texts(runtimes) }
+    capabilities.write(to: &record)
     return record.bytes
   }
 
@@ -84,7 +85,7 @@ public struct SessionState: Sendable, Hashable {
     for _ in 0..<record.items() { isolation.append(record.text()) }
     host = record.text()
     process = UInt32(truncatingIfNeeded: record.number())
-    if !record.isAtEnd { runtimes = record.texts() }
+    capabilities = Capabilities(from: &record)
     if record.isDamaged { return nil }
   }
 }
@@ -92,6 +93,9 @@ public struct SessionState: Sendable, Hashable {
 /// Sessions sorted by id. There are some thousands at most, and new ones have the highest id.
 struct SessionTable: Sendable {
   private(set) var sessions: [SessionState] = []
+  private var byLabel = LabelIndex()
+  /// Grows when a session's place changes, or what it can run. It is not stored.
+  private(set) var revision: UInt64 = 0
 
   init() {}
 
@@ -106,7 +110,27 @@ struct SessionTable: Sendable {
   }
 
   /// - Precondition: the session's id is above all others.
-  mutating func append(_ session: SessionState) { sessions.append(session) }
+  mutating func append(_ session: SessionState) {
+    sessions.append(session)
+    byLabel.add(session)
+    revision += 1
+  }
 
-  mutating func remove(at place: Int) { sessions.remove(at: place) }
+  mutating func remove(at place: Int) {
+    byLabel.remove(sessions.remove(at: place))
+    revision += 1
+  }
+
+  mutating func set(_ capabilities: Capabilities, at place: Int) {
+    sessions[place].capabilities = capabilities
+    revision += 1
+  }
+
+  /// Ascending places that include all sessions which meet the requirements.
+  func candidates(for requirements: Requirements?) -> [Int] {
+    guard let labels = requirements?.selectors.compactMap(\.indexedLabels).last else {
+      return Array(sessions.indices)
+    }
+    return byLabel.sessions(withOneOf: labels).compactMap(place(of:))
+  }
 }

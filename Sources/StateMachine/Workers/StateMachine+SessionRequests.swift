@@ -33,7 +33,8 @@ extension StateMachine {
     session.labels = hello.labels
     session.isolation = hello.isolation
     if version >= .functions, let capabilities = hello.capabilities {
-      session.runtimes = try StateMachine.runtimes(of: capabilities, "hello.capabilities")
+      try capabilities.check("hello.capabilities")
+      session.capabilities = capabilities
     }
     if version >= .functions { session.builds = HandlerBuilds(hello.handlers) }
     session.host = hello.host
@@ -50,7 +51,10 @@ extension StateMachine {
           handler.module.isEmpty ? handler.name : "\(handler.module)/\(handler.name)")
       }
     }
+    session.principal = command.principal
+    let boot = try planBoot(of: session)
     let id = try openSession(session, principal: command.principal, &output)
+    if let boot { start(boot, &output) }
     return answer(output) {
       var welcome = Welcome(session: id.text, ttl: settings.ttl)
       welcome.killGrace = settings.killGracePeriod
@@ -65,23 +69,14 @@ extension StateMachine {
     _ capabilities: Capabilities, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let place: Int = try session(try sessionID(command, ""))
-    sessions[place].runtimes = try StateMachine.runtimes(of: capabilities, "capabilities")
-    output.put(Keys.key(.session, sessions[place].id), sessions[place].encoded())
+    try capabilities.check("capabilities")
+    var session = sessions[place]
+    session.capabilities = capabilities
+    let boot = try planBoot(of: session)
+    sessions.set(capabilities, at: place)
+    output.put(Keys.key(.session, session.id), session.encoded())
+    if let boot { start(boot, &output) }
     return .success([])
-  }
-
-  /// Keeps names that this build does not know, since a worker may be newer than its cluster.
-  private static func runtimes(
-    of capabilities: Capabilities, _ path: String
-  ) throws(Refusal) -> [String] {
-    let (runtimes, maxCount) = (capabilities.runtimes, 32)
-    guard runtimes.count <= maxCount else {
-      throw .tooMany("\(path).runtimes", count: runtimes.count, most: maxCount)
-    }
-    for (index, runtime) in runtimes.enumerated() {
-      try Bounds.check(text: runtime, "\(path).runtimes[\(index)]", 64)
-    }
-    return runtimes
   }
 
   mutating func closeSession(

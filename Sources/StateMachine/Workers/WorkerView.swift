@@ -92,7 +92,7 @@ extension Rendering {
       HeldLease(execution: $0.execution.text, token: $0.token.rawValue)
     }
     worker.isolation = session.isolation
-    if !session.runtimes.isEmpty { worker.capabilities = Capabilities(runtimes: session.runtimes) }
+    if session.capabilities != Capabilities() { worker.capabilities = session.capabilities }
     worker.createTime = session.opened
     worker.labels = session.labels
     worker.creator = session.principal
@@ -117,6 +117,7 @@ extension StateMachine {
         case "name": return .text(session.name)
         case "draining": return .flag(session.isDraining)
         case "create_time": return .time(session.opened)
+        case "labels.host": return .text(session.hostLabel)
         default: return label(field, session.labels)
         }
       })

@@ -1,0 +1,33 @@
+import Messages
+import Units
+
+/// The sessions that have each label, so that `host = db1` is not compared with a thousand workers.
+struct LabelIndex: Sendable {
+  private var sessions: [Hash128: [RecordID]] = [:]
+
+  static func key(_ name: String, _ value: String) -> Hash128 {
+    Hash128(of: Bytes(name.utf8) + [0] + value.utf8)
+  }
+
+  mutating func add(_ session: SessionState) {
+    for key in LabelIndex.keys(of: session) { sessions[key, default: []].append(session.id) }
+  }
+
+  mutating func remove(_ session: SessionState) {
+    for key in LabelIndex.keys(of: session) {
+      sessions[key]?.removeAll { $0 == session.id }
+      if sessions[key]?.isEmpty == true { sessions[key] = nil }
+    }
+  }
+
+  /// Sorted by id.
+  func sessions(withOneOf keys: [Hash128]) -> [RecordID] {
+    if keys.count == 1 { return sessions[keys[0]] ?? [] }
+    return Set(keys.flatMap { sessions[$0] ?? [] }).sorted()
+  }
+
+  private static func keys(of session: SessionState) -> Set<Hash128> {
+    Set(
+      session.labels.map { key($0.key, $0.value) } + [key(SessionState.hostKey, session.hostLabel)])
+  }
+}

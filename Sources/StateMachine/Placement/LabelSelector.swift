@@ -1,0 +1,69 @@
+import Messages
+import Units
+
+/// A filter over the labels of workers, such as `rack = b4 AND cores >= 16`. It compares bytes, so apply
+/// may use it.
+public struct LabelSelector: Sendable {
+  let text: String
+  private let filter: Filter
+  /// Every match has one of these labels; nil if the selector demands no value.
+  let indexedLabels: [Hash128]?
+
+  static let maxBytes = 2_048
+
+  /// Nil for a text without terms, which selects all.
+  init?(_ text: String, _ field: String) throws(Refusal) {
+    try Bounds.check(text: text, field, LabelSelector.maxBytes)
+    guard let filter = try? Filter(parsing: text, fields: [.anyLabel]) else {
+      throw .badSelector(field, text: text)
+    }
+    guard !filter.isEmpty else { return nil }
+    self.text = text
+    self.filter = filter
+    let groups = filter.requiredGroups.filter { terms in
+      terms.allSatisfy { $0.op == .equal && !$0.isNegated && !$0.text.isEmpty }
+    }
+    let narrowest = groups.first { $0[0].field == SessionState.hostKey } ?? groups.first
+    indexedLabels = narrowest?.map { LabelIndex.key($0.field, $0.text) }
+  }
+
+  static func check(_ placement: Placement?, _ field: String) throws(Refusal) {
+    _ = try PlacementRule(placement, field)
+  }
+
+  /// What is wrong with a text, for the sentence of its refusal.
+  public static func problem(of text: String) -> String? {
+    do {
+      _ = try Filter(parsing: text, fields: [.anyLabel])
+      return nil
+    } catch {
+      return error.violations.first?.description ?? error.message
+    }
+  }
+
+  /// A label that the worker lacks is empty. Only whole numbers have an order.
+  func matches(_ session: borrowing SessionState) -> Bool {
+    let (labels, host) = (session.labels, session.hostLabel)
+    return filter.verdict { term in
+      let value = term.field == SessionState.hostKey ? host : labels.value(of: term.field)
+      if term.op == .equal || term.op == .notEqual || term.op == .has { return .bytes(value) }
+      return UInt64(value).map { .number($0) } ?? .none
+    } == true
+  }
+}
+
+extension SessionState {
+  static let hostKey = "host"
+
+  /// The label `host`, which each worker has.
+  public var hostLabel: String {
+    let own = labels.value(of: SessionState.hostKey)
+    return !own.isEmpty ? own : host.isEmpty ? name : host
+  }
+}
+
+extension [Label] {
+  fileprivate func value(of key: String) -> String {
+    last { $0.key.utf8.elementsEqual(key.utf8) }?.value ?? ""
+  }
+}

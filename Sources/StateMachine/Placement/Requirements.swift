@@ -1,0 +1,97 @@
+import Messages
+import Units
+
+/// What an execution needs of a worker beside its queue, its handler and a runtime.
+final class Requirements: Sendable, Hashable {
+  /// The first requirement that a worker does not meet.
+  enum Gap: Hashable, Sendable {
+    case labels
+    case feature(WorkerFeature)
+    case user(String)
+  }
+
+  private struct Parts: Hashable, Sendable {
+    var features: [WorkerFeature] = []
+    /// Those that a strict job sets.
+    var limits: [WorkerFeature] = []
+    var user = ""
+    /// The job's, then the execution's.
+    var rules: [PlacementRule] = []
+  }
+
+  private let parts: Parts
+  let selectors: [LabelSelector]
+  let preferred: LabelSelector?
+
+  private init(_ parts: Parts) {
+    self.parts = parts
+    selectors = parts.rules.compactMap(\.required)
+    preferred = parts.rules.compactMap(\.preferred).last
+  }
+
+  /// Nil if any worker that has the handler can run the job.
+  static func of(_ job: Job) -> Requirements? {
+    var parts = Parts(user: job.user)
+    if !job.command.isEmpty { parts.features.append(.commands) }
+    if !job.environment.isEmpty || !job.directory.isEmpty || !job.user.isEmpty
+      || job.waitForBackground
+    {
+      parts.features.append(.launch)
+    }
+    if job.isolation == .sandbox { parts.features.append(.sandbox) }
+    if !job.secrets.isEmpty { parts.features.append(.secrets) }
+    if job.masking?.rules.isEmpty == false { parts.features.append(.masking) }
+    if let limits = job.resources, limits.strict {
+      if limits.memoryBytes > 0 { parts.limits.append(.memory) }
+      if limits.processes > 0 || job.command.isEmpty { parts.limits.append(.processes) }
+      if limits.cpuPermille > 0 { parts.limits.append(.cpu) }
+      if limits.scratchBytes > 0 { parts.limits.append(.scratch) }
+    }
+    if let rule = try? PlacementRule(job.placement) { parts.rules = [rule] }
+    return parts == Parts() ? nil : Requirements(parts)
+  }
+
+  /// Those of a job with the placement of one execution.
+  static func of(_ job: Requirements?, _ rule: PlacementRule?) -> Requirements? {
+    guard let rule else { return job }
+    var parts = job?.parts ?? Parts()
+    parts.rules.append(rule)
+    return Requirements(parts)
+  }
+
+  var isCommand: Bool { parts.features.first == .commands }
+
+  /// Whether it matters to the job's users on which host it runs.
+  var concernsHost: Bool { isCommand || !parts.rules.isEmpty }
+
+  func gap(of session: borrowing SessionState, at version: UInt32) -> Gap? {
+    guard version >= .functions else { return nil }
+    for selector in selectors where !selector.matches(session) { return .labels }
+    let features = session.capabilities.features
+    for feature in parts.features where !features.hasBytes(of: feature.rawValue) {
+      return .feature(feature)
+    }
+    for limit in parts.limits where !features.hasBytes(of: limit.rawValue) {
+      // A worker that declares nothing decides by itself, as under earlier releases. Their `clusterd`,
+      // which names `*`, is known to refuse the two limits that it cannot enforce anywhere.
+      let isRefused = session.handlers.contains("*") ? limit == .cpu || limit == .scratch : false
+      if !features.isEmpty || isRefused { return .feature(limit) }
+    }
+    let users = session.capabilities.users
+    let mayBecome = parts.user.isEmpty || users.hasBytes(of: parts.user) || users.hasBytes(of: "*")
+    return mayBecome ? nil : .user(parts.user)
+  }
+
+  static func == (left: Requirements, right: Requirements) -> Bool {
+    left === right
+      || left.parts == right.parts && left.parts.user.utf8.elementsEqual(right.parts.user.utf8)
+  }
+
+  func hash(into hasher: inout Hasher) { hasher.combine(parts) }
+}
+
+extension [String] {
+  fileprivate func hasBytes(of text: String) -> Bool {
+    contains { $0.utf8.elementsEqual(text.utf8) }
+  }
+}

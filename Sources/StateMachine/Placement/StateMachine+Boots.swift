@@ -1,0 +1,67 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// What follows from a worker's word about its host's boot.
+  struct BootPlan {
+    fileprivate var host: String
+    fileprivate var key: UInt64
+    fileprivate var record: HostRecord
+    fileprivate var jobs: [Int32]
+  }
+
+  /// Finds the jobs with `at_boot` that the session can run, and that no worker of its host has started
+  /// since the boot. Changes nothing.
+  func planBoot(of session: SessionState) throws(Refusal) -> BootPlan? {
+    guard !session.capabilities.bootId.isEmpty else { return nil }
+    let key = Hash128(of: Bytes(session.hostLabel.utf8)).low
+    let id = Hash128(of: Bytes(session.capabilities.bootId.utf8))
+    var record = hosts[key] ?? HostRecord()
+    record.seen = time
+    // A new host may have been up for months. A known one is not asked: its clock may be unset yet.
+    let booted = record.boots.isEmpty ? min(session.capabilities.bootTime ?? .epoch, time) : time
+    var boot = record.boots.first { $0.id == id } ?? HostRecord.Boot(id: id, time: booted)
+    let started = Set(boot.startedJobs)
+    let due = jobs.order.filter { job in
+      let current = jobs[job: job].current
+      return jobs[version: current].runsAtBoot && jobs[version: current].definition.isEnabled
+        && !jobs[job: job].isDeleting && jobs[job: job].updated <= boot.time
+        && !started.contains(jobs[job: job].id) && takes(session, current)
+    }.prefix(StateMachine.maxBootJobs)
+    guard entry.room >= due.count + StateMachine.margin else { throw .entryFull }
+    boot.startedJobs += due.map { jobs[job: $0].id }
+    record.boots = record.boots.filter { $0.id != id }.suffix(HostRecord.maxBoots - 1) + [boot]
+    return BootPlan(host: session.hostLabel, key: key, record: record, jobs: Array(due))
+  }
+
+  /// What one entry has ids for. Further jobs start when a worker of the host next connects.
+  private static let maxBootJobs = 50_000
+
+  /// A full queue refuses none of these executions, since nobody would ask again.
+  mutating func start(_ plan: BootPlan, _ output: inout ApplyOutput) {
+    if hosts[plan.key] == nil, hosts.count >= HostRecord.maxHosts,
+      let oldest = hosts.min(by: { ($0.value.seen, $0.key) < ($1.value.seen, $1.key) })
+    {
+      hosts[oldest.key] = nil
+      output.delete(Keys.key(.host, oldest.key))
+    }
+    hosts[plan.key] = plan.record
+    output.put(Keys.key(.host, plan.key), plan.record.encoded())
+    let placement = PlacementRule.on(host: plan.host)
+    for job in plan.jobs {
+      var new = NewExecution(job: job)
+      new.origin = .boot
+      new.placement = placement
+      createExecution(new, &output)
+    }
+  }
+
+  private func takes(_ session: SessionState, _ jobVersion: Int32) -> Bool {
+    let kind = jobs.kindName(jobVersion, jobs[version: jobVersion].queue, nil)
+    let queue = queues[kind.queue].name
+    guard session.canRun(kind, from: queue, at: version) else { return false }
+    return !access.isOn
+      || access.rights(of: session.principal).serves(
+        queue: queue, module: kind.module, handler: kind.handler)
+  }
+}
