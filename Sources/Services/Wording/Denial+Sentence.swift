@@ -9,6 +9,12 @@ extension Denial {
     let has =
       abilities.isEmpty ? "\(principal) has no role" : "\(principal) may \(abilities)\(more)"
     guard rights.has(role) else { return "\(has); \(activity) needs \(role.name)" }
+    if kind == .module, ["CreateJob", "UpdateJob", "ApplyJobs"].contains(method) {
+      let module = name.isEmpty ? "any module" : "the module '\(name.prefix(80))'"
+      return
+        "\(has); setting what a job runs, where, as whom or with which secrets, or weakening its "
+        + "isolation or masking, needs the right to apply \(module)"
+    }
     let scope =
       switch (kind, name) {
       case (.settings, _): "the whole cluster"

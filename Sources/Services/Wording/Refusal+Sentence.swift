@@ -28,7 +28,9 @@ extension Refusal {
     case .signIn(let rule): rule.sentence
 
     // A field of the request.
+    case .required(let field) where field.hasSuffix(".handler"): "it is required, or a command"
     case .required: "it is required"
+    case .badLaunch(_, let rule, let text): rule.sentence(about: quoted(text))
     case .badPointer(_, let text):
       "\(quoted(text)) is no JSON pointer: it begins with '/', as '/vm/name', and writes '~' as '~0'"
     case .unreadable:
@@ -264,7 +266,9 @@ extension Refusal {
       switch kind {
       case .job:
         "module, handler, enabled, description, queue, priority, config, retry, timeouts, concurrency, "
-          + "schedule, zone, labels, resources, payload_schema, indexed_labels"
+          + "schedule, zone, labels, resources, payload_schema, indexed_labels, retention, command, "
+          + "shell, input, environment, directory, user, wait_for_background, at_boot, placement, "
+          + "isolation, writable_paths, secrets, masking, notify"
       case .consumer:
         "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
           + "coalesce, reenter, labels; a seek moves it"

@@ -24,7 +24,7 @@ extension Refusal {
       .badPath, .badLabelKey, .givenTwice, .exclusive, .endsBeforeStart, .notUpdatable,
       .reservedSource, .wrongType, .unknownMember, .meaningless, .numberExpected, .noTiming,
       .ambiguous, .chunkSize, .rerunNotConfirmed, .badSecretHash, .publisherScope, .badPointer,
-      .timeOutOfRange, .needsSetting:
+      .timeOutOfRange, .badLaunch, .needsSetting:
       (.invalidArgument, .fieldInvalid)
     case .unreadable(let field):
       (.invalidArgument, field.isEmpty ? .messageMalformed : .fieldInvalid)
@@ -95,7 +95,7 @@ extension Refusal {
       .badFilter(let field), .badSelector(let field, _), .undeclaredEvent(let field, _),
       .emitterConflict(let field, _),
       .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
-      .filtersTooCostly(let field), .notDelivered(let field, _):
+      .badLaunch(let field, _, _), .filtersTooCostly(let field), .notDelivered(let field, _):
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"

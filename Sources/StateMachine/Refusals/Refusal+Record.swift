@@ -273,6 +273,11 @@ extension Refusal {
       record.number(121)
       record.shortText(field)
       for number in [offset, first, last] { record.number(number) }
+    case .badLaunch(let field, let rule, let text):
+      record.number(150)
+      record.shortText(field)
+      record.byte(rule.rawValue)
+      record.shortText(text)
     case .needsSetting(let field, let setting):
       record.number(122)
       record.shortText(field)
@@ -459,6 +464,7 @@ extension Refusal {
       self = .delayedEventsFull(
         count: record.integer(), bytes: record.integer(), isFinal: record.flag())
     case 143: self = .hookCallsFull(count: record.integer())
+    case 150: self = .badLaunch(record.text(), rule: record.value(), text: record.text())
     default: return nil
     }
   }

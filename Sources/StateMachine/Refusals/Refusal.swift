@@ -58,6 +58,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case offsetOutOfRange(String, offset: UInt64, first: UInt64, last: UInt64)
   /// The field of a consumer needs another setting, such as `mode = KEYED`.
   case needsSetting(String, setting: String)
+  case badLaunch(String, rule: LaunchRule, text: String)
 
   // MARK: What the request names
   case notFound(ResourceKind, name: String)
