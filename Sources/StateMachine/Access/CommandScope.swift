@@ -34,6 +34,9 @@ struct CommandScope {
     self.init(items, subject: names.count == 1 ? names[0] : names.joined(separator: ", "))
   }
 
+  /// With further items, which the subject does not name.
+  func adding(_ more: [Item]) -> CommandScope { CommandScope(items + more, subject: subject) }
+
   /// Of a command that no narrowed binding permits.
   static func cluster(_ subject: String = "") -> CommandScope {
     CommandScope(

@@ -13,12 +13,18 @@ extension StateMachine {
     }
     let items: [Item]
     switch command.kind {
-    case .createJob: items = defining(try read(CreateJobRequest.self).job ?? Job())
-    case .updateJob: items = updating(try read(UpdateJobRequest.self))
+    case .createJob:
+      let job = try read(CreateJobRequest.self).job ?? Job()
+      return CommandScope(defining(job)).adding(codeItems(from: nil, to: job))
+    case .updateJob:
+      let request = try read(UpdateJobRequest.self)
+      return CommandScope(updating(request)).adding(codeItems(of: request))
     case .deleteJob: items = [item(job: try read(DeleteJobRequest.self).job)]
     case .enableJob: items = [item(job: try read(EnableJobRequest.self).job)]
     case .disableJob: items = [item(job: try read(DisableJobRequest.self).job)]
-    case .applyJobs: items = applying(try read(ApplyJobsRequest.self))
+    case .applyJobs:
+      let request = try read(ApplyJobsRequest.self)
+      return CommandScope(applying(request)).adding(codeItems(of: request))
 
     case .createSchedule:
       let schedule = try read(CreateScheduleRequest.self).schedule ?? Schedule()
