@@ -7,7 +7,8 @@ extension FieldTable<Job> {
   /// Every field of a job that an update may change. A row gives the field its place in masks,
   /// comparisons, manifests, deploys and the manual's table of keys.
   static let job = FieldTable(
-    general + retry + timeouts + concurrency + timing + resources + payloads + retention)
+    [general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch].flatMap
+    { $0 })
 
   static let maxSpan = Timeout.hours(24 * 30)
 
@@ -16,7 +17,7 @@ extension FieldTable<Job> {
     JobField(
       "handler", \.handler,
       manifest: .init(
-        "handler", .text(max: 1_024), "",
+        "handler", .text(max: 1_024), "`command` is required",
         "a file in the module's folder, or a function in one: `jobs/sync.py#run`")),
     JobField(
       "enabled", \.enabled,
@@ -45,7 +46,8 @@ extension FieldTable<Job> {
         "retry", .object(.retry), "none", "the waits between attempts", since: .functions)),
     JobField(
       "retry.retries", \.retry.orEmpty.retries, since: .lists,
-      manifest: .init("retries", .optional(.number(0...1_000)), "3", "attempts after the first one")
+      manifest: .init(
+        "retries", .optional(.number(0...1_000)), "3; a command: 0", "attempts after the first one")
     ),
     JobField(
       "retry.backoff", \.retry.orEmpty.backoff, since: .functions,
@@ -74,7 +76,8 @@ extension FieldTable<Job> {
     JobField("timeouts", \.timeouts),
     JobField(
       "timeouts.attempt", \.timeouts.orEmpty.attempt, since: .lists,
-      manifest: .init("timeout", .span(max: maxSpan), "300s", "how long an attempt may run")),
+      manifest: .init(
+        "timeout", .span(max: maxSpan), "300s; a command: none", "how long an attempt may run")),
     JobField(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, since: .functions,
       manifest: .init(
@@ -103,7 +106,7 @@ extension FieldTable<Job> {
       "schedule", \.schedule,
       manifest: .init(
         "schedule", .text(max: ScheduleReading.mostExpression), "none",
-        "when it runs by itself: cron, `@every 10m`, `@daily`")),
+        "when it runs by itself: cron, `@every 10m`, `@daily`, `@reboot`")),
     JobField(
       "zone", \.zone,
       manifest: .init("timezone", .text(max: 255), "UTC", "in which its schedules are read")),
@@ -132,27 +135,30 @@ extension FieldTable<Job> {
       manifest: .init("resources/openFiles", .number(1...1_000_000), "1024", "of each process")),
     JobField(
       "resources.file_bytes", \.resources.orEmpty.fileBytes, since: .functions,
-      manifest: .init("resources/fileBytes", .bytes, "1 GiB", "size of a file that it writes")),
+      manifest: .init(
+        "resources/fileBytes", .bytes, "1 GiB; a command: no limit", "size of a file that it writes"
+      )),
     JobField(
       "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, since: .functions,
       manifest: .init(
         "resources/scratchBytes", .bytes, "no limit",
-        "size of its directory; no worker enforces it", since: .functions)),
+        "size of its directory", since: .functions)),
     JobField(
       "resources.cpu_permille", \.resources.orEmpty.cpuPermille, since: .functions,
       manifest: .init(
         "resources/cpuPermille", .number(1...1_000_000), "no limit",
-        "thousandths of a core; no worker enforces it", since: .functions)),
+        "thousandths of a core", since: .functions)),
     JobField(
       "resources.network", \.resources.orEmpty.network, since: .functions,
       manifest: .init(
-        "resources/network", .flag, "true", "whether it has a network; no worker enforces `false`",
+        "resources/network", .flag, "false",
+        "whether it has the network in a sandbox; outside one it always has",
         since: .functions)),
     JobField(
       "resources.strict", \.resources.orEmpty.strict, since: .functions,
       manifest: .init(
         "resources/strict", .flag, "false",
-        "whether an attempt fails where the host cannot enforce all limits", since: .functions)),
+        "whether it runs only on a host that enforces all its limits", since: .functions)),
   ]
 
   private static let payloads: [JobField] = [

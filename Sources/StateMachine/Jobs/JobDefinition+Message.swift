@@ -13,6 +13,7 @@ extension JobDefinition {
     if !job.queue.isEmpty { queue = job.queue }
     if job.priority != 0 { priority = UInt8(job.priority) }
     config = job.config
+    if job.isCommand { (attempts, timeout) = (1, JobDefinition.noTimeout) }
     if let retry = job.retry {
       if let retries = retry.retries { attempts = retries + 1 }
       // A number of retries alone says nothing about the waits between them.
@@ -52,7 +53,7 @@ extension JobDefinition {
       retries: attempts - 1, backoff: backoff.kind == .fixed ? .fixed : .exponential,
       delay: backoff.initial, maxDelay: job.retry?.maxDelay ?? Backoff().cap,
       jitterPercent: backoff.jitterPercent, onLost: policy.failsOnLost ? .fail : .unspecified)
-    job.timeouts.orEmpty.attempt = timeout
+    job.timeouts.orEmpty.attempt = statedTimeout
     if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
     return job
   }

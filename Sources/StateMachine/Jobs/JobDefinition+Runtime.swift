@@ -15,6 +15,9 @@ extension JobDefinition {
   /// The limits of an attempt, as a lease has them.
   public var resourceLimits: ResourceLimits { Rendering.limits(limits) }
 
+  /// Gives a lease that no cluster has granted what the job says about its process.
+  public func describeProcess(in lease: inout Lease) { lease.describeProcess(of: message) }
+
   /// Makes the job run the files of a module, or those of the worker.
   mutating func useFiles(of module: ModuleState?) {
     bundle = module?.bundle ?? .zero

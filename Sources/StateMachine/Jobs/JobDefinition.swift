@@ -31,9 +31,13 @@ public struct Backoff: Hashable, Sendable {
 
 /// One version of a job's definition, as far as decisions need it; `resource` has the rest.
 public struct JobDefinition: Hashable, Sendable {
+  /// The timeout of a command that has none. Every lease has a deadline, and this one overflows no clock.
+  static let noTimeout = Timeout.hours(24 * 3_650)
+
   public var name = ""
   /// The module that declares the handler; empty for a handler that is built into workers.
   public var module = ""
+  /// Empty for a command.
   public var handler = ""
   public var isEnabled = true
   public var queue = "default"
@@ -60,6 +64,9 @@ public struct JobDefinition: Hashable, Sendable {
   public internal(set) var policy = JobPolicy()
 
   public init() {}
+
+  /// As answers show it.
+  var statedTimeout: Timeout? { timeout == JobDefinition.noTimeout ? nil : timeout }
 
   func write(to record: inout RecordWriter) {
     record.text(name)

@@ -9,6 +9,8 @@ public struct JobPolicy: Hashable, Sendable {
   /// Whether an attempt that was cut off ends its execution.
   public var failsOnLost = false
   public var retention: Retention?
+  public var secrets: [SecretReference] = []
+  public var notify: NotifyPolicy?
 
   init() {}
 
@@ -16,5 +18,7 @@ public struct JobPolicy: Hashable, Sendable {
     withoutContact = job.timeouts?.withoutContact ?? .zero
     failsOnLost = job.retry?.onLost == .fail
     retention = job.retention
+    secrets = job.secrets
+    notify = job.notify
   }
 }

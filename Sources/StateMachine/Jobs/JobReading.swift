@@ -11,7 +11,9 @@ enum JobReading {
     _ job: Job, _ path: String = "job", at version: UInt32 = StateMachine.newestVersion
   ) throws(Refusal) -> JobDefinition {
     if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
-    guard !job.handler.isEmpty else {
+    if job.isCommand, version >= .functions {
+      guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
+    } else if job.handler.isEmpty {
       throw .required("\(path).handler")
     }
     try Bounds.check(text: job.handler, "\(path).handler", 1_024)
@@ -95,6 +97,7 @@ enum JobReading {
     plain.lastFailure = nil
     plain.runtime = ""
     plain.nextRunSkipped = false
+    plain.owner = ""
     return plain
   }
 
@@ -109,7 +112,23 @@ enum JobReading {
       base.retry.orEmpty.backoff = .exponential
       base.retry.orEmpty.jitterPercent = Backoff().jitterPercent
     }
-    return try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version)
+    // A command replaces a handler, and the other way round.
+    if mask.contains("command"), new.isCommand { base.handler = "" }
+    if mask.contains("handler"), !new.handler.isEmpty { base.command = "" }
+    return normalized(
+      try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
+  }
+
+  /// Reads the schedule `@reboot`, and drops policies that say nothing, so that they ask nothing of a
+  /// worker.
+  static func normalized(_ job: Job, at version: UInt32) -> Job {
+    guard version >= .functions else { return job }
+    var job = job
+    if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
+    if job.placement == Placement() { job.placement = nil }
+    if job.masking == MaskingPolicy() { job.masking = nil }
+    if job.notify == NotifyPolicy() { job.notify = nil }
+    return job
   }
 
   /// Names of the fields in which two jobs differ.

@@ -33,9 +33,9 @@ extension Rendering {
     var retry = job.retry ?? RetryPolicy()
     retry.retries = definition.attempts - 1
     job.retry = retry
-    var timeouts = job.timeouts ?? Timeouts()
-    timeouts.attempt = definition.timeout
-    job.timeouts = timeouts
+    job.timeouts.orEmpty.attempt = definition.statedTimeout
+    if job.timeouts == Timeouts() { job.timeouts = nil }
+    if machine.version >= .functions { job.owner = state.owner }
     job.createTime = state.created
     job.updateTime = state.updated
     job.creator = state.creator

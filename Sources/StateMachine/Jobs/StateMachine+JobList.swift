@@ -7,7 +7,7 @@ extension StateMachine {
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
       fields: [
         "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
-        "owner", "labels.",
+        "owner", "command", "user", "labels.",
       ], path: request.module)
     let module =
       modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
@@ -36,6 +36,8 @@ extension StateMachine {
         case "queue": return .text(self.jobs[version: current].definition.queue)
         case "owner": return .text(self.jobs[job: slot].owner)
         case "handler": return .text(self.jobs[version: current].definition.handler)
+        case "command": return .text(self.jobs[version: current].definition.message.command)
+        case "user": return .text(self.jobs[version: current].definition.message.user)
         case "enabled": return .flag(self.jobs[version: current].definition.isEnabled)
         case "create_time": return .time(self.jobs[job: slot].created)
         default: return label(field, Rendering.jobSource(self, slot).labels)

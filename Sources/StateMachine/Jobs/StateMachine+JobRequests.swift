@@ -5,7 +5,8 @@ extension StateMachine {
   mutating func createJob(
     _ request: CreateJobRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard let job = request.job.map(namingModule) else { throw .required("job") }
+    guard let given = request.job else { throw .required("job") }
+    let job = JobReading.normalized(namingModule(given), at: version)
     var definition = try JobReading.definition(job, at: version)
     let schedule = try ScheduleReading.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }

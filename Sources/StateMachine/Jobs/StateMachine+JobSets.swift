@@ -22,7 +22,7 @@ extension StateMachine {
       guard named.updateValue(place, forKey: job.name) == nil else {
         throw .givenTwice("\(path).name", name: job.name)
       }
-      plans.append(try plan(namingModule(job), path))
+      plans.append(try plan(JobReading.normalized(namingModule(job), at: version), path))
     }
     let pruned = prunedJobs(request)
     for slot in pruned where jobs[job: slot].live > 0 {

@@ -16,6 +16,10 @@ extension JobDefinition {
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
+    // An operator has exchanged handler and command, and the manifest has changed its own since.
+    if job.isCommand != job.handler.isEmpty {
+      (job.handler, job.command) = (new.handler, new.command)
+    }
     // Up to machine version 2 every update of a module's job dropped its limits, so absent limits are
     // not an operator's choice.
     if present.resources == nil { job.resources = new.resources }
@@ -23,7 +27,7 @@ extension JobDefinition {
     let same = [(current, present), (self, new)].first {
       FieldTable.job.differencesInValues($1, job).isEmpty
     }
-    var merged = same?.0 ?? JobDefinition(job, at: version)
+    var merged = same?.0 ?? JobDefinition(JobReading.normalized(job, at: version), at: version)
     merged.bundle = bundle
     return merged
   }

@@ -19,11 +19,18 @@ extension Manifest {
   func job(_ item: ManifestObject) throws(Refusal) -> Job {
     let defaults = JobDefinition()
     var job = Job(module: name, queue: defaults.queue, priority: UInt32(defaults.priority))
-    job.retry = RetryPolicy(retries: defaults.attempts - 1)
-    job.timeouts = Timeouts(attempt: defaults.timeout)
+    let isCommand = item.gives("command")
+    if !isCommand {
+      job.retry = RetryPolicy(retries: defaults.attempts - 1)
+      job.timeouts = Timeouts(attempt: defaults.timeout)
+    } else if item.gives("handler") {
+      throw .exclusive(item.field("command"), other: "handler")
+    }
     for field in Manifest.jobFields {
       try item.read(field, into: &job)
-      if field.path == "handler" { try Manifest.check(path: job.handler, item.field("handler")) }
+      if field.path == "handler", !isCommand {
+        try Manifest.check(path: job.handler, item.field("handler"))
+      }
       if field.path == "name", !job.name.isEmpty,
         let refusal = Names.refuse(job.name, item.field("name"))
       {
@@ -38,6 +45,15 @@ extension Manifest {
       } else if job.retry?.setsWaits == true {
         job.retry?.jitterPercent = defaults.backoff.jitterPercent
       }
+    }
+    guard version >= .functions else { return job }
+    if isCommand, !job.isCommand { throw .badLaunch(item.field("command"), rule: .blank, text: "") }
+    // A listener is named after its handler's file, which a command lacks.
+    if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
+    job = JobReading.normalized(job, at: version)
+    for field in FieldTable.launch {
+      guard let place = field.manifest else { continue }
+      try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))
     }
     return job
   }

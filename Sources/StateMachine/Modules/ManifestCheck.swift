@@ -24,7 +24,13 @@ public struct ManifestCheck: Sendable {
 
   /// The position of `refusal`, as a JSON pointer into the manifest.
   public static func pointer(_ refusal: Refusal) -> String {
-    let field = refusal.failure().violations.first?.field ?? ""
+    var field = refusal.failure().violations.first?.field ?? ""
+    // The checks of these objects name what is inside them as a request has it.
+    for key in ["/placement.", "/notify."] {
+      if let found = field.firstRange(of: key) {
+        field = String(field[..<found.upperBound].dropLast())
+      }
+    }
     return field.hasPrefix("manifest") ? String(field.dropFirst("manifest".count)) : ""
   }
 
@@ -66,9 +72,10 @@ public struct ManifestCheck: Sendable {
     switch tree {
     case .array(var items):
       guard let place = Int(key), items.indices.contains(place) else { return nil }
+      if ["writablePaths", "rules", "to", "on"].contains(list) { return .array([]) }
       let needed =
         list == "routes"
-        ? ["name", "event"] : ["key", "name", "handler", "event", "cron", "every", "at"]
+        ? ["name", "event"] : ["key", "name", "handler", "command", "event", "cron", "every", "at"]
       let isWhole = path.count == 1 || path.count == 2 && needed.contains(path.last ?? "")
       let item = isWhole ? nil : without(path.dropFirst(), in: items[place], number)
       var right = [
@@ -77,6 +84,7 @@ public struct ManifestCheck: Sendable {
       if list == "listeners" { right.append(JSON.Member("event", .string("x"))) }
       if list == "schedules" { right[1] = JSON.Member("cron", .string("@daily")) }
       if list == "routes" { right[1] = JSON.Member("event", .string("x")) }
+      if list == "secrets" { right.removeLast() }
       if list == "emitters" { right = [JSON.Member("event", .string("x"))] }
       if list == "indexedLabels" { right = [JSON.Member("key", .string("mended-\(number)"))] }
       items[place] = item ?? (list == "by" ? .string("") : .object(right))

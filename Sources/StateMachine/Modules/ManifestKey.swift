@@ -13,6 +13,10 @@ public struct ManifestKey: Sendable {
     case flag
     /// One of these words.
     case choice([String])
+    /// A list of these words.
+    case choices([String])
+    /// A list of texts.
+    case texts
     /// RFC 3339.
     case time
     /// A number with a unit from seconds to years.
@@ -51,6 +55,7 @@ public struct ManifestKey: Sendable {
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
+  case placement, secret, masking, notify
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -92,6 +97,10 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .dedup: ModuleRoute.dedupKeys,
     .resources: FieldTable.job.manifestKeys(in: ["resources"]),
     .retry: FieldTable.job.manifestKeys(in: ["retry"]),
+    .placement: FieldTable.job.manifestKeys(in: ["placement"]),
+    .masking: FieldTable.job.manifestKeys(in: ["masking"]),
+    .notify: FieldTable.job.manifestKeys(in: ["notify"]),
+    .secret: secretKeys,
     .retention: FieldTable.job.manifestKeys(in: ["retention"]),
     .retentionRule: FieldTable.job.manifestKeys(in: ["retention", "completed"]),
     .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))
@@ -113,6 +122,16 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     "indexedLabels", "payloadSchema",
   ]
 
+  private static let secretKeys = [
+    ManifestKey(
+      "name", .text(most: 255), "", "without another key, the value is in `$CARILLON_SECRETS/NAME`"),
+    ManifestKey("environment", .text(most: 255), "none", "a variable that has the value"),
+    ManifestKey(
+      "file", .text(most: 255), "none", "a variable that has the path of a file with the value"),
+    ManifestKey(
+      "descriptor", .number(LaunchCheck.descriptors), "none", "a descriptor to read the value from"),
+  ]
+
   private static let listenerKeys = [
     ManifestKey(
       "event", .text(most: 255), "",
@@ -123,7 +142,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   private static let listenerJob: [ManifestKey] = job.compactMap { key in
     var key = key
     if key.name == "enabled" { key.since = .functions }
-    return ["schedule", "timezone", "payloadSchema"].contains(key.name) ? nil : key
+    return ["schedule", "timezone", "atBoot", "payloadSchema"].contains(key.name) ? nil : key
   }
 
   private static let schedules = ManifestKey(

@@ -68,8 +68,8 @@ struct ManifestObject {
     return time
   }
 
-  /// Sorted by key, as a decoded message has them.
-  func labels(_ name: String) throws(Refusal) -> [Label]? {
+  /// The members of an object of texts, in the manifest's order.
+  func pairs(_ name: String, maxValueBytes: Int) throws(Refusal) -> [Label]? {
     guard let value = value(name) else { return nil }
     guard case .object(let members) = value else {
       throw .wrongType(field(name), expected: .object)
@@ -79,9 +79,15 @@ struct ManifestObject {
       guard let text = member.value.text else {
         throw .wrongType("\(field(name))/\(member.key)", expected: .string)
       }
-      try Bounds.check(text: text, "\(field(name))/\(member.key)", Bounds.labelValue)
+      try Bounds.check(text: text, "\(field(name))/\(member.key)", maxValueBytes)
       labels.append(Label(member.key, text))
     }
+    return labels
+  }
+
+  /// Sorted by key, as a decoded message has them.
+  func labels(_ name: String) throws(Refusal) -> [Label]? {
+    guard var labels = try pairs(name, maxValueBytes: Bounds.labelValue) else { return nil }
     try Bounds.check(labels: labels, field(name))
     labels.sort { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
     for (first, second) in zip(labels, labels.dropFirst())
@@ -89,6 +95,16 @@ struct ManifestObject {
       throw .givenTwice(field(name), name: first.key)
     }
     return labels
+  }
+
+  /// The field's own check bounds them.
+  func texts(_ name: String) throws(Refusal) -> [String]? {
+    guard let value = value(name) else { return nil }
+    guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
+    if let place = items.firstIndex(where: { $0.text == nil }) {
+      throw .wrongType("\(field(name))/\(place)", expected: .string)
+    }
+    return items.compactMap(\.text)
   }
 
   func pointers(_ name: String) throws(Refusal) -> [String] {

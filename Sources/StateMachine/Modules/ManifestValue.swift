@@ -71,19 +71,59 @@ extension ManifestValue where Value: FixedWidthInteger & SendableMetatype {
 }
 
 extension ManifestValue where Value: WireEnum {
-  /// `buffer-one` stands for `BUFFER_ONE`, and either is taken.
   static var choice: Self {
-    @Sendable func word(_ name: String) -> String {
-      String(name.lowercased().map { $0 == "_" ? "-" : $0 })
-    }
-    let choices = Value.allCases.filter { $0.rawValue != 0 }
-    let words = choices.map { word($0.protoName ?? "") }
-    return Self(kind: .choice(words)) { object, key throws(Refusal) in
+    Self(kind: .choice(words)) { object, key throws(Refusal) in
       guard let text = try object.string(key) else { return nil }
-      guard text.utf8.allSatisfy({ $0 < 0x80 }), let index = words.firstIndex(of: word(text)) else {
-        throw .unknownMember(object.field(key), allowed: words)
+      return try value(of: text, object.field(key))
+    }
+  }
+
+  private static var values: [Value] { Value.allCases.filter { $0.rawValue != 0 } }
+  fileprivate static var words: [String] { values.map { word($0.protoName ?? "") } }
+
+  /// `buffer-one` stands for `BUFFER_ONE`, and either is taken.
+  private static func word(_ name: String) -> String {
+    String(name.lowercased().map { $0 == "_" ? "-" : $0 })
+  }
+
+  fileprivate static func value(of text: String, _ field: String) throws(Refusal) -> Value {
+    guard text.utf8.allSatisfy({ $0 < 0x80 }), let index = words.firstIndex(of: word(text)) else {
+      throw .unknownMember(field, allowed: words)
+    }
+    return values[index]
+  }
+}
+
+extension ManifestValue {
+  static func choices<Choice: WireEnum>() -> Self where Value == [Choice] {
+    Self(kind: .choices(ManifestValue<Choice>.words)) { object, key throws(Refusal) in
+      try object.texts(key)?.map { text throws(Refusal) in
+        try ManifestValue<Choice>.value(of: text, object.field(key))
       }
-      return choices[index]
+    }
+  }
+}
+
+extension ManifestValue<[String]> {
+  static var texts: Self {
+    Self(kind: .texts) { object, key throws(Refusal) in try object.texts(key) }
+  }
+}
+
+extension ManifestValue<[SecretReference]> {
+  static var secrets: Self {
+    Self(kind: .list(.secret)) { object, key throws(Refusal) in
+      try object.objects(key).map { item throws(Refusal) in
+        let ways = ["environment", "file", "descriptor"].filter { item.gives($0) }
+        if ways.count > 1 { throw .exclusive(item.field(ways[1]), other: ways[0]) }
+        var secret = SecretReference(name: try item.text("name") ?? "")
+        if let name = try item.text("environment") { secret.delivery = .environment(name) }
+        if let name = try item.text("file") { secret.delivery = .file(name) }
+        if let number = try item.number("descriptor") {
+          secret.delivery = .descriptor(UInt32(number))
+        }
+        return secret
+      }
     }
   }
 }
@@ -134,6 +174,13 @@ extension ManifestValue<Bytes> {
 extension ManifestValue<[Label]> {
   static var labels: Self {
     Self(kind: .labels) { object, key throws(Refusal) in try object.labels(key) }
+  }
+
+  static var variables: Self {
+    Self(kind: .labels) { object, key throws(Refusal) in
+      try object.pairs(key, maxValueBytes: LaunchCheck.maxTextBytes)?
+        .sorted { $0.key.utf8.lexicographicallyPrecedes($1.key.utf8) }
+    }
   }
 }
 

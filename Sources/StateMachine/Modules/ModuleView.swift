@@ -19,7 +19,7 @@ extension Rendering {
       if item.schedule.isEmpty, let first = handler.schedules.first {
         item.schedule = (try? ScheduleReading.expression(of: first)) ?? ""
       }
-      item.timeout = handler.definition.timeout
+      item.timeout = handler.definition.statedTimeout
       item.retries = handler.definition.attempts - 1
       item.job = handler.definition.name
       return item

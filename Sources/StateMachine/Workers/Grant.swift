@@ -39,8 +39,10 @@ public struct Grant: Hashable, Sendable {
   public var withoutContact = Timeout.zero
   /// Configuration of the job, JSON.
   public var config: Bytes
-  /// The encoded `carillon.v1.Job`; the worker receives its resources.
+  /// The encoded `carillon.v1.Job`; the worker receives what it says about the process.
   public var resource: Bytes = []
+  /// The cluster's rules for masking logs.
+  public var redactionRules: [String] = []
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,

@@ -43,8 +43,8 @@ extension Rendering {
     lease.killGrace = grant.killGrace
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
-    // The worker enforces or refuses limits that this state has no fields for.
-    if let all = (try? Job(decoding: grant.resource))?.resources { lease.resources = all }
+    if let job = try? Job(decoding: grant.resource) { lease.describeProcess(of: job) }
+    if !grant.redactionRules.isEmpty { lease.masking.orEmpty.rules += grant.redactionRules }
     if let last {
       lease.lastOutcome = outcome(last.outcome)
       lease.lastError = error(of: last)
@@ -75,5 +75,12 @@ extension Rendering {
       cpuTime: limits.cpuMilliseconds == 0
         ? nil : .milliseconds(Int64(clamping: limits.cpuMilliseconds)),
       processes: limits.processes, openFiles: limits.files, fileBytes: limits.fileSize)
+  }
+}
+
+extension Lease {
+  mutating func describeProcess(of job: Job) {
+    resources = job.resources ?? resources
+    (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
   }
 }

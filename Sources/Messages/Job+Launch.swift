@@ -1,0 +1,44 @@
+extension Job {
+  /// The `schedule` that stands for `at_boot`.
+  public static let bootSchedule = "@reboot"
+
+  public var isCommand: Bool { !command.isEmpty }
+
+  /// How its process starts; nil if the job says nothing about that.
+  public var launch: Launch? {
+    let launch = Launch(
+      command: command, shell: isCommand ? shell : "", input: isCommand ? input : "",
+      environment: environment, directory: directory, user: user,
+      waitForBackground: waitForBackground, isolation: isolation, writablePaths: writablePaths)
+    return launch == Launch() ? nil : launch
+  }
+}
+
+/// As people type it: `NAME`, `NAME=VARIABLE`, `NAME=file:VARIABLE` or `NAME=fd:5`.
+extension SecretReference {
+  public static let textForms = "NAME, NAME=VARIABLE, NAME=file:VARIABLE or NAME=fd:5"
+
+  public init?(text: String) {
+    let sides = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+    guard !sides.contains("") else { return nil }
+    self.init(name: String(sides[0]))
+    guard sides.count == 2 else { return }
+    let parts = sides[1].split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
+    let value = String(parts[parts.count - 1])
+    switch (parts.count == 1 ? "env" : parts[0], UInt32(value)) {
+    case ("env", _): delivery = .environment(value)
+    case ("file", _): delivery = .file(value)
+    case ("fd", let number?): delivery = .descriptor(number)
+    default: return nil
+    }
+  }
+
+  public var text: String {
+    switch delivery {
+    case nil: name
+    case .environment(let variable): "\(name)=\(variable.contains(":") ? "env:" : "")\(variable)"
+    case .file(let variable): "\(name)=file:\(variable)"
+    case .descriptor(let number): "\(name)=fd:\(number)"
+    }
+  }
+}

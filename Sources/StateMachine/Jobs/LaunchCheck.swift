@@ -1,0 +1,134 @@
+import Messages
+import Units
+
+/// Checks the fields that say how a job's process starts.
+enum LaunchCheck {
+  /// Of a command, of its input, and of all variables together. Linux takes 128 KiB in one argument.
+  static let maxTextBytes = 64 << 10
+  static let maxPathBytes = 1_024
+  static let maxUserBytes = 64
+  static let maxVariables = 128
+  static let maxWritablePaths = 32
+  static let maxSecrets = 32
+  static let maxRules = 32
+  static let maxRuleBytes = 1_024
+  /// A POSIX shell can redirect only descriptors of one digit.
+  static let descriptors: ClosedRange<Int64> = 5...9
+
+  private static let slash = UInt8(ascii: "/")
+
+  static func command(_ text: String, _ field: String) throws(Refusal) {
+    try check(text, field, max: maxTextBytes)
+    if !text.isEmpty, text.utf8.allSatisfy({ $0 <= 0x20 }) {
+      throw .badLaunch(field, rule: .blank, text: "")
+    }
+  }
+
+  static func input(_ text: String, _ field: String) throws(Refusal) {
+    try check(text, field, max: maxTextBytes)
+  }
+
+  static func path(_ text: String, _ field: String) throws(Refusal) {
+    try check(text, field, max: maxPathBytes)
+    guard text.isEmpty || text.utf8.first == slash else {
+      throw .badLaunch(field, rule: .relativePath, text: text)
+    }
+  }
+
+  static func user(_ name: String, _ field: String) throws(Refusal) {
+    let isPlain = name.utf8.allSatisfy {
+      Names.isLetterOrDigit($0) || isCapital($0) || "._-@$".utf8.contains($0)
+    }
+    guard isPlain, name.utf8.count <= maxUserBytes, name.utf8.first != UInt8(ascii: "-") else {
+      throw .badLaunch(field, rule: .userName, text: name)
+    }
+  }
+
+  static func environment(_ variables: [Label], _ field: String) throws(Refusal) {
+    try check(count: variables.count, field, max: maxVariables)
+    let bytes = variables.reduce(0) { $0 + $1.key.utf8.count + $1.value.utf8.count }
+    guard bytes <= maxTextBytes else { throw .textTooLong(field, bytes: bytes, most: maxTextBytes) }
+    for variable in variables {
+      try check(variable: variable.key, field)
+      try check(variable.value, field, max: maxTextBytes)
+    }
+    try refuseRepeats(in: variables.map(\.key), field)
+  }
+
+  static func writablePaths(_ paths: [String], _ field: String) throws(Refusal) {
+    try check(count: paths.count, field, max: maxWritablePaths)
+    for text in paths {
+      if text.isEmpty { throw .badLaunch(field, rule: .relativePath, text: text) }
+      try path(text, field)
+      let parts = text.utf8.split(separator: slash)
+      if parts.isEmpty || parts.contains(where: { "..".utf8.starts(with: $0) }) {
+        throw .badLaunch(field, rule: .indirectPath, text: text)
+      }
+    }
+    try refuseRepeats(in: paths, field)
+  }
+
+  /// `Services` checks that they are regular expressions.
+  static func rules(_ rules: [String], _ field: String) throws(Refusal) {
+    try check(count: rules.count, field, max: maxRules)
+    for rule in rules { try check(rule, field, max: maxRuleBytes) }
+  }
+
+  /// Each secret needs a place of its own, which no variable of the job has either.
+  static func secrets(of job: Job, _ field: String) throws(Refusal) {
+    guard !job.secrets.isEmpty else { return }
+    try check(count: job.secrets.count, field, max: maxSecrets)
+    var variables = job.environment.map(\.key)
+    var (files, numbers) = ([String](), [String]())
+    for secret in job.secrets {
+      try SECRETNAME
+      switch secret.delivery {
+      case nil: files.append(secret.name)
+      case .environment(let name), .file(let name):
+        try check(variable: name, field)
+        variables.append(name)
+      case .descriptor(let number):
+        guard descriptors.contains(Int64(number)) else {
+          throw .outOfRange(
+            "\(field).descriptor", value: Int64(number), least: descriptors.lowerBound,
+            most: descriptors.upperBound)
+        }
+        numbers.append("descriptor \(number)")
+      }
+    }
+    for places in [variables, files, numbers] { try refuseRepeats(in: places, field) }
+    for name in files where files.contains(where: { $0.utf8.starts(with: "\(name)/".utf8) }) {
+      throw .badLaunch(field, rule: .nestedSecret, text: name)
+    }
+  }
+
+  private static func check(variable name: String, _ field: String) throws(Refusal) {
+    guard (1...255).contains(name.utf8.count),
+      name.utf8.allSatisfy({ $0 >= 0x20 && $0 != UInt8(ascii: "=") })
+    else { throw .badLaunch(field, rule: .variableName, text: name) }
+    if name.utf8.starts(with: "CARILLON_".utf8) {
+      throw .badLaunch(field, rule: .reservedVariable, text: name)
+    }
+  }
+
+  /// A decoded message has no NUL, but a manifest can.
+  private static func check(_ text: String, _ field: String, max: Int) throws(Refusal) {
+    try Bounds.check(text: text, field, max)
+    if text.utf8.contains(0) { throw .badLaunch(field, rule: .nul, text: "") }
+  }
+
+  private static func check(count: Int, _ field: String, max: Int) throws(Refusal) {
+    guard count <= max else { throw .tooMany(field, count: count, most: max) }
+  }
+
+  private static func refuseRepeats(in texts: [String], _ field: String) throws(Refusal) {
+    var seen: Set<Bytes> = []
+    for text in texts where !seen.insert(Bytes(text.utf8)).inserted {
+      throw .givenTwice(field, name: text)
+    }
+  }
+
+  private static func isCapital(_ byte: UInt8) -> Bool {
+    (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains(byte)
+  }
+}
