@@ -265,7 +265,7 @@ extension Refusal {
       record.text(text)
     case .tooManyPlacements(let most):
       record.number(181)
-      record.integer(most)
+      record.signed(Int64(most))
     case .badFilter(let field):
       record.number(120)
       record.shortText(field)
