@@ -2,6 +2,10 @@ import SwiftASN1
 public import Units
 
 extension ParsedCertificate {
+  public var pem: Bytes {
+    Bytes((PEMDocument(type: "CERTIFICATE", derBytes: der).pemString + "\n").utf8)
+  }
+
   /// As `openssl x509 -addtrust serverAuth -addtrust clientAuth` writes it. BoringSSL ends a path at
   /// such a certificate, even if it has not signed itself.
   public var trustedPEM: Bytes {

@@ -38,11 +38,7 @@ struct NodeFlags: ParsableArguments {
       valueName: "name,..."))
   var workerQueues: String?
 
-  @Option(
-    help: ArgumentHelp(
-      "The PATH of handlers, with node, esbuild and python3 (default: the system's directories).",
-      valueName: "directory:..."))
-  var workerPath: String?
+  @OptionGroup var worker: WorkerFlags
 
   @Flag(help: "Found a new cluster if the data directory is empty.")
   var found = false

@@ -113,9 +113,10 @@ struct NodeService: Service {
     options.version = Version.text
     options.capacity = settings.options.workerSlots
     options.queues = settings.workerQueues
-    options.path = settings.workerPath
+    settings.worker.attach(to: &options)
     tracing.attach(to: &options)
-    if !settings.keyFiles.isEmpty { options.hidden = settings.privateDirectories }
+    options.hidden = settings.privateDirectories
+    options.hidesKeys = !settings.keyFiles.isEmpty
     var client = ClientOptions()
     if let credentials = node.credentials {
       // It accepts every node, because it follows the leader.

@@ -9,7 +9,7 @@ struct NodeSettings {
   var options: NodeOptions
   /// The queues that the node's own worker serves; empty for all.
   var workerQueues: [String] = []
-  var workerPath: String
+  var worker: WorkerSettings
   var log: LogSettings
   var console: ConsoleSettings?
   var metrics: MetricsSettings?
@@ -19,13 +19,14 @@ struct NodeSettings {
   /// with `_` between its words.
   static let keys =
     [
-      "name", "listen", "advertise", "data", "join", "workers", "worker.queues", "worker.path",
+      "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
       "allowPlaintext",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
       "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
-    ] + LogSettings.keys + ConsoleSettings.keys + MetricsSettings.keys + TraceSettings.keys
+    ] + WorkerSettings.keys + LogSettings.keys + ConsoleSettings.keys + MetricsSettings.keys
+    + TraceSettings.keys
 
   static func load(_ flags: NodeFlags) async throws -> NodeSettings {
     NodeSettings.unsetEmptyVariables()
@@ -57,7 +58,7 @@ struct NodeSettings {
     set("listen", flags.listen)
     set("advertise", flags.advertise)
     set("data", flags.data)
-    set("worker.path", flags.workerPath)
+    for (key, value) in flags.worker.values { set(key, value) }
     set("tls.directory", flags.tlsDirectory)
     set("tls.certificate", flags.tlsCertificate)
     set("tls.key", flags.tlsKey)
@@ -109,10 +110,7 @@ struct NodeSettings {
       throw reader.invalid(
         "worker.queues", "'\(queue)' is no queue: \(WorkerOptions.queueNameRule)")
     }
-    workerPath = try reader.string("worker.path") ?? WorkerOptions.defaultPath
-    if let refusal = WorkerOptions.refusal(ofPath: workerPath) {
-      throw reader.invalid("worker.path", refusal)
-    }
+    worker = try WorkerSettings(reader)
     options.zoneDirectory = try reader.string("zones") ?? options.zoneDirectory
     options.server.drainGrace =
       try reader.span("drain.seconds", in: .seconds(1), 0...3_600) ?? .seconds(10)

@@ -141,3 +141,19 @@ struct SettingReader {
       || config.stringArray(forKey: key) != nil
   }
 }
+
+extension SettingReader {
+  /// For a worker, which has flags and variables but no configuration file.
+  init(flags: [(AbsoluteConfigKey, String?)]) {
+    var given: [AbsoluteConfigKey: ConfigValue] = [:]
+    for case (let key, let value?) in flags {
+      given[key] = ConfigValue(.string(value), isSecret: false)
+    }
+    let providers: [any ConfigProvider] = [
+      InMemoryProvider(name: "flags", values: given),
+      EnvironmentVariablesProvider().prefixKeys(with: "carillon"),
+    ]
+    self.init(
+      config: ConfigReader(providers: providers), flags: Set(given.keys), path: nil, file: nil)
+  }
+}

@@ -18,17 +18,7 @@ struct TraceSettings {
 
   /// Those of a worker, from flags and environment; nil if traces are off.
   init?(_ flags: TraceFlags) throws(UsageFailure) {
-    var given: [AbsoluteConfigKey: ConfigValue] = [:]
-    for case (let key, let value?) in flags.values {
-      given[key] = ConfigValue(.string(value), isSecret: false)
-    }
-    let providers: [any ConfigProvider] = [
-      InMemoryProvider(name: "flags", values: given),
-      EnvironmentVariablesProvider().prefixKeys(with: "carillon"),
-    ]
-    let reader = SettingReader(
-      config: ConfigReader(providers: providers), flags: Set(given.keys), path: nil, file: nil)
-    try self.init(reader, service: "carillon-worker")
+    try self.init(SettingReader(flags: flags.values), service: "carillon-worker")
   }
 
   private init?(_ reader: SettingReader, service fallback: String) throws(UsageFailure) {

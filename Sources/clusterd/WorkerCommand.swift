@@ -3,7 +3,10 @@ import Certificates
 import Client
 import GRPC
 import Logging
+import Messages
 import NIOCore
+import NIOPosix
+import Node
 import Sandbox
 import ServiceLifecycle
 import Telemetry
@@ -16,13 +19,15 @@ struct WorkerCommand: AsyncParsableCommand {
     commandName: "worker", abstract: "Run a worker by itself.",
     discussion: """
       On SIGTERM it accepts no new work, and gives running attempts --drain seconds to end.
+      Each --worker-… flag has a variable, such as CARILLON_WORKER_PATH.
 
       Examples:
         clusterd worker --endpoint 127.0.0.1:7601,127.0.0.1:7602 --data /var/lib/carillon-worker
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --slots 8 --queue nightly --label rack=b4
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --tls-authority pki/authority.pem
 
-      Exit status: 0 after a stop; 64 a flag is wrong; 78 the certificates or the token cannot be used.
+      Exit status: 0 after a stop; 64 a flag is wrong; 69 no node answers --check; 78 the \
+      certificates or the token cannot be used.
       """)
 
   @Option(
@@ -45,7 +50,7 @@ struct WorkerCommand: AsyncParsableCommand {
 
   @Option(
     help: ArgumentHelp(
-      "A label by which lists find the worker; may be repeated.", valueName: "key=value"))
+      "A label by which jobs choose the worker; may be repeated.", valueName: "key=value"))
   var label: [String] = []
 
   @Option(
@@ -53,11 +58,7 @@ struct WorkerCommand: AsyncParsableCommand {
       "The directory of handlers that belong to no module.", valueName: "directory"))
   var handlers: String?
 
-  @Option(
-    help: ArgumentHelp(
-      "The PATH of handlers, with node, esbuild and python3; else CARILLON_WORKER_PATH, else the "
-        + "system's directories.", valueName: "directory:..."))
-  var workerPath: String?
+  @OptionGroup var worker: WorkerFlags
 
   @Option(
     help: ArgumentHelp(
@@ -78,6 +79,12 @@ struct WorkerCommand: AsyncParsableCommand {
   @Option(
     help: ArgumentHelp("A file with the worker's token; else CARILLON_TOKEN.", valueName: "file"))
   var tokenFile: String?
+
+  @Flag(help: "Read the token, and after it the authority's certificate, from standard input.")
+  var credentialsStdin = false
+
+  @Flag(help: "Check the flags, and that a node answers and accepts the credentials. Run nothing.")
+  var check = false
 
   @Option(help: ArgumentHelp("How long running attempts may take to end.", valueName: "seconds"))
   var drain = 30
@@ -104,32 +111,29 @@ struct WorkerCommand: AsyncParsableCommand {
     for text in queue where !WorkerOptions.isQueueName(text) {
       throw ValidationError("--queue '\(text)' is no queue: \(WorkerOptions.queueNameRule)")
     }
-    if let refusal = WorkerOptions.refusal(ofPath: handlerPath) {
-      throw ValidationError("the PATH of handlers: \(refusal)")
-    }
-    for text in label where !text.contains("=") {
-      throw ValidationError("the label '\(text)' has no value: write key=value")
+    do { _ = try WorkerOptions.labels(label) } catch { throw ValidationError(error.description) }
+    do { _ = try WorkerSettings(worker, labels: label) } catch {
+      throw ValidationError(error.description)
     }
   }
 
   func run() async throws {
+    if check {
+      do { return try await checkCluster() } catch { Daemon.fail(error) }
+    }
     await Daemon.run(try LogSettings(log), label: "worker") { logger in
       var options = WorkerOptions(name: name ?? Daemon.hostName, directory: absolute(data))
       options.version = Version.text
       options.capacity = slots
       options.queues = queue
-      options.path = handlerPath
       options.handlers = handlers.map { absolute($0) }
-      options.labels = label.map { text in
-        let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-        return (String(parts[0]), String(parts[1]))
-      }
-      let addresses = endpoints.split(separator: ",").compactMap { Address(String($0)) }
-      var client = try ClientOptions.reading(
-        authority: tlsAuthority, certificate: tlsCertificate, key: tlsKey)
-      try client.setToken(AccessToken.reading(file: tokenFile), for: addresses)
+      try WorkerSettings(worker, labels: label).attach(to: &options)
+      let (client, files) = try connection(savingIn: options.directory)
+      options.hidden = [tokenFile, files?.key].compactMap { $0.flatMap(HostFiles.resolved) }.filter(
+        HostFiles.isFile)
+      options.hidesKeys = false
       var watch: CertificateWatch?
-      if case .tls(let credentials, _, _) = client.security, let files = certificateFiles {
+      if case .tls(let credentials, _, _) = client.security, let files {
         watch = CertificateWatch(files: files, credentials: credentials, logger: logger)
       }
       return WorkerService(
@@ -139,8 +143,38 @@ struct WorkerCommand: AsyncParsableCommand {
     }
   }
 
-  private var handlerPath: String {
-    workerPath ?? WorkerCommand.variable("CARILLON_WORKER_PATH") ?? WorkerOptions.defaultPath
+  /// - Parameter directory: takes a certificate from standard input.
+  private func connection(savingIn directory: String) throws -> (ClientOptions, CertificateFiles?) {
+    let pasted = credentialsStdin ? try PastedCredentials(savingIn: directory) : nil
+    let authority = pasted?.authority ?? tlsAuthority
+    var client = try ClientOptions.reading(
+      authority: authority, certificate: tlsCertificate, key: tlsKey)
+    try client.setToken(pasted?.token ?? AccessToken.reading(file: tokenFile), for: addresses)
+    return (client, certificateFiles(authority))
+  }
+
+  private func checkCluster() async throws {
+    let options = try PrivateDirectory.with { try connection(savingIn: $0).0 }
+    let client = try await Client.connect(
+      to: addresses, options: options, on: MultiThreadedEventLoopGroup.singleton.any())
+    var call = CallOptions()
+    call.isRead = true
+    do {
+      let request = CheckAccessRequest(method: "Work", resource: queue.first ?? "")
+      let reply = try await client.unary(
+        Methods.AccessService.checkAccess.path, request.encoded(), call)
+      let answer = try CheckAccessResponse(decoding: reply.message)
+      guard answer.allowed || !answer.accessEnabled else {
+        throw UsageFailure(.configuration, answer.reason)
+      }
+    } catch let error as CallError where !error.isFromServer || error.status.code == .unavailable {
+      throw NodeEnd(.unavailable, "the cluster does not answer: \(error)")
+    }
+    print("the cluster accepts this worker")
+  }
+
+  private var addresses: [Address] {
+    endpoints.split(separator: ",").compactMap { Address(String($0)) }
   }
 
   private var endpoints: String {
@@ -148,8 +182,8 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   /// The files that `ClientOptions.reading` reads.
-  private var certificateFiles: CertificateFiles? {
-    (tlsAuthority ?? WorkerCommand.variable("CARILLON_TLS_AUTHORITY")).map { authority in
+  private func certificateFiles(_ authority: String?) -> CertificateFiles? {
+    (authority ?? WorkerCommand.variable("CARILLON_TLS_AUTHORITY")).map { authority in
       CertificateFiles(
         authority: authority,
         certificate: tlsCertificate ?? WorkerCommand.variable("CARILLON_TLS_CERTIFICATE"),

@@ -75,6 +75,7 @@ stage_documents() {
   done
   filled $from/carillon-quickstart.1 | gzip -9n >"$share/man/man1/carillon-quickstart.1.gz"
   filled $from/carillon-start.8 | gzip -9n >"$share/man/man8/carillon-start.8.gz"
+  filled $from/carillon-join.8 | gzip -9n >"$share/man/man8/carillon-join.8.gz"
 
   cp -r docs/. "$doc"
   # README.md is the manual's index there. Links to the sources, which are not shipped, become text.
@@ -111,5 +112,5 @@ stage_service() {
   for unit in "$from"/systemd/*.service; do
     filled "$unit" "HARDENING=$(<$from/systemd/hardening)" >"$1/${unit##*/}"
   done
-  cp $from/{clusterd.json,worker.env,service.sh,carillon-start} "$1"
+  cp $from/{clusterd.json,worker.env,service.sh,carillon-start,carillon-join} "$1"
 }

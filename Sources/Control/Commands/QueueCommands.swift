@@ -154,8 +154,9 @@ struct QueueResume: ClusterCommand {
 
 struct WorkerCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
-    commandName: "worker", abstract: "List and drain workers, which run the handlers.",
-    subcommands: [WorkerList.self, WorkerDrain.self], defaultSubcommand: WorkerList.self,
+    commandName: "worker", abstract: "List, add and drain workers, which run the handlers.",
+    subcommands: [WorkerList.self, WorkerGet.self, WorkerJoin.self, WorkerDrain.self],
+    defaultSubcommand: WorkerList.self,
     aliases: ["workers"])
 }
 
@@ -165,6 +166,7 @@ struct WorkerList: ClusterCommand {
     discussion: """
       Examples:
         clusterctl worker list
+        clusterctl worker list -o wide
         clusterctl worker list -o json
       """, aliases: ["ls"])
 
@@ -176,26 +178,33 @@ struct WorkerList: ClusterCommand {
         Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size, pageToken: token))
       return (page.workers, page.nextPageToken)
     }
-    Printer(format: cluster.output).list(workers.items, names: \.name) { workers, _ in
+    Printer(format: cluster.output).list(workers.items, names: \.name) { workers, isWide in
       let now = TimeText.now()
       let hasNotes = workers.contains { $0.drain?.note.isEmpty == false }
       let hasBuilds = workers.contains { !WorkerList.builds(of: $0).isEmpty }
       var columns: [Table.Column] = [
         .init("WORKER"), .init("STATE"), .init("BUSY", .right), .init("QUEUES"), .init("SINCE"),
-        .init("VERSION"), .init("SESSION"), .init("RUNTIMES"),
+        .init("VERSION"), .init("SESSION"), .init("HOST"), .init("USERS"), .init("RUNTIMES"),
       ]
+      if isWide { columns += [.init("FEATURES"), .init("LABELS")] }
       if hasNotes { columns.append(.init("NOTE")) }
       if hasBuilds { columns.append(.init("HANDLERS")) }
       var table = Table(columns)
       for worker in workers {
         let idle = worker.seenTime.map { "takes nothing for \(TimeText.span(now - $0))" }
+        let capabilities = worker.capabilities ?? Capabilities()
         var cells: [String] = [
           worker.name, idle ?? worker.state.protoName?.lowercased() ?? "",
           "\(worker.busy)/\(worker.capacity)",
           worker.queues.isEmpty ? "all" : worker.queues.joined(separator: ","),
           worker.createTime.map { TimeText.moment($0, now: now) } ?? "", worker.softwareVersion,
-          worker.id, worker.capabilities?.runtimes.joined(separator: ",") ?? "",
+          worker.id, worker.hostLabel, capabilities.users.joined(separator: ","),
+          capabilities.runtimes.joined(separator: ","),
         ]
+        if isWide {
+          cells.append(capabilities.features.joined(separator: ","))
+          cells.append(worker.labels.map { "\($0.key)=\($0.value)" }.joined(separator: ","))
+        }
         if hasNotes { cells.append(worker.drain?.note ?? "") }
         if hasBuilds { cells.append(WorkerList.builds(of: worker)) }
         table.add(cells)

@@ -44,6 +44,9 @@ declare module "carillon-handler" {
     signal: AbortSignal;
     /** `log` and `log.info` write to standard output, the others to standard error. */
     log: Printer & { info: Printer; warn: Printer; error: Printer };
+    /** The value of a secret that the job names. Throws for any other. */
+    secret(name: string): string;
+    secretBytes(name: string): Uint8Array;
     /** `percent` is from 0 to 100. */
     progress(percent: number, message?: string): void;
     /** Publishes an event when the attempt completes. A failed attempt publishes none. */

@@ -72,6 +72,15 @@ class Context:
         """Writes one line to the attempt's log, like `print`."""
         print(*values, flush=True)
 
+    def secret(self, name: str) -> str:
+        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        return self.secret_bytes(name).decode()
+
+    def secret_bytes(self, name: str) -> bytes:
+        if name not in os.environ.get("CARILLON_SECRET_NAMES", "").split():
+            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+        return Path(os.environ["CARILLON_SECRETS"], name).read_bytes()
+
     def progress(self, percent: float, message: str = "") -> None:
         """`percent` is from 0 to 100."""
         if not 0 <= percent <= 100:

@@ -64,6 +64,13 @@ function readInput() {
   return { payload: inner, event };
 }
 
+function readSecret(name) {
+  if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
+    throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
+  }
+  return fs.readFileSync(`${env.CARILLON_SECRETS}/${name}`);
+}
+
 function seconds(value, method) {
   if (Number.isFinite(value) && value >= 0) return value;
   throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
@@ -86,6 +93,8 @@ export function makeContext(signal) {
     deadline: date(env.CARILLON_DEADLINE),
     signal,
     log: Object.assign(printer(1), { info: printer(1), warn: printer(2), error: printer(2) }),
+    secret: (name) => readSecret(name).toString(),
+    secretBytes: readSecret,
     progress(percent, message = "") {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
         throw new RangeError(`progress is a number from 0 to 100, not ${format("%o", percent)}`);

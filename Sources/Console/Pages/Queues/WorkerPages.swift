@@ -22,16 +22,17 @@ enum WorkerPages {
         \(worker.busy) of \(worker.capacity) busy
         """
       let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
+      let host = worker.labels.last { $0.key == "host" }?.value ?? worker.host
       table.add(
         worker.id.isEmpty ? String(place) : worker.id,
         [
           .excerpt(worker.name), Badge.html(worker.state),
           slots,
           .line(
-            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
+            idle, worker.drain.map { .excerpt($0.note) }, serves(worker), abilities(worker),
             .labels(Array(worker.labels.prefix(6)))),
           leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
-          .muted(.excerpt(worker.host)),
+          .muted(.excerpt(host)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
             : visit.overCluster.post("Resume", link / "resume"),
@@ -51,14 +52,22 @@ enum WorkerPages {
         listing.box(example: "A part of the name, or draining = true"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note),
+        "<p>To add a host, run on it what <code>clusterctl worker join-command HOST</code> prints.</p>",
       ])
   }
 
+  private static func some(_ names: [String], limit: Int = 5) -> HTML {
+    HTML(names.prefix(limit).map { .code($0.prefix(bytes: 80)) }, separator: ", ")
+      + (names.count > limit ? ", …" : "")
+  }
+
+  private static func abilities(_ worker: Worker) -> HTML? {
+    guard let found = worker.capabilities, !found.features.isEmpty else { return nil }
+    let users: HTML = found.users.isEmpty ? "" : "as \(some(found.users)); "
+    return users + "features \(some(found.features, limit: 12))"
+  }
+
   static func serves(_ worker: Worker) -> HTML {
-    func some(_ names: [String]) -> HTML {
-      HTML(names.prefix(5).map { .code($0.prefix(bytes: 80)) }, separator: ", ")
-        + (names.count > 5 ? ", …" : "")
-    }
     let queues: HTML = worker.queues.isEmpty ? "every queue" : "queues \(some(worker.queues))"
     let named = worker.handlers.map {
       [$0.name, $0.version, $0.bundle.prefix(bytes: 12)].filter { !$0.isEmpty }.joined(

@@ -25,6 +25,10 @@ struct ModuleRun: AsyncParsableCommand {
   @Option(help: "For a listener: the event's name (default: the one that it listens to).")
   var event: String?
   @Option(help: ArgumentHelp("When it was due (default: now).", valueName: "time")) var due: String?
+  @Option(
+    help: ArgumentHelp("The value of a secret of the job; may be repeated.", valueName: "name=file")
+  )
+  var secret: [String] = []
   @Option(name: [.customShort("o"), .customLong("output")], help: "table, json or yaml.")
   var output = OutputFormat.table
 
@@ -45,7 +49,8 @@ struct ModuleRun: AsyncParsableCommand {
     }
     let path = Terminal.variable("PATH") ?? WorkerOptions.defaultPath
     try ModuleRun.checkRuntime(of: lease.handler, in: manifest, path: path)
-    var attempt = LocalAttempt(lease, folder: manifest.root, path: path)
+    var attempt = LocalAttempt(
+      lease, folder: manifest.root, path: path, secrets: try secrets(of: lease))
     let end: LocalAttempt.End
     Interruption.observe()
     do {
@@ -54,6 +59,30 @@ struct ModuleRun: AsyncParsableCommand {
       throw Problem("\(error)", status: .failed)
     }
     try report(end)
+  }
+
+  /// The cluster gives values only to workers, so a trial takes them from files.
+  private func secrets(of lease: Lease) throws(Problem) -> [String: Bytes] {
+    var values: [String: Bytes] = [:]
+    for text in secret {
+      let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
+      guard parts.count == 2, lease.secrets.contains(where: { $0.name == parts[0] }) else {
+        let names = lease.secrets.map(\.name).joined(separator: ", ")
+        throw Problem(
+          "--secret takes NAME=FILE, with a secret of the job",
+          hint: "it has \(names.isEmpty ? "none" : names)", status: .usage)
+      }
+      do { values[parts[0]] = try SmallFile.read(parts[1], limit: 64 << 10) } catch {
+        // What follows the name may be the value itself, by mistake.
+        throw Problem("the file of --secret \(parts[0]) cannot be read: \(error)", status: .usage)
+      }
+    }
+    if let missing = lease.secrets.first(where: { values[$0.name] == nil }) {
+      throw Problem(
+        "the job needs the secret \(missing.name)",
+        hint: "give a value with --secret \(missing.name)=FILE", status: .usage)
+    }
+    return values
   }
 
   private static func json(_ text: String, _ flag: String) throws -> Bytes {

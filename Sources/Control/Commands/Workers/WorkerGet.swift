@@ -1,0 +1,46 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct WorkerGet: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "get", abstract: "Show a worker: its labels, and what it can run as whom.",
+    discussion: """
+      Examples:
+        clusterctl worker get db1
+        clusterctl worker get db1 -o json
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Name or session.") var worker: String
+
+  func run(on cluster: Cluster) async throws {
+    let found: Worker = try await cluster.read(
+      Methods.WorkerService.getWorker, GetWorkerRequest(worker: worker))
+    Printer(format: cluster.output).object(found, name: found.name) { WorkerGet.lines(found) }
+  }
+
+  private static func lines(_ worker: Worker) -> [String] {
+    func list(_ names: [String]) -> String { names.joined(separator: ", ") }
+    let capabilities = worker.capabilities ?? Capabilities()
+    let since = worker.createTime.map { TimeText.moment($0, now: TimeText.now()) }
+    let fields = FieldLine.all([
+      "state": worker.state.protoName?.lowercased() ?? "", "note": worker.drain?.note ?? "",
+      "host": worker.hostLabel, "labels": list(worker.labels.map { "\($0.key)=\($0.value)" }),
+      "busy": "\(worker.busy) of \(worker.capacity)", "runs": list(worker.leases.map(\.execution)),
+      "queues": worker.queues.isEmpty ? "all" : list(worker.queues),
+      "users": list(capabilities.users), "features": list(capabilities.features),
+      "runtimes": list(capabilities.runtimes), "version": worker.softwareVersion,
+      "session": worker.id, "since": since ?? "",
+    ])
+    let enforced = worker.isolation.enumerated().map {
+      FieldLine.text($0 == 0 ? "enforces" : "", $1)
+    }
+    return ["worker \(worker.name)"] + fields + enforced
+  }
+}
+
+extension Worker {
+  /// What `--on host=…` is compared with.
+  var hostLabel: String { labels.last { $0.key == "host" }?.value ?? host }
+}
