@@ -51,6 +51,9 @@ declare module "carillon-handler" {
     signal: AbortSignal;
     /** `log` and `log.info` write to standard output, the others to standard error. */
     log: Printer & { info: Printer; warn: Printer; error: Printer };
+    /** The value of a secret that the job names. Throws for any other. */
+    secret(name: string): string;
+    secretBytes(name: string): Uint8Array;
     /** `percent` is from 0 to 100. */
     progress(percent: number, message?: string): void;
     /** Publishes an event when the attempt completes. A failed attempt publishes none. */
@@ -142,6 +145,15 @@ class Context:
     def log(self, *values: object) -> None:
         """Writes one line to the attempt's log, like `print`."""
         print(*values, flush=True)
+
+    def secret(self, name: str) -> str:
+        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        return self.secret_bytes(name).decode()
+
+    def secret_bytes(self, name: str) -> bytes:
+        if name not in os.environ.get("CARILLON_SECRET_NAMES", "").split():
+            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+        return Path(os.environ["CARILLON_SECRETS"], name).read_bytes()
 
     def progress(self, percent: float, message: str = "") -> None:
         """`percent` is from 0 to 100."""
@@ -614,6 +626,13 @@ function readInput() {
   return { payload: inner, event };
 }
 
+function readSecret(name) {
+  if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
+    throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
+  }
+  return fs.readFileSync(`${env.CARILLON_SECRETS}/${name}`);
+}
+
 function seconds(value, method) {
   if (Number.isFinite(value) && value >= 0) return value;
   throw new RangeError(`${method} takes a number of seconds, not ${format("%o", value)}`);
@@ -636,6 +655,8 @@ export function makeContext(signal) {
     deadline: date(env.CARILLON_DEADLINE),
     signal,
     log: Object.assign(printer(1), { info: printer(1), warn: printer(2), error: printer(2) }),
+    secret: (name) => readSecret(name).toString(),
+    secretBytes: readSecret,
     progress(percent, message = "") {
       if (!(typeof percent === "number" && percent >= 0 && percent <= 100)) {
         throw new RangeError(`progress is a number from 0 to 100, not ${format("%o", percent)}`);
