@@ -102,6 +102,7 @@ let package = Package(
     systemModule("CZlib", pkgConfig: "zlib", package: "zlib1g-dev"),
     systemModule("CRocksDB", pkgConfig: "rocksdb", package: "librocksdb-dev"),
     systemModule("CArchive", pkgConfig: "libarchive", package: "libarchive-dev"),
+    systemModule("CCurl", pkgConfig: "libcurl", package: "libcurl4-openssl-dev"),
     .target(name: "CChecksums"),
     .target(name: "CLinux"),
     .target(name: "CFaultLab"),
@@ -139,6 +140,7 @@ let package = Package(
     module("Sandbox", ["CLinux", "SystemClock", "Units"]),
     module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
+    module("Notices", ["CCurl", "Messages", "Units"] + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
     // Layer 4: the node, its services, clients and workers.
@@ -157,7 +159,7 @@ let package = Package(
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
-        "Certificates", "Functions", "Telemetry", "Units", deque, logging,
+        "Certificates", "Functions", "Telemetry", "Notices", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
@@ -294,6 +296,7 @@ let package = Package(
       "TelemetryTests",
       ["TestKit", "Telemetry", "SystemClock", "Units", logging, metrics, http1] + nio),
     tests("FunctionsTests", ["Functions", "Sandbox", "Units"]),
+    tests("NoticesTests", ["Notices", "Messages", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
     .executableTarget(
@@ -311,7 +314,7 @@ let package = Package(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Telemetry", "SystemClock", "Units", logging, metrics,
+        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notices", "Units", logging, metrics,
         "NetworkTestKit", "NodeTestKit",
       ] + nio),
     tests(

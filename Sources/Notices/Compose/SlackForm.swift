@@ -1,0 +1,78 @@
+internal import Messages
+internal import Units
+
+/// A message for an incoming webhook of Slack. It has only `text`, which the programs that imitate
+/// Slack read too.
+enum SlackForm {
+  /// Slack splits a text of more than 4,000 characters, even inside a code block.
+  static let maxTextBytes = 3_900
+
+  static func body(of message: NoticeMessage) -> Bytes {
+    let body = JSON.object([
+      .init("text", .string(text(of: message))), .init("unfurl_links", .bool(false)),
+    ])
+    return Bytes(body.encoded.utf8)
+  }
+
+  static func text(of message: NoticeMessage) -> String {
+    var text = "*\(start(of: message.subject, maxBytes: 600))*"
+    guard let notice = message.single else { return digest(of: message, title: text) }
+    text += "\n\(notice.shownTime)"
+    if !notice.execution.isEmpty { text += ", \(start(of: notice.execution, maxBytes: 100))" }
+    text += link(of: notice)
+    let (error, log) = (notice.shownError, notice.shownLog)
+    if !error.isEmpty { text += block(start(of: error, maxBytes: 800)) }
+    let room = maxTextBytes - text.utf8.count - block("").utf8.count
+    if !log.isEmpty {
+      text += block(escaped(log.unicodeScalars.reversed(), maxBytes: room).reversed().joined())
+    }
+    return text
+  }
+
+  private static func digest(of message: NoticeMessage, title: String) -> String {
+    var text = title
+    var unlisted = message.totalCount
+    let room = maxTextBytes - "\nand \(unlisted) more".utf8.count
+    for notice in message.notices {
+      var line = "\n• \(start(of: notice.headline, maxBytes: 400))"
+      if !notice.shortError.isEmpty { line += ": `\(start(of: notice.shortError, maxBytes: 120))`" }
+      line += link(of: notice)
+      guard text.utf8.count + line.utf8.count <= room else { break }
+      text += line
+      unlisted -= 1
+    }
+    return unlisted == 0 ? text : text + "\nand \(unlisted) more"
+  }
+
+  private static func block(_ text: String) -> String { "\n```\n\(text)\n```" }
+
+  private static func link(of notice: NoticeContent) -> String {
+    let address = notice.shownLink.replacing("&", with: "&amp;")
+    return (1...1_100).contains(address.utf8.count) ? " <\(address)|Open>" : ""
+  }
+
+  private static func start(of text: String, maxBytes: Int) -> String {
+    escaped(text.unicodeScalars, maxBytes: maxBytes).joined()
+  }
+
+  /// One piece for each character that fits, so that no cut falls inside an entity.
+  private static func escaped(_ text: some Sequence<Unicode.Scalar>, maxBytes: Int) -> [String] {
+    var pieces: [String] = []
+    var room = maxBytes - "…".utf8.count
+    for scalar in text {
+      let piece =
+        switch scalar {
+        case "&": "&amp;"
+        case "<": "&lt;"
+        case ">": "&gt;"
+        // It would end a code block, and Slack has no escape for it.
+        case "`": "'"
+        default: String(scalar)
+        }
+      room -= piece.utf8.count
+      guard room >= 0 else { return pieces + ["…"] }
+      pieces.append(piece)
+    }
+    return pieces
+  }
+}

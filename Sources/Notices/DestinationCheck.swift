@@ -1,0 +1,123 @@
+internal import Units
+internal import X509
+
+/// Says what is wrong with settings, or nil. The sender checks again at each sending, because secrets
+/// and the allowed hosts change.
+public enum DestinationCheck {
+  static let webSchemes = ["https", "http"]
+  static let mailSchemes = ["smtp", "smtps"]
+  /// What every server must take (RFC 5321, section 4.5.3.1).
+  static let maxRecipients = 100
+  static let maxAddressBytes = 254
+
+  /// Without a policy, only the form is checked.
+  public static func problem(of destination: NoticeDestination, policy: SendPolicy?) -> String? {
+    do {
+      _ = try url(of: destination, policy: policy)
+      return nil
+    } catch {
+      return error.message
+    }
+  }
+
+  public static func problem(of policy: SendPolicy) -> String? {
+    if let entry = policy.allowedHosts.first(where: { HostPattern($0) == nil }) {
+      // A whole URL may be a secret.
+      return "\(entry.contains("/") ? "a URL or a network" : quoted(entry)) is not a host: write "
+        + "hooks.example.org, hooks.example.org:8443, *.example.org, 10.0.0.5 or [fd00::5]"
+    }
+    if !policy.proxy.isEmpty {
+      guard let url = try? ParsedURL(policy.proxy, schemes: ["http", "socks5h"]), !url.hasLogin,
+        url.writtenPort != nil
+      else { return "the proxy must be http://HOST:PORT or socks5h://HOST:PORT, without a login" }
+    }
+    return policy.trustedCertificates.isEmpty ? nil : problem(ofPEM: policy.trustedCertificates)
+  }
+
+  /// Accepts the dot-atom form of RFC 5322, which needs no quoting in a header or an SMTP command.
+  public static func problem(ofAddress address: String) -> String? {
+    func isDotted(_ text: Substring.UTF8View, marks: String) -> Bool {
+      text.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy {
+        !$0.isEmpty && $0.allSatisfy { $0.isAlphanumeric(or: marks) }
+      }
+    }
+    let parts = address.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+    if address.utf8.count <= maxAddressBytes, parts.count == 2,
+      isDotted(parts[0], marks: "!#$%&'*+-/=?^_`{|}~"), isDotted(parts[1], marks: "-_")
+    {
+      return nil
+    }
+    return "\(quoted(address)) is not a mail address: write one like ops@example.org, in ASCII, "
+      + "without a name, spaces or line breaks"
+  }
+
+  /// The scheme, host and port, which are safe to show.
+  public static func origin(of url: String) -> String? {
+    guard let url = try? ParsedURL(url, schemes: webSchemes + mailSchemes) else { return nil }
+    return "\(url.scheme)://\(url.hostAndPort)"
+  }
+
+  static func url(of destination: NoticeDestination, policy: SendPolicy?) throws(SendFailure)
+    -> ParsedURL
+  {
+    let url: ParsedURL
+    switch destination {
+    case .mail(let relay, let recipients): url = try mailURL(of: relay, to: recipients)
+    case .webhook(let text, _), .slack(let text):
+      url = try ParsedURL(text, schemes: webSchemes)
+      if url.hasLogin, url.scheme == "http", !url.isLoopback {
+        throw .permanent("the login in the URL would cross the network in the clear: use https://")
+      }
+    }
+    if let policy, !policy.allowedHosts.contains(where: { HostPattern($0)?.matches(url) == true }) {
+      throw .permanent(
+        "\(url.hostAndPort) is not among the allowed hosts; an admin can add it: "
+          + "clusterctl notice setup --allow \(url.hostAndPort)")
+    }
+    return url
+  }
+
+  private static func mailURL(of relay: MailRelay, to recipients: [String]) throws(SendFailure)
+    -> ParsedURL
+  {
+    let url = try ParsedURL(relay.url, schemes: mailSchemes)
+    guard !url.hasLogin else {
+      throw .permanent("the mail server's URL must have no login: name a user and a secret instead")
+    }
+    guard url.path.utf8.dropFirst().allSatisfy({ $0.isAlphanumeric(or: "-.") }) else {
+      throw .permanent("only the domain for EHLO may follow the mail server's host")
+    }
+    guard recipients.count <= maxRecipients else {
+      throw .permanent("\(recipients.count) recipients; a mail has at most \(maxRecipients)")
+    }
+    for address in [relay.from] + recipients {
+      if let problem = problem(ofAddress: address) { throw .permanent(problem) }
+    }
+    guard (relay.user + relay.password).utf8.allSatisfy({ $0 >= 0x20 }) else {
+      throw .permanent("the mail user and password must have no line breaks or control characters")
+    }
+    if !relay.user.isEmpty, relay.allowsPlaintext, url.scheme == "smtp", !url.isLoopback {
+      throw .permanent(
+        "the mail password would cross the network in the clear: use TLS, or no login")
+    }
+    return url
+  }
+
+  /// One broken certificate would make libcurl refuse all of them.
+  private static func problem(ofPEM text: String) -> String? {
+    let lines = text.split(whereSeparator: \.isNewline)
+    let starts = lines.indices.filter { lines[$0].hasPrefix("-----BEGIN") }
+    let isValid = starts.allSatisfy { start in
+      guard let end = lines[start...].firstIndex(of: "-----END CERTIFICATE-----") else {
+        return false
+      }
+      return (try? Certificate(pemEncoded: lines[start...end].joined(separator: "\n"))) != nil
+    }
+    return isValid && !starts.isEmpty
+      ? nil : "the trusted certificates must be whole certificates in PEM, without a key"
+  }
+
+  private static func quoted(_ text: String) -> String {
+    JSONString.quoted(PlainText.start(of: text, maxBytes: 80))
+  }
+}

@@ -1,0 +1,55 @@
+internal import Units
+
+/// Follows an SMTP session, because libcurl says neither which recipients were refused nor why.
+struct MailDialogue {
+  private enum Step: Equatable {
+    case greeting, login, sender, content, quit
+    case recipient(String)
+  }
+
+  private var step = Step.greeting
+  private let secrets: [String]
+  private(set) var refused: [RefusedRecipient] = []
+  /// What the last reply refused. Its message continues the server's name.
+  private(set) var refusal: SendFailure?
+
+  init(user: String, password: String) {
+    let encoded = ["\0\(user)\0\(password)", password].map { PlainText.base64($0.utf8) }
+    secrets = password.isEmpty ? [] : encoded + [password]
+  }
+
+  mutating func sent(_ command: String) {
+    switch command.prefix(while: { !$0.isWhitespace }) {
+    case "AUTH": step = .login
+    case "MAIL": step = .sender
+    case "RCPT":
+      step = .recipient(String(command.drop { $0 != "<" }.dropFirst().prefix { $0 != ">" }))
+    case "DATA": step = .content
+    case "QUIT": step = .quit
+    default: break
+    }
+    if step != .quit { refusal = nil }
+  }
+
+  /// Of a reply with several lines, the first counts.
+  mutating func received(_ line: String) {
+    guard refusal == nil, let code = Int(line.prefix(3)), code >= 400 else { return }
+    let masked = secrets.reduce(line) { $0.replacing($1, with: "***") }
+    let reply = PlainText.line(masked, maxBytes: 200)
+    var isPermanent = code >= 500
+    let what: String
+    switch step {
+    case .quit: return
+    case .greeting: what = "the connection: \(reply)"
+    // The reply may repeat a part of what it was sent.
+    case .login: what = "the login with code \(code): check the user and the password"
+    case .sender: what = "the sender: \(reply)"
+    case .content: what = "the mail: \(reply)"
+    case .recipient(let address):
+      refused.append(RefusedRecipient(address: address, reply: reply, isPermanent: isPermanent))
+      isPermanent = refused.allSatisfy(\.isPermanent)
+      what = "\(address)\(refused.count > 1 ? " and \(refused.count - 1) more" : ""): \(reply)"
+    }
+    refusal = SendFailure(message: "refused \(what)", isPermanent: isPermanent)
+  }
+}

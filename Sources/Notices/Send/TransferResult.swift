@@ -1,0 +1,79 @@
+internal import CCurl
+internal import Glibc
+internal import Units
+
+/// What a transfer saw, and what that means. libcurl's detailed error texts are not used, because they
+/// may quote the URL.
+struct TransferResult {
+  var code = CURLE_OK
+  var status = 0
+  var proxyStatus = 0
+  var systemError = 0
+  var retryAfterSeconds = 0
+  var answerBytes = 0
+  var bodyStart = ""
+  /// Nil for a webhook.
+  var dialogue: MailDialogue?
+
+  func outcome(of request: TransferRequest) -> SendOutcome {
+    if let dialogue {
+      if code == CURLE_OK { return .sent(refused: dialogue.refused) }
+      if var refusal = dialogue.refusal {
+        refusal.message = "\(request.receiver) \(refusal.message)"
+        return .failed(refusal)
+      }
+    } else if status >= 200 {
+      return status < 300 ? .sent(refused: []) : .failed(statusFailure(of: request))
+    }
+    return .failed(connectionFailure(of: request))
+  }
+
+  private func statusFailure(of request: TransferRequest) -> SendFailure {
+    var message = "\(request.receiver) answered with status \(status)"
+    if status < 400 {
+      return .permanent(message + "; redirects are not followed: use the final URL")
+    }
+    // Slack names its reason in one word, like `channel_is_archived`. Other bodies may repeat the URL.
+    let isWord = bodyStart.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 == UInt8(ascii: "_") }
+    if isWord, (1...48).contains(bodyStart.utf8.count), !request.url.text.contains(bodyStart) {
+      message += " (\(bodyStart))"
+    }
+    return SendFailure(
+      message: message, isPermanent: status < 500 && ![408, 425, 429].contains(status),
+      retryAfter: retryAfterSeconds > 0 ? .seconds(Int64(min(retryAfterSeconds, 3_600))) : nil)
+  }
+
+  private func connectionFailure(of request: TransferRequest) -> SendFailure {
+    let receiver = request.receiver
+    if proxyStatus >= 300 {
+      return SendFailure(
+        message: "the proxy refused \(request.url.hostAndPort) with status \(proxyStatus)")
+    }
+    if answerBytes > CurlTransfer.maxAnswerBytes {
+      let limit = ByteCount(CurlTransfer.maxAnswerBytes)
+      return SendFailure(message: "\(receiver) answered with more than \(limit)")
+    }
+    switch code {
+    case CURLE_OPERATION_TIMEDOUT: return request.timedOut
+    case CURLE_COULDNT_CONNECT where systemError != 0:
+      let reason = unsafe String(cString: strerror(Int32(clamping: systemError)))
+      return SendFailure(message: "cannot connect to \(receiver): \(reason)")
+    case CURLE_PEER_FAILED_VERIFICATION, CURLE_SSL_CACERT_BADFILE:
+      return .permanent(
+        "the certificate of \(receiver) has expired, is for another name, or is from an unknown "
+          + "authority; to trust one: clusterctl notice setup --trust FILE")
+    case CURLE_USE_SSL_FAILED:
+      return .permanent(
+        "\(receiver) does not offer STARTTLS; to send in the clear, without a login: "
+          + "clusterctl notice setup --smtp-plaintext")
+    case CURLE_SSL_CONNECT_ERROR:
+      let hint = request.url.scheme == "smtps" ? "; ports 25 and 587 take smtp://" : ""
+      return SendFailure(message: "the TLS handshake with \(receiver) failed\(hint)")
+    case CURLE_LOGIN_DENIED:
+      return .permanent("\(receiver) offers no login by PLAIN, LOGIN or CRAM-MD5")
+    default:
+      let reason = unsafe String(cString: curl_easy_strerror(code))
+      return SendFailure(message: "sending to \(receiver) failed: \(reason)")
+    }
+  }
+}
