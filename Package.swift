@@ -118,7 +118,7 @@ let package = Package(
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
     module("JSONSchema", ["Units", "Messages"]),
-    module("Masking", ["JSONSchema", "Units"]),
+    module("Masking", ["JSONSchema", "Messages", "Units"]),
     module(
       "StateMachine", ["Units", "Messages", deque, heap, ordered], exclude: ["DESIGN.md"],
       settings: yieldsLargeStructs),
