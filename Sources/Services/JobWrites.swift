@@ -34,7 +34,7 @@ struct JobWrites {
   private static func create(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
     let job = try CreateJobRequest(decoding: body).job
     try checks.job(job, at: "job")
-    let warnings = warnings(about: job ?? Job(), EncodedMessage(body).messages(1), checks)
+    let warnings = warnings(aboutWhole: job ?? Job(), EncodedMessage(body).messages(1), checks)
     return Converted(
       kind: .createJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
       checksHandlers: true)
@@ -46,11 +46,16 @@ struct JobWrites {
     try checks.job(request.job, at: "job")
     // The zone may be meant for the schedule that the job has.
     if mask.contains("zone") { _ = try checks.zone(job.zone, at: "job.zone") }
-    let warnings =
-      request.idleFieldWarnings()
-      + warnings(about: job, EncodedMessage(body).messages(1), checks, mask)
+    let found = request.idleFieldWarnings() + warnings(about: job, checks, mask)
+    let namesNetwork =
+      mask.contains("resources.network") || hasNetworkField(EncodedMessage(body).messages(1))
+    let all = AnswerWarnings(Job.self) { answer in
+      answer.warnings +=
+        found
+        + answer.launchWarnings(deniesNetwork: namesNetwork && answer.resources?.network != true)
+    }
     return Converted(
-      kind: .updateJob, body: body, warnings: AnswerWarnings(warnings, in: \Job.warnings),
+      kind: .updateJob, body: body, warnings: all,
       checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module"))
   }
 
@@ -59,7 +64,7 @@ struct JobWrites {
     var found = ItemWarnings()
     for (place, (job, encoded)) in zip(jobs, EncodedMessage(body).messages(1)).enumerated() {
       try checks.job(job, at: "jobs[\(place)]")
-      found.add(warnings(about: job, [encoded], checks), about: place)
+      found.add(warnings(aboutWhole: job, [encoded], checks), about: place)
     }
     var converted = Converted(kind: .applyJobs, body: body, checksHandlers: !jobs.isEmpty)
     guard !found.isEmpty else { return converted }
@@ -69,13 +74,21 @@ struct JobWrites {
     return converted
   }
 
-  /// - Parameter encoded: the job's bytes, which alone show a `resources.network` that is false.
-  private static func warnings(
-    about job: Job, _ encoded: [EncodedMessage], _ checks: Checks, _ mask: [String] = []
-  ) -> [String] {
-    var job = job
-    let isOnWire = encoded.flatMap { $0.messages(24) }.contains { $0.number(8) != nil }
-    if isOnWire { job.resources?.network = true }
+  /// Only a job's bytes show a `resources.network` that is false.
+  private static func hasNetworkField(_ encoded: [EncodedMessage]) -> Bool {
+    encoded.flatMap { $0.messages(24) }.contains { $0.number(8) != nil }
+  }
+
+  private static func warnings(aboutWhole job: Job, _ encoded: [EncodedMessage], _ checks: Checks)
+    -> [String]
+  {
+    warnings(about: job, checks)
+      + job.launchWarnings(
+        deniesNetwork: job.resources?.network == false && hasNetworkField(encoded))
+  }
+
+  private static func warnings(about job: Job, _ checks: Checks, _ mask: [String] = []) -> [String]
+  {
     var warnings = job.idleFieldWarnings(mask: mask)
     // Release 0.2.0 accepted any zone without a schedule, so this is no refusal.
     do throws(Failure) {
@@ -122,7 +135,7 @@ struct JobWrites {
   private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
     var jobs = jobs
     var places: [ContentHash: [Int]] = [:]
-    for case let (place, job?) in jobs.enumerated() {
+    for case let (place, job?) in jobs.enumerated() where !job.isCommand {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
         places[bundle, default: []].append(place)
       } else if let hint = HandlerText.hint(job.handler) {

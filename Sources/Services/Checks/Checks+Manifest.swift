@@ -103,7 +103,7 @@ extension Checks {
 
     var schedules: [JSON] = []
     if case .array(let items) = handler["schedules"] { schedules = items }
-    check(["schedule"], expression)
+    if !meansBoot(handler["schedule"]?.text) { check(["schedule"], expression) }
     // Release 0.2.0 accepted any zone of a job without a schedule.
     if handler["schedule"]?.text?.isEmpty == false || !schedules.isEmpty {
       check(["timezone"], zoneName)

@@ -49,9 +49,14 @@ struct Checks: Sendable {
     if !job.payloadSchema.isEmpty {
       try Checks.json(job.payloadSchema, "", at: "\(path).payload_schema")
     }
-    guard !job.schedule.isEmpty else { return }
+    guard !job.schedule.isEmpty, !meansBoot(job.schedule) else { return }
     _ = try recurrence(job.schedule, anchor: .epoch, at: "\(path).schedule")
     _ = try zone(job.zone, at: "\(path).zone")
+  }
+
+  /// Whether apply reads this schedule of a job as `at_boot`.
+  func meansBoot(_ schedule: String?) -> Bool {
+    schedule == Job.bootSchedule && version >= .functions
   }
 
   func schedule(_ schedule: Schedule?, at path: String) throws(Failure) {

@@ -51,7 +51,7 @@ struct BundleContents: Sendable {
 
   /// Why a job with this handler would fail, or do nothing; nil if nothing is known.
   func warning(job: String, handler: String) -> String? {
-    if isFunction(handler) { return nil }
+    if handler.isEmpty || isFunction(handler) { return nil }
     guard files.contains(handler) else {
       let file = HandlerFunction(named: handler)?.file ?? handler
       let hint = HandlerText.hint(handler).map { ": \($0)" } ?? ""
@@ -66,9 +66,10 @@ enum HandlerText {
   static func hint(_ handler: String) -> String? {
     if handler.utf8.first == UInt8(ascii: "/") {
       return "a handler is a path inside its module or the worker's handlers directory, never an "
-        + "absolute one"
+        + "absolute one; for a program of the host, give the job a command (--command)"
     }
     guard handler.utf8.contains(UInt8(ascii: " ")) else { return nil }
-    return "a handler is one file and takes no arguments, so pass values in the job's config"
+    return "a handler is one file and takes no arguments, so pass values in the job's config, "
+      + "or give the job a command (--command)"
   }
 }

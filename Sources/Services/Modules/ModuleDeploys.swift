@@ -67,14 +67,14 @@ struct ModuleDeploys {
       capabilities?["jobs"]?["handlers"], capabilities?["events"]?["listeners"],
     ] {
       for item in items {
-        guard let limits = item["resources"] else { continue }
         var job = Job()
-        job.resources = ResourceLimits(
-          scratchBytes: limits["scratchBytes"] ?? .null == .null ? 0 : 1,
-          cpuPermille: limits["cpuPermille"]?.integer == nil ? 0 : 1,
-          network: limits["network"] == .bool(false))
+        (job.command, job.shell) = (item["command"]?.text ?? "", item["shell"]?.text ?? "")
+        job.input = item["input"]?.text ?? ""
+        job.writablePaths = item["writablePaths"]?.elements?.compactMap(\.text) ?? []
+        if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
-        warnings += job.idleFieldWarnings().map { "'\(name)': \($0)" }
+        warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
+          .map { "'\(name)': \($0)" }
       }
     }
     return warnings

@@ -41,7 +41,6 @@ extension HasIdleFields {
 }
 
 private let noFlows = "executions have no children yet"
-private let notEnforced = "Carillon's workers do not enforce it yet"
 
 extension IdleField {
   fileprivate static func ofTarget(_ target: @escaping @Sendable (Message) -> Target?) -> [Self] {
@@ -66,12 +65,6 @@ extension Job: HasIdleFields {
         guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
         // Answers show the default maximum, and clients send it back; a fixed wait needs none.
         return delay > most && !($0.retry?.backoff == .fixed && most == .seconds(300))
-      },
-      IdleField("resources.scratch_bytes", notEnforced) { $0.resources?.scratchBytes ?? 0 != 0 },
-      IdleField("resources.cpu_permille", notEnforced) { $0.resources?.cpuPermille ?? 0 != 0 },
-      // `JobWrites` also sets it for an explicit false.
-      IdleField("resources.network", "every handler can reach the network") {
-        $0.resources?.network == true
       },
     ]
 }

@@ -37,11 +37,12 @@ extension FieldTable<Job> {
       "placement", \.placement, "placement", .object(.placement), "any worker",
       "[which workers](placement.md) run it", check: LabelSelector.check(_:_:)),
     row(
-      "placement.required", \.placement.orEmpty.required, "placement/required", .text(max: 1_024),
+      "placement.required", \.placement.orEmpty.required, "placement/required",
+      .text(max: LabelSelector.maxBytes),
       "none", "what a worker's labels must match: `host = db1`"),
     row(
       "placement.preferred", \.placement.orEmpty.preferred, "placement/preferred",
-      .text(max: 1_024),
+      .text(max: LabelSelector.maxBytes),
       "none", "workers that match it come first"),
   ]
 
@@ -64,7 +65,7 @@ extension FieldTable<Job> {
       "whether tokens, passwords and private keys are masked"),
     row(
       "masking.rules", \.masking.orEmpty.rules, "masking/rules", .texts, "none",
-      "regular expressions", check: LaunchCheck.rules),
+      "regular expressions", check: MaskingCheck.check(rules:_:)),
   ]
 
   private static var secrets: JobField {

@@ -10,8 +10,6 @@ enum LaunchCheck {
   static let maxVariables = 128
   static let maxWritablePaths = 32
   static let maxSecrets = 32
-  static let maxRules = 32
-  static let maxRuleBytes = 1_024
   /// A POSIX shell can redirect only descriptors of one digit.
   static let descriptors: ClosedRange<Int64> = 5...9
 
@@ -68,12 +66,6 @@ enum LaunchCheck {
     try refuseRepeats(in: paths, field)
   }
 
-  /// `Services` checks that they are regular expressions.
-  static func rules(_ rules: [String], _ field: String) throws(Refusal) {
-    try check(count: rules.count, field, max: maxRules)
-    for rule in rules { try check(rule, field, max: maxRuleBytes) }
-  }
-
   /// Each secret needs a place of its own, which no variable of the job has either.
   static func secrets(of job: Job, _ field: String) throws(Refusal) {
     guard !job.secrets.isEmpty else { return }
@@ -81,7 +73,7 @@ enum LaunchCheck {
     var variables = job.environment.map(\.key)
     var (files, numbers) = ([String](), [String]())
     for secret in job.secrets {
-      try SECRETNAME
+      if let refusal = Names.refuse(secret: secret.name, field) { throw refusal }
       switch secret.delivery {
       case nil: files.append(secret.name)
       case .environment(let name), .file(let name):

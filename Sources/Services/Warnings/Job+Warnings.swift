@@ -1,0 +1,24 @@
+internal import Messages
+
+extension Job {
+  /// About fields whose effect depends on others, so an update asks the job that it has produced.
+  ///
+  /// - Parameter deniesNetwork: the request has an explicit false, which a message cannot show.
+  func launchWarnings(deniesNetwork: Bool) -> [String] {
+    var warnings: [String] = []
+    let outside = "it acts in a sandbox, and the job's isolation is not sandbox"
+    let isOutside = isolation != .sandbox
+    for (path, isIdle, why) in [
+      ("shell", !isCommand && !shell.isEmpty, "the job has no command"),
+      ("input", !isCommand && !input.isEmpty, "the job has no command"),
+      ("writable_paths", isOutside && !writablePaths.isEmpty, outside),
+      ("resources.network", isOutside && deniesNetwork, outside),
+    ] where isIdle {
+      warnings.append("\(path) has no effect: \(why)")
+    }
+    if command.contains("\r\n") {
+      warnings.append("the command has Windows line ends, which a shell does not know")
+    }
+    return warnings
+  }
+}
