@@ -50,6 +50,9 @@ enum ExecutionText {
     let isJSON = execution.contentType == "application/json"
     let all = [
       ("priority", "\(execution.priority)"),
+      ("origin", execution.origin == .boot ? "the boot of its host" : ""),
+      ("runs on", execution.placement?.required ?? ""),
+      ("prefers", execution.placement?.preferred ?? ""),
       ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
       ("dedup key", execution.dedupKey), ("causation", execution.causation),

@@ -6,27 +6,29 @@ internal import Units
 enum ExecutionOptions: FlagTable {
   static let type = MessageType(EnqueueRequest.self)
 
-  static let rows: [FlagRow] = [
-    FlagRow(
-      "content_type", "content-type", "Of the payload (default: application/json).",
-      valueName: "type"),
-    FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
-    FlagRow(
-      "queue", "queue", "Instead of the job's queue.", valueName: "name",
-      completion: Completion.queues),
-    FlagRow("priority", "priority", "1 (highest) to 9."),
-    FlagRow("labels", "label", "A label to find it by; may be repeated."),
-    FlagRow("delay", "delay", "Start no sooner than after this span."),
-    FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
-    FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
-    FlagRow(
-      "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
-      valueName: "key"),
-    FlagRow(
-      "deduplication.conflict", "on-duplicate", "If one is live with that key (default: keep it)."),
-    FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
-    FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-  ]
+  static let rows: [FlagRow] =
+    [
+      FlagRow(
+        "content_type", "content-type", "Of the payload (default: application/json).",
+        valueName: "type"),
+      FlagRow("payload", "payload", "JSON, @file, or @- for standard input."),
+      FlagRow(
+        "queue", "queue", "Instead of the job's queue.", valueName: "name",
+        completion: Completion.queues),
+      FlagRow("priority", "priority", "1 (highest) to 9."),
+      FlagRow("labels", "label", "A label to find it by; may be repeated."),
+      FlagRow("delay", "delay", "Start no sooner than after this span."),
+      FlagRow("not_before_time", "not-before", "Start no sooner than at this local time."),
+      FlagRow("start_by_time", "start-by", "It expires if it has not started by this local time."),
+      FlagRow(
+        "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
+        valueName: "key"),
+      FlagRow(
+        "deduplication.conflict", "on-duplicate", "If one is live with that key (default: keep it)."
+      ),
+      FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
+      FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
+    ] + PlacementFlags.rows
 }
 
 struct ExecutionRun: ClusterCommand {
@@ -44,6 +46,7 @@ struct ExecutionRun: ClusterCommand {
         clusterctl execution run sync-inventory --wait
         clusterctl execution run report --payload '{"month":"2027-03"}' -o name
         clusterctl execution run report --delay 2h --dedup-key 2027-03
+        clusterctl job run backup --on host=db2 --wait
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions

@@ -7,7 +7,7 @@ struct JobCommand: AsyncParsableCommand {
     commandName: "job", abstract: "Manage jobs: the definitions of what can be run.",
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobEnable.self, JobDisable.self,
-      JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
+      ExecutionRun.self, JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
@@ -76,7 +76,9 @@ enum JobText {
     func timing(_ job: Job) -> String {
       let own = byJob[job.name] ?? []
       let first = job.schedule.isEmpty ? own.first.map(ScheduleText.timing) ?? "" : job.schedule
-      return own.count > 1 ? "\(first) (+\(own.count - 1))" : first
+      let times = own.count > 1 ? "\(first) (+\(own.count - 1))" : first
+      return [times, job.atBoot ? Job.bootSchedule : ""].filter { !$0.isEmpty }.joined(
+        separator: ", ")
     }
     func moment(_ time: Instant?) -> String { time.map { TimeText.moment($0, now: now) } ?? "–" }
     let hasNotes = jobs.contains { !whyDisabled($0).isEmpty }
@@ -86,7 +88,7 @@ enum JobText {
     var table = Table(titles.map { .init($0) }, width: Terminal.width)
     for job in jobs {
       var cells = [
-        job.name, job.module, job.handler, timing(job),
+        job.name, job.module, program(of: job, wide: wide), timing(job),
         ScheduleText.next(job.nextRunTime, isSkipped: job.nextRunSkipped, now: now) ?? "–",
         moment(job.lastRunTime),
         job.enabled ?? true && !isModuleDisabled(job)
@@ -99,6 +101,14 @@ enum JobText {
       table.add(cells)
     }
     return table
+  }
+
+  /// The handler, or the beginning of the command.
+  private static func program(of job: Job, wide: Bool) -> String {
+    guard job.isCommand else { return job.handler }
+    let lines = job.command.split(maxSplits: 1, whereSeparator: \.isNewline)
+    let start = LogText.printable(String(lines.first ?? "")) + (lines.count > 1 ? " …" : "")
+    return "$ " + Table.cut(start, to: wide ? 200 : 40)
   }
 
   /// The cluster says it only in a warning.
@@ -125,7 +135,7 @@ enum JobText {
   private static let ownLines: Set = [
     "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
     "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
-    "indexed_labels",
+    "indexed_labels", "command", "input", "environment",
   ]
 
   static func lines(_ job: Job) -> [String] {
@@ -134,13 +144,30 @@ enum JobText {
       guard !value.isEmpty else { return }
       lines.append(FieldLine.text(key, value))
     }
+    func add(_ key: String, block text: String) {
+      guard !text.isEmpty else { return }
+      var rows = LogText.printableLines(text).split(
+        separator: "\n", omittingEmptySubsequences: false)
+      if rows.last == "" { rows.removeLast() }
+      lines += rows.enumerated().map { FieldLine.text($0 == 0 ? key : "", String($1)) }
+    }
     add("about", job.description)
-    add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
+    if job.isCommand {
+      add("command", block: job.command)
+      add("module", job.module)
+    } else {
+      add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
+    }
+    add("input", block: job.input)
+    let variables = job.environment.map { LogText.printable("\($0.key)=\($0.value)") }
+    add("environment", block: variables.joined(separator: "\n"))
+    add("owner", job.owner)
     add("runtime", job.runtime)
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
     add("queue", "\(job.queue), priority \(job.priority)")
-    if let timeout = job.timeouts?.attempt { add("timeout", SpanText.exact(timeout)) }
+    add(
+      "timeout", job.timeouts?.attempt.map { SpanText.exact($0) } ?? (job.isCommand ? "none" : ""))
     if let retries = job.retry?.retries { add("retries", "\(retries)") }
     lines += StatedJob.values(of: job).lines(of: StatedJob.type, except: ownLines)
     add("schedule", job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone)")
@@ -170,9 +197,12 @@ enum JobText {
 
 struct JobCreate: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "create", abstract: "Define a job for a handler that some worker offers.",
+    commandName: "create",
+    abstract: "Define a job: a command, a script, or a handler that some worker offers.",
     discussion: """
       Examples:
+        clusterctl job create backup --command 'backup.sh --full' --schedule '0 2 * * *' --on host=db1
+        clusterctl job create dump --script dump.sh --user postgres --secret db/password=PGPASSWORD
         clusterctl job create resync --module datacenter --handler jobs/sync-inventory.py --retries 2
         clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone Europe/Berlin
       """)
@@ -182,17 +212,25 @@ struct JobCreate: ClusterCommand {
   @OptionGroup var settings: FieldFlags<JobOptions>
   @Flag(help: "Check the definition, and create nothing.") var dryRun = false
 
-  func definition() async throws -> Job { try await settings.given.job(["name": .text(name)]) }
+  func validate() throws {
+    guard settings.given["handler"] != nil || settings.given["command"] != nil else {
+      throw ValidationError("say what it runs: --command, --script or --handler")
+    }
+  }
+
+  func definition() async throws -> Job {
+    try await settings.given.job(["name": .text(name)], isNew: true)
+  }
 
   func run(on cluster: Cluster) async throws {
     let job = try await definition()
     let made: Job = try await cluster.write(
       Methods.JobService.createJob, CreateJobRequest(job: job, validateOnly: dryRun))
-    var meaning: [String] = []
-    if !job.schedule.isEmpty {
+    var meaning = made.atBoot ? ["runs on each host that may run it, when that has booted"] : []
+    if !made.schedule.isEmpty {
       var timing = Schedule(zone: job.zone)
       timing.timing = .cron(job.schedule)
-      if let text = await ScheduleMeaning.text(timing, on: cluster) { meaning = ["runs \(text)"] }
+      if let text = await ScheduleMeaning.text(timing, on: cluster) { meaning += ["runs \(text)"] }
     }
     Printer(format: cluster.output).object(made, name: made.name) {
       [dryRun ? "job \(made.name) would be created" : "job \(made.name) created (\(made.id))"]

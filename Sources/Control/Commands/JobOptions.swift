@@ -6,13 +6,15 @@ internal import Units
 enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
-  static let rows = general + attempts + limits + retention
+  static let rows = [
+    general, process, PlacementFlags.rows, notices, attempts, protection, limits, retention,
+  ].flatMap { $0 }
 
   private static let general: [FlagRow] = [
     FlagRow(
       "handler", "handler",
       "A file of the module, a function in one, or a name that workers offer.",
-      valueName: "name", isRequired: true),
+      valueName: "name"),
     FlagRow(
       "module", "module", "The module whose files it runs.", valueName: "name",
       completion: Completion.modules),
@@ -24,7 +26,7 @@ enum JobOptions: FlagTable {
     FlagRow("priority", "priority", "1 (highest) to 9 (default: 5)."),
     FlagRow("concurrency.limit", "concurrency", "The most executions at a time; 0 is no limit."),
     FlagRow(
-      "schedule", "schedule", "A cron expression, for a schedule named 'default'.",
+      "schedule", "schedule", "A cron expression, for a schedule named 'default'; or @reboot.",
       valueName: "cron"),
     FlagRow("zone", "zone", "The IANA zone of that schedule (default: UTC).", valueName: "zone"),
     FlagRow("config", "config", "JSON, or @file, that every execution gets."),
@@ -43,14 +45,17 @@ enum JobOptions: FlagTable {
 
   private static let attempts: [FlagRow] = [
     FlagRow(
-      "timeouts.attempt", "attempt-timeout", "The longest time for one attempt (default: 5m)."),
+      "timeouts.attempt", "attempt-timeout",
+      "The longest time for one attempt (default: 5m; a command: none)."),
     FlagRow(
       "timeouts.start_within", "start-within",
       "An execution expires if it has not started this long after it was due."),
     FlagRow(
       "timeouts.without_contact", "without-contact",
       "How long an attempt goes on while its worker has no contact with the cluster."),
-    FlagRow("retry.retries", "retries", "The most attempts after the first one (default: 3)."),
+    FlagRow(
+      "retry.retries", "retries",
+      "The most attempts after the first one (default: 3; a command: 0)."),
     FlagRow("retry.backoff", "backoff", "Whether the wait doubles (the default) or stays."),
     FlagRow("retry.delay", "retry-delay", "The wait before the first retry (default: 1s)."),
     FlagRow("retry.max_delay", "retry-max-delay", "The longest wait (default: 5m)."),
@@ -68,19 +73,21 @@ enum JobOptions: FlagTable {
     FlagRow("resources.cpu_time", "cpu-time", "The most CPU time of an attempt, as in 90s."),
     FlagRow(
       "resources.cpu_permille", "cpu-permille",
-      "Its share of CPU, where 1000 is one core; no worker enforces it."),
+      "Its share of CPU, where 1000 is one core."),
     FlagRow("resources.processes", "processes", "The most processes of an attempt."),
     FlagRow("resources.open_files", "open-files", "The most open files of each of its processes."),
     FlagRow(
-      "resources.file_bytes", "file-size", "The largest file that it may write (default: 1GiB)."),
+      "resources.file_bytes", "file-size",
+      "The largest file that it may write (default: 1GiB; a command: any)."),
     FlagRow(
       "resources.scratch_bytes", "scratch-size",
-      "The most data in its directory; no worker enforces it."),
+      "The most data in its directory."),
     FlagRow(
       "resources.network", "network",
-      "Whether it states that it needs the network; no worker takes the network away."),
+      "Whether it has the network in a sandbox (default: no)."),
     FlagRow(
-      "resources.strict", "strict-limits", "Whether it fails on a worker that lacks a limit."),
+      "resources.strict", "strict-limits",
+      "Whether it waits for a worker that enforces all its limits."),
   ]
 
   private static let retention: [FlagRow] =
@@ -132,9 +139,9 @@ enum JobOptions: FlagTable {
 
 extension GivenFields {
   /// The job that has `values` and what was typed.
-  func job(_ values: FieldValues) async throws -> Job {
+  func job(_ values: FieldValues, isNew: Bool = false) async throws -> Job {
     let stated = try await applied(to: values) { try MomentText.local(.future).read($0, $1).local }
-    Terminal.warn(StatedJob.warnings(stated))
+    if isNew { Terminal.warn(StatedJob.warnings(stated)) }
     return try StatedJob.job(stated)
   }
 }
@@ -145,7 +152,7 @@ struct JobUpdate: ClusterCommand {
     abstract: "Change the settings of a job that are given; the others stay.",
     discussion: """
       An empty value, as in --retry-delay '', puts a setting back to its default. --label replaces all
-      labels of the job, and --index-label all indexed labels.
+      labels of the job, --env all variables, and so does each flag that may be repeated.
 
       Examples:
         clusterctl job update invoice --payload-schema invoice.json --index-label customer=/customer

@@ -11,6 +11,8 @@ struct FlagRow: Sendable {
   var completion: CompletionKind?
   /// Whether a command that creates needs it.
   var isRequired = false
+  /// Whether `read` makes one value of several flags.
+  var repeats = false
   /// The flag with which an update removes the value.
   var clearFlag: String?
   /// Reads the values of a flag whose type does not say how.
@@ -24,6 +26,12 @@ struct FlagRow: Sendable {
     (self.path, self.flag, self.help, self.valueName) = (path, flag, help, valueName)
     (self.completion, self.isRequired) = (completion, isRequired)
     (self.clearFlag, self.read) = (clearFlag, read)
+  }
+
+  var repeating: FlagRow {
+    var row = self
+    row.repeats = true
+    return row
   }
 }
 
@@ -84,9 +92,10 @@ struct GivenFields: Sendable {
   func applied(to values: FieldValues, time: ReadTime) async throws -> FieldValues {
     var values = values
     for (row, texts) in rows {
-      guard paths.count(where: { $0 == row.path }) == 1 else {
-        throw Problem(
-          "give one of --\(row.flag) and --\(row.clearFlag ?? ""), not both", status: .usage)
+      let rivals = rows.filter { $0.row.path == row.path }
+        .map { $0.texts.isEmpty ? $0.row.clearFlag ?? "" : $0.row.flag }
+      guard rivals.count == 1 else {
+        throw Problem("give one of --\(rivals[0]) and --\(rivals[1]), not both", status: .usage)
       }
       let (kind, flag) = (row.kind(in: type), "--\(row.flag)")
       values[row.path] = nil
@@ -97,7 +106,8 @@ struct GivenFields: Sendable {
       }
       switch kind {
       case .time: values[row.path] = .time(try await time(text, flag))
-      case .texts: values[row.path] = .texts(ChoiceText.split(texts))
+      case .texts, .choices:
+        values[row.path] = try FieldValue(ChoiceText.split(texts), as: kind, for: flag)
       case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0, of: flag) })
       case .json:
         // The content type has its row before the payload.
@@ -160,8 +170,8 @@ extension FlagRow {
 
   fileprivate func isRepeated(in type: MessageType) -> Bool {
     switch kind(in: type) {
-    case .texts, .labels, .list: true
-    default: false
+    case .texts, .choices, .labels, .list: true
+    default: repeats
     }
   }
 
@@ -169,10 +179,12 @@ extension FlagRow {
     let kind = kind(in: type)
     let name = NameSpecification.customLong(flag)
     var (text, completion) = (help, completion)
-    if case .choice(let choices) = kind {
+    switch kind {
+    case .choice(let choices), .choices(let choices):
       let words = choices.map { FieldValue.word($0.name) }
-      text += " One of \(words.joined(separator: ", "))."
+      text += " \(isRepeated(in: type) ? "Any" : "One") of \(words.joined(separator: ", "))."
       completion = .list(words)
+    default: break
     }
     let help = ArgumentHelp(text, valueName: valueName ?? FlagRow.valueName(of: kind))
     let argument: Any =
@@ -199,7 +211,7 @@ extension FlagRow {
     case .span: "span"
     case .time: "time"
     case .json: "json"
-    case .choice: "choice"
+    case .choice, .choices: "choice"
     case .labels: "key=value"
     case .bool, .text, .texts, .list, .message, .other: "text"
     }

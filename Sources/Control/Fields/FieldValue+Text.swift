@@ -40,9 +40,19 @@ extension FieldValue {
       }
       self = .number(choices[index].number)
     case .text: self = .text(text)
-    case .json, .texts, .labels, .list, .message, .other:
+    case .json, .texts, .choices, .labels, .list, .message, .other:
       throw Problem("\(name) takes no single value", status: .usage)
     }
+  }
+
+  /// The value of a field that takes a list of texts or of choices.
+  init(_ texts: [String], as kind: Kind, for name: String) throws(Problem) {
+    guard case .choices(let all) = kind else {
+      self = .texts(texts)
+      return
+    }
+    for text in texts { _ = try FieldValue(text, as: .choice(all), for: name) }
+    self = .texts(texts.map(FieldValue.word))
   }
 
   /// `buffer-one` for `BUFFER_ONE`.
@@ -61,6 +71,8 @@ extension FieldValue {
     case (.span(let span), _): SpanText.exact(span)
     case (.time(let time), _): TimeText.utc(time)
     case (.labels(let labels), _): labels.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
+    case (.list(let items), .list(SecretReference.typeName)):
+      items.compactMap { try? $0.message(SecretReference.self).text }.joined(separator: " ")
     case (.list(let items), .list(let name)):
       items.map { item in
         MessageType(named: name).leaves.compactMap { item[$0.path]?.text(as: $0.field.kind) }

@@ -49,6 +49,10 @@ extension FieldValues {
       case .bool, .number, .size, .choice: value = wire.number(field.number).map { .number($0) }
       case .text: value = wire.text(field.number).map { .text($0) }
       case .texts: value = wire.texts(field.number).map { .texts($0) }
+      case .choices(let all):
+        value = wire.packedNumbers(field.number).map { numbers in
+          .texts(numbers.map { FieldValue.number($0).text(as: .choice(all)) })
+        }
       case .json: value = wire.bytes(field.number).map { .bytes($0) }
       case .span: value = inner.last.map { .span(.microseconds(Self.microseconds($0))) }
       case .time: value = inner.last.map { .time(Instant(microseconds: Self.microseconds($0))) }
@@ -78,6 +82,9 @@ extension FieldValues {
         return number == 0 && field.oneof == nil
           ? [] : WireFields.encode(field.number, number: number)
       case (.text(let text)?, _): return encode(Bytes(text.utf8))
+      case (.texts(let words)?, .choices(let all)):
+        return words.compactMap { word in all.first { FieldValue.word($0.name) == word } }
+          .flatMap { WireFields.encode(field.number, number: $0.number) }
       case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
       case (.bytes(let bytes)?, _): return encode(bytes)
       case (.span(let span)?, _):
@@ -114,7 +121,7 @@ extension MessageType.Field.Kind {
   fileprivate var holdsMessages: Bool {
     switch self {
     case .span, .time, .labels, .list, .message: true
-    case .bool, .number, .size, .choice, .text, .texts, .json, .other: false
+    case .bool, .number, .size, .choice, .choices, .text, .texts, .json, .other: false
     }
   }
 }

@@ -11,6 +11,8 @@ struct MessageType: Sendable {
       case size
       /// The values that are served, by their names in the proto.
       case choice([Choice])
+      /// Several of them. Its value is `texts`, with their words.
+      case choices([Choice])
       case message(String)
       case list(of: String)
       /// A type that no field with a flag has.
@@ -115,15 +117,15 @@ struct MessageType: Sendable {
     of field: WireFields, _ messages: [String: WireFields], _ enums: [String: WireFields]
   ) -> Field.Kind {
     let type = String((field.text(6) ?? "").dropFirst())
+    if let values = enums[type]?.messages(2) {
+      let served = values.filter { $0.messages(3).first?.number(valueSince) != nil }
+        .map { Field.Choice(name: $0.text(1) ?? "", number: $0.number(2) ?? 0) }
+      return field.number(4) == 3 ? .choices(served) : .choice(served)
+    }
     if field.number(4) == 3 {
       if field.number(5) == 9 { return .texts }
       guard let element = messages[type] else { return .other }
       return element.messages(7).first?.number(7) == 1 ? .labels : .list(of: type)
-    }
-    if let values = enums[type]?.messages(2) {
-      return .choice(
-        values.filter { $0.messages(3).first?.number(valueSince) != nil }
-          .map { Field.Choice(name: $0.text(1) ?? "", number: $0.number(2) ?? 0) })
     }
     if type == "google.protobuf.Duration" { return .span }
     if type == "google.protobuf.Timestamp" { return .time }

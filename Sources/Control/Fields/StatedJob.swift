@@ -21,13 +21,20 @@ enum StatedJob {
     return FieldValues(of: job)
   }()
 
+  private static let commandDefaults: FieldValues = {
+    var values = defaults
+    (values["retry.retries"], values["timeouts.attempt"]) = (.number(0), nil)
+    return values
+  }()
+
   /// What differs from the defaults.
   static func values(of job: Job) -> FieldValues {
     var values = FieldValues(of: job)
     if waits.contains(where: { values[$0] != nil }), values[jitter] == nil {
       values[jitter] = .number(0)
     }
-    return values.filter { defaults[$0.key] != $0.value }
+    let usual = job.isCommand ? commandDefaults : defaults
+    return values.filter { usual[$0.key] != $0.value }
   }
 
   static func job(_ stated: FieldValues) throws(Problem) -> Job {
@@ -44,8 +51,11 @@ enum StatedJob {
 
   /// The cluster cannot tell this `false` from an absent field, so it cannot warn of it.
   static func warnings(_ stated: FieldValues) -> [String] {
-    stated["resources.network"] == .number(0)
-      ? ["resources.network has no effect: every handler can reach the network"] : []
+    let isSandboxed = stated["isolation"] == .number(UInt64(Isolation.Mode.sandbox.rawValue))
+    guard stated["resources.network"] == .number(0), !isSandboxed else { return [] }
+    return [
+      "resources.network has no effect: it acts in a sandbox, and the job's isolation is not sandbox"
+    ]
   }
 
   /// The mask that changes `paths`. The fields about waits depend on each other, and go together.

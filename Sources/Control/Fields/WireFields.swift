@@ -21,6 +21,10 @@ struct WireFields {
 
   func number(_ field: Int) -> UInt64? { numbers[field] }
 
+  func packedNumbers(_ field: Int) -> [UInt64]? {
+    contents[field]?.flatMap { sequence(state: $0) { WireFields.varint(&$0) } }
+  }
+
   func bytes(_ field: Int) -> Bytes? { contents[field]?.last.map { Bytes($0) } }
 
   func text(_ field: Int) -> String? { bytes(field).map { String(decoding: $0, as: UTF8.self) } }

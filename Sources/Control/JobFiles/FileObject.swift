@@ -94,9 +94,23 @@ struct FileObject {
       var labels: [Label] = []
       for member in try members() { labels.append(Label(member.key, try member.scalar())) }
       return .labels(labels)
+    case .texts, .choices:
+      var texts: [String] = []
+      for element in try elements() { texts.append(try element.scalar()) }
+      do throws(Problem) {
+        return try FieldValue(texts, as: kind, for: name)
+      } catch {
+        throw Problem("\(place): \(error.message)", hint: error.hint, status: .data)
+      }
     case .list(let name):
       var items: [FieldValues] = []
-      for element in try elements() { items.append(try element.values(of: .init(named: name))) }
+      for element in try elements() {
+        let type = MessageType(named: name)
+        let item = try element.values(of: type)
+        let rivals = type.fields.filter { $0.oneof == 0 && item[$0.name] != nil }.map(\.jsonName)
+        if rivals.count > 1 { throw element.problem("give \(rivals[0]) or \(rivals[1]), not both") }
+        items.append(item)
+      }
       return .list(items)
     default:
       let text = try scalar()

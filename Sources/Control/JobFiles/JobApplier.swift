@@ -13,7 +13,7 @@ struct JobApplier {
   static let maxPruningJobs = 1_000
 
   /// Asks the cluster about every change, and changes nothing. The plans learn which jobs get a new
-  /// owner, since a job that is read does not show its owner.
+  /// owner.
   mutating func check() async throws {
     let passing = try await applyJobs(validateOnly: true) { _ in }
     for index in plans.indices where passing.contains(plans[index].job.name) {
@@ -34,8 +34,13 @@ struct JobApplier {
 
   /// The jobs of the owner that the files lack.
   func pruned() async throws -> [Job] {
-    let names = plans.map {
-      Job(name: $0.job.name, module: $0.job.module, handler: $0.job.handler, queue: $0.job.queue)
+    // Without its large fields, so that all fit one request. Leaving out what a job runs would be a
+    // change that needs more rights.
+    let names = plans.map { plan in
+      var job = plan.job
+      (job.config, job.payloadSchema, job.labels, job.description) = ([], [], [], "")
+      job.schedule = ""
+      return job
     }
     do {
       let answer: ApplyJobsResponse = try await cluster.write(

@@ -12,8 +12,12 @@ struct WantedJob {
   init(_ source: FileObject) throws(Problem) {
     self.source = source
     var values = try source.values(of: StatedJob.type, besides: ["schedules"])
-    for key in ["name", "handler"] where values.text(key).isEmpty {
-      throw source.problem("a job needs a \(key)")
+    if values.text("name").isEmpty { throw source.problem("a job needs a name") }
+    if values.text("handler").isEmpty, values.text("command").isEmpty {
+      throw source.problem("a job needs a handler or a command")
+    }
+    if values.text("schedule") == Job.bootSchedule {
+      (values["schedule"], values["at_boot"]) = (nil, .number(1))
     }
     var listed: [(values: FieldValues, source: FileObject)] = []
     if let cron = source["schedule"], !values.text("schedule").isEmpty {

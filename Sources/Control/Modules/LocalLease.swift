@@ -40,7 +40,7 @@ struct LocalLease {
     (lease.attempt, lease.maxAttempts) = (1, definition.attempts)
     (lease.timeout, lease.deadlineTime) = (definition.timeout, now + definition.timeout)
     lease.killGrace = MachineSettings().killGracePeriod
-    lease.resources = definition.resourceLimits
+    definition.describeProcess(in: &lease)
     lease.config = config ?? definition.config
     lease.due = DueTime(dueTime: due)
     (lease.origin, lease.payload) = (.manual, payload)

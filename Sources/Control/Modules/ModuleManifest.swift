@@ -105,7 +105,10 @@ struct ModuleManifest {
       throw Problem(
         "the handler \(handler) that \(ModuleManifest.fileName) names is not there",
         hint: handler.contains("\\")
-          ? "write / between folders" : "put it at \(path), or correct the path",
+          ? "write / between folders"
+          : handler.hasPrefix("/") || handler.contains(" ")
+            ? "for a program of the host, or one with arguments, write \"command\" instead of \"handler\""
+            : "put it at \(path), or correct the path",
         code: "HANDLER_UNKNOWN", status: .data)
     }
     guard info.mode & S_IFMT == S_IFREG else {

@@ -6,6 +6,7 @@ enum AttemptText {
   static func details(_ attempt: Attempt) -> [String] {
     func size(_ bytes: UInt64) -> String? { bytes == 0 ? nil : ByteCount(bytes).description }
     let facts: KeyValuePairs<String, String?> = [
+      "host": attempt.host.isEmpty ? nil : attempt.host,
       "reason": attempt.reason.isEmpty ? nil : attempt.reason,
       "signal": attempt.signal == 0 ? nil : "\(attempt.signal)",
       "handler version": attempt.handlerVersion.isEmpty ? nil : attempt.handlerVersion,

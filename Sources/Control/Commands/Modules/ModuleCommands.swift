@@ -135,7 +135,8 @@ struct ModuleGet: ClusterCommand {
       if let off = module.disabled { lines += ModuleText.disabled(off) }
       for handler in module.handlers {
         let schedule = handler.schedule.isEmpty ? "" : "  (\(handler.schedule))"
-        lines.append("  handler   \(handler.name)  \(handler.path)\(schedule)")
+        let path = handler.path.isEmpty ? "a command" : handler.path
+        lines.append("  handler   \(handler.name)  \(path)\(schedule)")
       }
       lines += module.listeners.map(ModuleText.line)
       lines += module.routes.map { ModuleText.line($0, of: module.name) }
