@@ -24,6 +24,25 @@ extension FormRow {
     }
   }
 
+  /// One item a line.
+  static func lines<Item>(
+    _ path: String, _ value: any Path<[Item]>, _ flag: String, _ label: String, hint: String,
+    text: @escaping @Sendable (Item) -> String, parse: @escaping @Sendable (String) -> Item?
+  ) -> FormRow {
+    let field: @Sendable (Record) -> Field = {
+      Field(
+        path, label, .lines(2), $0[keyPath: value].map(text).joined(separator: "\n"), hint: hint)
+    }
+    return FormRow(path, flag, field) { values, record throws(Failure) in
+      record[keyPath: value] = try values.lines(path).map { line throws(Failure) in
+        guard let item = parse(line) else {
+          throw .field(path, .fieldInvalid, "'\(line.prefix(bytes: 60))' cannot stand here")
+        }
+        return item
+      }
+    }
+  }
+
   static func span(
     _ path: String, _ value: any Path<Timeout?>, _ flag: String, _ label: String, hint: String = ""
   ) -> FormRow {

@@ -10,6 +10,10 @@ struct FormRow<Record: WireMessage>: Sendable {
   private let flag: String
   private(set) var field: @Sendable (Record) -> Field
   let read: @Sendable (FormValues, inout Record) throws(Failure) -> Void
+  /// For a row whose flag takes the lines of its field one by one.
+  private var clearFlag: String?
+  /// Whether spaces around its text count.
+  private var isExact = false
 
   init(
     _ path: String, _ flag: String, _ field: @escaping @Sendable (Record) -> Field,
@@ -24,9 +28,33 @@ struct FormRow<Record: WireMessage>: Sendable {
     return row
   }
 
+  func repeated(clearedBy flag: String) -> FormRow {
+    var row = self
+    row.clearFlag = flag
+    return row
+  }
+
+  /// A text of several lines that is taken as it was typed.
+  static func exact(
+    _ path: String, _ value: any Path<String>, _ flag: String, _ label: String, _ rows: Int,
+    hint: String
+  ) -> FormRow {
+    var row = FormRow(
+      path, flag, { Field(path, label, .lines(rows), $0[keyPath: value], hint: hint) }
+    ) {
+      values, record in record[keyPath: value] = values[path]
+    }
+    row.isExact = true
+    return row
+  }
+
   /// The command with the option that sets what the form holds.
   func adding(to command: Command, _ values: FormValues) -> Command {
-    let text = values.text(path)
+    let text = isExact ? values[path] : values.text(path)
+    if let clearFlag {
+      guard !text.isEmpty else { return command.flag(named: clearFlag) }
+      return values.lines(path).reduce(command) { $0.option(named: flag, $1) }
+    }
     switch (path, field(Record()).kind) {
     case (_, .checkbox): return command.flag(named: values.flag(path) ? flag : "no-\(flag)")
     case (_, .moment): return command.option(named: flag, values.stamp(path))

@@ -66,6 +66,12 @@ struct FormValues: Sendable {
       String.init)
   }
 
+  /// Those that are not blank, as they were typed.
+  func lines(_ name: String) -> [String] {
+    self[name].split(separator: "\n", maxSplits: FormValues.mostItems).map(String.init)
+      .filter { !$0.trimmed.isEmpty }
+  }
+
   func choice<Value: WireEnum>(_ name: String) -> Value {
     Value(protoName: self[name]) ?? Value(rawValue: 0)
   }

@@ -59,6 +59,7 @@ extension Execution {
   var source: HTML {
     if let due { return "schedule \(HTML.link(due.schedule, .schedule(job, due.schedule)))" }
     switch origin {
+    case .boot: return "the boot of its host"
     case .requeue: return "requeue of \(HTML.execution(requeuedFrom))"
     case .event: return "event \(HTML.id(causation, .event(causation)))"
     case .handler: return "execution \(HTML.execution(causation))"

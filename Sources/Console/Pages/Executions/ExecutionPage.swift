@@ -96,6 +96,7 @@ enum ExecutionPage {
     func size(_ bytes: UInt64) -> HTML? { bytes == 0 ? nil : .text(ByteCount(bytes).description) }
     guard let attempt else { return "" }
     let facts: [(String, HTML?)] = [
+      ("Host", .excerpt(attempt.host)),
       ("Reason", .excerpt(attempt.reason)),
       ("Signal", attempt.signal == 0 ? nil : "\(attempt.signal)"),
       ("Version of the handler", .excerpt(attempt.handlerVersion)),
@@ -114,6 +115,8 @@ enum ExecutionPage {
       ("Queue", .link(execution.queue, .queue(execution.queue))),
       ("Priority", "\(execution.priority)"),
       ("Handler", .code(execution.handler)),
+      ("Only on", .code(execution.placement?.required ?? "")),
+      ("Preferably on", .code(execution.placement?.preferred ?? "")),
       ("Module", .link(execution.module, .module(execution.module))),
       ("Version of the job", "\(execution.jobVersion)"),
       (

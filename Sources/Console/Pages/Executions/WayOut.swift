@@ -55,7 +55,8 @@ enum WayOut {
     case .jobLimit, .behind: return try await running(FilterText.term("job", execution.job))
     case .queueLimit, .noCapacity:
       return try await running(FilterText.term("queue", execution.queue))
-    case .noWorker:
+    // What a command needs is in the reason itself.
+    case .noWorker where !execution.handler.isEmpty:
       let list: ListWorkersResponse? = try await visit.readIfServed(
         Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: 200))
       guard let worker = nearest(list?.workers ?? [], to: execution) else { return "" }

@@ -12,8 +12,7 @@ enum JobEditor {
   static func create(_ visit: Visit) async throws -> Form {
     let name = Field(
       "name", "Name", hint: "Lower-case letters, digits, dots, dashes and underscores.")
-    let blank = Job(
-      queue: "default", retry: RetryPolicy(retries: 3), timeouts: Timeouts(attempt: .minutes(5)))
+    let blank = Job(queue: "default")
     var form = Form("New job", [name.required] + fields(blank), visit, back: .jobs)
     form.command = command(Command("job create", form["name"]), form.values)
     return form.submits("Create") { values in
@@ -50,7 +49,12 @@ enum JobEditor {
     var shown = job
     // A policy that says nothing about waits has the default jitter.
     if !job.setsWaits { shown.retry.orEmpty.jitterPercent = defaultJitter }
-    return JobRow.all.filter { $0.path != "labels" || FormValues.canEdit(job.labels) }
+    // Saving such a field would also change the lines that the person has not touched.
+    let isEditable = [
+      "labels": FormValues.canEdit(job.labels), "environment": FormValues.canEdit(job.environment),
+      "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
+    ]
+    return JobRow.all.filter { isEditable[$0.path] ?? true }
       .map { $0.field(shown) }
   }
 

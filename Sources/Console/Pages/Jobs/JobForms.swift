@@ -10,26 +10,30 @@ enum JobForms {
     let options = [
       Field.priority(job.priority),
       Field("labels", "Labels", .lines(2), hint: "KEY=VALUE, one a line."),
+      Field("placement.required", "Only on", hint: "Labels of workers, as in host = db1."),
     ]
     let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")
     var form = Form(
       "Run \(job.name)",
-      (bySchema?.fields ?? [whole]) + options.map { $0.under("Priority and labels") }, visit,
+      (bySchema?.fields ?? [whole]) + options.map { $0.under("Priority, labels and host") }, visit,
       back: job.link)
     let other = HTML.link(
       bySchema == nil ? "Fill in fields instead" : "Write the payload as JSON instead",
       visit.here.with("as", bySchema == nil ? "" : "json"))
     form.about = .line(.excerpt(job.description, bytes: 1_000), made == nil ? nil : other)
     @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
-      ExecuteJobRequest(
+      let on = values.text("placement.required")
+      return ExecuteJobRequest(
         job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,
+        placement: on.isEmpty ? nil : Placement(required: on),
         labels: try values.labels("labels"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
     form.command = Command("execution run", job.name)
       .option("payload", String(decoding: shown.payload, as: UTF8.self))
       .option("priority", shown.priority == 0 ? "" : String(shown.priority))
+      .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
     return form.submits("Run") { values in
       let execution: Execution = try await visit.write(

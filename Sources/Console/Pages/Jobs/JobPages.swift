@@ -83,7 +83,8 @@ enum JobPages {
         .section(
           "Schedules", aside: more,
           SchedulesPage.table(schedules.schedules, visit).html(
-            ifEmpty: "It runs only when it is asked to.")),
+            ifEmpty: job.atBoot
+              ? "It runs when a host has booted." : "It runs only when it is asked to.")),
         try await OutcomeChart.section(job: job.name, visit),
         .section("Definition", definition(job)),
         .fold("Configuration", Payload(job.config).html()),
@@ -104,17 +105,19 @@ enum JobPages {
   private static func definition(_ job: Job) -> HTML {
     let limit = job.concurrency?.limit ?? 0
     let kind = job.runtime.isEmpty ? "" : ", a \(job.runtime) function"
-    return .facts([
+    let facts: [(String, HTML?)] = [
       ("Handler", "\(HTML.code(job.handler))\(kind)"),
       ("Module", .link(job.module, .module(job.module))),
       ("Queue", "\(HTML.link(job.queue, .queue(job.queue))), priority \(job.priority)"),
-      ("Each attempt", "at most \(HTML.span(job.timeouts?.attempt))"),
+      ("Timeout of an attempt", job.timeouts?.attempt.map { .span($0) } ?? "none"),
       ("Retries", "\(job.retry?.retries ?? 0)"),
       ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Labels", .labels(job.labels)),
       ("Indexed labels", .labels(job.indexedLabels.map { Label($0.key, $0.pointer) })),
       ("Retention", .retention(job.retention)),
       ("Version", "\(job.version), of \(HTML.time(job.updateTime))"),
-    ])
+      ("Owner", .excerpt(job.owner)),
+    ]
+    return .facts(job.isCommand ? job.launchFacts + facts : facts + job.launchFacts)
   }
 
   private static func outcome(_ job: Job) -> HTML {

@@ -5,16 +5,20 @@ typealias JobRow = FormRow<Job>
 
 /// The fields of a job in its form.
 extension FormRow<Job> {
-  static let all =
-    general + timing.under("Schedule") + attempts.under("Waits and lost attempts")
-    + limits.under("Limits of an attempt") + retention.under("Retention")
-    + data.under("Labels, configuration and schema")
+  static let all = [
+    general, timing.under("Schedule"), placement.under("Hosts"), notices.under("Notices"),
+    process.under("User and environment"), protection.under("Isolation and secrets"),
+    attempts.under("Waits and lost attempts"), limits.under("Limits of an attempt"),
+    retention.under("Retention"), data.under("Labels, configuration and schema"),
+  ].flatMap { $0 }
 
   private static let general: [JobRow] = [
+    exact(
+      "command", \.command, "command", "Command", 3,
+      hint: "A line for the shell, or a script. Give this or a handler."),
     text(
       "handler", \.handler, "handler", "Handler",
-      hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."
-    ).with { $0.required },
+      hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."),
     text("module", \.module, "module", "Module"),
     text("description", \.description, "description", "Description", .lines(2)),
     text("queue", \.queue, "queue", "Queue"),
@@ -22,8 +26,11 @@ extension FormRow<Job> {
       job.priority = try values.number("priority") ?? 0
     },
     span(
-      "timeouts.attempt", \.timeouts.orEmpty.attempt, "attempt-timeout", "Timeout of an attempt"),
-    count("retry.retries", \.retry.orEmpty.retries, "retries", "Retries"),
+      "timeouts.attempt", \.timeouts.orEmpty.attempt, "attempt-timeout", "Timeout of an attempt",
+      hint: "Empty is 5m for a handler, and none for a command."),
+    count(
+      "retry.retries", \.retry.orEmpty.retries, "retries", "Retries",
+      hint: "Empty is 3 for a handler, and none for a command."),
     number(
       "concurrency.limit", \.concurrency.orEmpty.limit, "concurrency", "At a time",
       hint: "Empty is any number."),
@@ -35,6 +42,7 @@ extension FormRow<Job> {
       "schedule", \.schedule, "schedule", "Cron expression",
       hint: "Of the schedule named default. Empty is none, and deletes that schedule."),
     text("zone", \.zone, "zone", "Time zone").with { $0.suggesting("zones") },
+    flag("at_boot", \.atBoot, "at-boot", "Run on each host that has booted"),
     span(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, "start-within", "Start within",
       hint: "An execution expires if it has not started this long after it was due."),
@@ -64,19 +72,16 @@ extension FormRow<Job> {
     span("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
     number(
       "resources.cpu_permille", \.resources.orEmpty.cpuPermille, "cpu-permille",
-      "Thousandths of a core", hint: "No worker enforces it."),
+      "Thousandths of a core"),
     number("resources.processes", \.resources.orEmpty.processes, "processes", "Processes"),
     number("resources.open_files", \.resources.orEmpty.openFiles, "open-files", "Open files"),
     number("resources.file_bytes", \.resources.orEmpty.fileBytes, "file-size", "Bytes of a file"),
     number(
       "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, "scratch-size",
-      "Bytes of its directory", hint: "No worker enforces it."),
-    flag(
-      "resources.network", \.resources.orEmpty.network, "network", "It needs the network",
-      hint: "No worker takes the network away."),
+      "Bytes of its directory"),
     flag(
       "resources.strict", \.resources.orEmpty.strict, "strict-limits",
-      "Fail where a limit cannot be enforced"),
+      "Run only where all limits are enforced"),
   ]
 
   private static let retention: [JobRow] =

@@ -62,7 +62,8 @@ enum ModulePages {
       jobs.add(
         handler.name,
         [
-          .link(handler.name, .job(handler.name)), .code(handler.path),
+          .link(handler.name, .job(handler.name)),
+          handler.path.isEmpty ? .muted("a command") : .code(handler.path),
           handler.schedule.isEmpty ? .muted("when asked") : .code(handler.schedule), "",
         ])
     }
@@ -70,7 +71,8 @@ enum ModulePages {
       jobs.add(
         listener.job + " " + listener.event,
         [
-          .link(listener.job, .job(listener.job)), .code(listener.handler),
+          .link(listener.job, .job(listener.job)),
+          listener.handler.isEmpty ? .muted("a command") : .code(listener.handler),
           .line(
             "on \(HTML.selection(EventFilter(names: [listener.event], predicate: listener.predicate)))",
             listener.coalesce ? "coalesces by key" : nil,
