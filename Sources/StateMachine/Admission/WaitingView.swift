@@ -98,7 +98,11 @@ extension Rendering {
         "the worker '\(first.name)' could run it, and no binding of \(first.principal) permits that"
     }
     let kind = machine.jobs.kindName(live.version, live.queue, live.placement)
-    if let unmet = unmet(kind, in: machine) { return unmet }
+    if let unmet = unmet(kind, in: machine) {
+      let current = machine.jobs[job: live.job].current
+      guard machine.jobs.kindName(current, live.queue, live.placement) != kind else { return unmet }
+      return unmet + ". Its job has changed since: cancel this execution, and run the job again"
+    }
     if machine.sessions.sessions.isEmpty {
       return "no worker is connected: start one with clusterd --workers 4, or clusterd worker"
     }

@@ -228,9 +228,7 @@ struct JobTable: Sendable {
     versions[Int(version)].ready?.remove(priority: priority, table)
     ready.remove(priority: priority, in: group, table)
     if let rule {
-      guard ready[group: group].items.count == 0 else {
-        return ready.update(group, status(versions[Int(version)].job))
-      }
+      guard ready[group: group].items.count == 0 else { return }
       versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] = nil
       return ready.removeGroup(group)
     }
@@ -240,6 +238,12 @@ struct JobTable: Sendable {
     }
     versions[Int(version)].groups.removeAll { $0 == group }
     ready.removeGroup(group)
+  }
+
+  /// Lets other groups come first, after an execution with a placement of its own has started.
+  mutating func endTurn(of started: LiveExecution) {
+    guard let group = group(started.version, started.queue, started.placement) else { return }
+    ready.update(group, status(started.job))
   }
 
   /// How many executions of its group come before a ready one.
@@ -287,7 +291,7 @@ struct JobTable: Sendable {
         ready.update(group, status)
         if isRenamed { ready.move(group, to: kindName(version, ready[group: group].queue, nil)) }
       }
-      // There may be thousands, so a start moves only its own group back: `removeReady`.
+      // There may be thousands, so a start moves only its own group back: `endTurn`.
       guard let any = versions[Int(version)].placedGroups.values.first,
         isRenamed || ready[group: any].jobReason != status.waitReason
       else { continue }

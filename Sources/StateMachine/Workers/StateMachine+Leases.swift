@@ -52,6 +52,7 @@ extension StateMachine {
     counts.waiting -= 1
     counts.running += 1
     jobs[job: before.job].recordStart(at: time, position: entry.position)
+    if before.placement != nil { jobs.endTurn(of: before) }
     touch(before.job)
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }

@@ -76,6 +76,11 @@ def cancelled(w):
 NAMED = {"any_handler": None, "handlers": [{"name": "a.sh"}]}
 RESUMED = {"session": lambda w: w.lease and w.session}
 HELD = RESUMED | {"held": lambda w: [dict(w.lease)]}
+ABLE = Tested("StateMachineTests/PlacementTests.swift:workWaitsForAWorkerThatCanRunIt")
+BOOTS = Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost")
+CAPABILITIES = under(
+    "capabilities", {"features": ABLE, "users": ABLE, "boot_id": BOOTS, "boot_time": BOOTS}
+)
 HELLO = {
     "name": Acts(),
     "version": Shown("1.2"),
@@ -97,6 +102,7 @@ HELLO = {
     "any_handler": Acts(),
     "host": Shown("h"),
     "process": Shown(7),
+    **CAPABILITIES,
     "capabilities.runtimes": Tested(
         "StateMachineTests/RuntimeTests.swift:matchingApplyAndReasonsAgree"
     ),
@@ -287,6 +293,7 @@ method(
         "beat.held.token": RENEWAL["held.token"],
         "beat.held.ended": Repeats(True),
         "credit.count": Tested("InteropTests/fields/test_fields.py:test_a_stream_keeps_its_credit"),
+        **CAPABILITIES,
         "capabilities.runtimes": Tested(
             "StateMachineTests/RuntimeTests.swift:runtimeThatComesLaterGetsWhatWaits"
         ),

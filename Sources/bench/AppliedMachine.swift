@@ -1,0 +1,50 @@
+import StateMachine
+import Units
+
+/// A state machine that applies one entry after another.
+struct AppliedMachine {
+  private(set) var machine = StateMachine()
+  private var output = ApplyOutput(wantsAnswers: true)
+  private var time = Instant(seconds: 1_800_000_000)
+
+  init() throws {
+    try apply([(.raiseVersion, RaiseVersionCommand(StateMachine.newestVersion).encoded())])
+  }
+
+  /// Applies the commands in one entry, then ticks until all executions exist, since large batches
+  /// are created over several entries. Returns the CPU seconds of all entries and of the slowest
+  /// one.
+  @discardableResult
+  mutating func apply(
+    _ commands: [(kind: CommandKind, body: Bytes)]
+  ) throws -> (sum: Double, most: Double) {
+    var took = try applyEntry(commands)
+    var all = (sum: took, most: took)
+    let batches = output.pending.map(\.batch)
+    output.removeAll()
+    while batches.contains(where: { machine.isCreating($0) }) {
+      took = try applyEntry([(.tick, [])])
+      output.removeAll()
+      all = (all.sum + took, max(all.most, took))
+    }
+    return all
+  }
+
+  private mutating func applyEntry(_ commands: [(kind: CommandKind, body: Bytes)]) throws -> Double
+  {
+    time = time + .milliseconds(5)
+    var batch = CommandBatch()
+    for command in commands {
+      batch.append(Command(CommandHeader(command.kind), body: command.body))
+    }
+    batch.stamp(time: time, seed: 1)
+    let begun = threadCPU()
+    machine.apply(
+      index: machine.index.next(), term: Term(1), batch: batch.bytes, into: &output)
+    let took = threadCPU() - begun
+    for outcome in output.outcomes {
+      guard case .success = outcome else { throw BenchFailure("refused: \(outcome)") }
+    }
+    return took
+  }
+}

@@ -1,0 +1,68 @@
+import ArgumentParser
+import Messages
+import StateMachine
+import Units
+
+/// `bench placement`: measures what selectors add to the CPU time of a grant.
+struct PlacementCommand: ParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "placement",
+    abstract:
+      "The state machine alone: CPU time of a grant among many workers, with and without placement.",
+    discussion: """
+      There are as many jobs as workers, and each worker asks for work. Counted are the leader's \
+      matching and the apply of its grants. `ratio` is to the jobs without placement.
+      """)
+
+  @Option(help: "Connected workers, twenty to a rack.") var workers = 1_000
+  @Option(help: "Rounds of matching for each line.") var rounds = 200
+
+  func validate() throws {
+    guard (1...5_000).contains(workers) else { throw ValidationError("--workers is 1 to 5000") }
+    guard (1...1_000).contains(rounds) else { throw ValidationError("--rounds is 1 to 1000") }
+  }
+
+  func run() throws {
+    let cases: KeyValuePairs<String, (Int) -> Placement?> = [
+      "none": { _ in nil }, "host = H": { Placement(required: "host = h\($0)") },
+      "rack = R": { Placement(required: "rack = \($0 / 20)") },
+      "rack != R": { Placement(required: "rack != \($0 / 20)") },
+      "prefers rack = R": { Placement(preferred: "rack = \($0 / 20)") },
+    ]
+    print("grants/round  ns/grant  ratio  placement")
+    for size in [1, 100] {
+      let times = try cases.map { try measure(size, $0.value) }
+      for (time, name) in zip(times, cases.map(\.key)) {
+        print(
+          column(size, 12), column(Int(time * 1e9), 9), column((time / times[0]).rounded(to: 2), 6),
+          " \(name)")
+      }
+    }
+  }
+
+  /// CPU seconds of a grant.
+  private func measure(_ size: Int, _ placement: (Int) -> Placement?) throws -> Double {
+    var node = try AppliedMachine()
+    for number in 0..<workers {
+      var hello = Hello(name: "h\(number)", capacity: 10_000, anyHandler: true)
+      hello.labels = [Label("rack", "\(number / 20)")]
+      let job = Job(name: "j\(number)", handler: "run", placement: placement(number))
+      try node.apply([
+        (.openSession, OpenSessionRequest(hello: hello).encoded()),
+        (.createJob, CreateJobRequest(job: job).encoded()),
+      ])
+    }
+    let free = node.machine.allSessions.map { FreeSession(session: $0.id, credits: size) }
+    var (cache, seconds, granted) = (PlacementCache(), 0.0, 0)
+    for round in 0..<rounds {
+      let jobs = (0..<size).map { "j\((round * size + $0) % workers)" }
+      try node.apply(jobs.map { (.enqueue, EnqueueRequest(job: $0).encoded()) })
+      let begun = threadCPU()
+      let pairs = node.machine.readyWork(for: free, limit: size, cache: &cache)
+      seconds += threadCPU() - begun
+      seconds += try node.apply([(.grant, GrantCommand(pairs: pairs).encoded())]).sum
+      granted += pairs.count
+    }
+    return seconds / Double(granted)
+  }
+}
