@@ -53,6 +53,8 @@ extension Job {
     let gainsNetwork = resources.orEmpty.network && !old.resources.orEmpty.network
     if old.isolation == .sandbox, isolation != .sandbox || gainsNetwork { return true }
     if masking?.defaults == false, old.masking?.defaults != false { return true }
+    // The cluster may have switched the defaults off.
+    if masking?.defaults == nil, old.masking?.defaults == true { return true }
     return !old.masking.orEmpty.rules.allSatisfy { rule in
       masking.orEmpty.rules.contains { $0.utf8.elementsEqual(rule.utf8) }
     }

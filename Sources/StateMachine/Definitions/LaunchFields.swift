@@ -61,7 +61,8 @@ extension FieldTable<Job> {
       "masking", \.masking, "masking", .object(.masking), "the defaults",
       "what is masked in its log beside its secrets"),
     row(
-      "masking.defaults", \.masking.orEmpty.defaults, "masking/defaults", .optional(.flag), "true",
+      "masking.defaults", \.masking.orEmpty.defaults, "masking/defaults", .optional(.flag),
+      "the cluster's",
       "whether tokens, passwords and private keys are masked"),
     row(
       "masking.rules", \.masking.orEmpty.rules, "masking/rules", .texts, "none",
@@ -74,8 +75,6 @@ extension FieldTable<Job> {
     return field
   }
 
-  private static let maxNoticeSpan = Timeout.hours(24 * 366)
-
   private static let notices: [JobField] = [
     row(
       "notify", \.notify, "notify", .object(.notify), "nobody",
@@ -86,15 +85,16 @@ extension FieldTable<Job> {
     row("notify.on", \.notify.orEmpty.on, "notify/on", .choices(), "all", "which notices"),
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
-      .span(max: maxNoticeSpan),
+      .span(max: NotifyCheck.maxLimit),
       "never", "for `ran-too-long`: how long an attempt may run"),
     row(
       "notify.start_within", \.notify.orEmpty.startWithin, "notify/startWithin",
-      .span(max: maxNoticeSpan),
+      .span(max: NotifyCheck.maxLimit),
       "15m", "for `did-not-start`: how long an execution may wait"),
     row(
       "notify.success_within", \.notify.orEmpty.successWithin, "notify/successWithin",
-      .span(max: maxNoticeSpan), "never", "for `no-success`: how old the last success may be"),
+      .span(max: NotifyCheck.maxLimit), "never", "for `no-success`: how old the last success may be"
+    ),
   ]
 
   private static func row<Value: Equatable & Sendable>(

@@ -11,6 +11,7 @@ public struct JobPolicy: Hashable, Sendable {
   public var retention: Retention?
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
+  public var masking: MaskingPolicy?
 
   init() {}
 
@@ -20,5 +21,6 @@ public struct JobPolicy: Hashable, Sendable {
     retention = job.retention
     secrets = job.secrets
     notify = job.notify
+    masking = job.masking
   }
 }

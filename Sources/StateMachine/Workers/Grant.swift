@@ -1,3 +1,4 @@
+public import Messages
 public import Units
 
 /// A lease that apply granted, as its worker receives it. Only the payload is missing:
@@ -41,8 +42,8 @@ public struct Grant: Hashable, Sendable {
   public var config: Bytes
   /// The encoded `carillon.v1.Job`; the worker receives what it says about the process.
   public var resource: Bytes = []
-  /// The cluster's rules for masking logs.
-  public var redactionRules: [String] = []
+  /// The job's, with the cluster's rules.
+  public var masking: MaskingPolicy?
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,

@@ -44,7 +44,7 @@ extension Rendering {
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if let job = try? Job(decoding: grant.resource) { lease.describeProcess(of: job) }
-    if !grant.redactionRules.isEmpty { lease.masking.orEmpty.rules += grant.redactionRules }
+    lease.masking = grant.masking
     if let last {
       lease.lastOutcome = outcome(last.outcome)
       lease.lastError = error(of: last)

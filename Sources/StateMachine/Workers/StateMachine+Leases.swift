@@ -77,7 +77,7 @@ extension StateMachine {
       created: execution.created, requeuedFrom: execution.requeuedFrom, trace: "",
       limits: definition.limits, killGrace: settings.killGracePeriod, config: definition.config)
     grant.resource = definition.resource
-    grant.redactionRules = settings.redactionRules
+    grant.masking = settings.masking(with: definition.policy.masking)
     grant.withoutContact = definition.policy.withoutContact
     if settings.logLimit != MachineSettings().logLimit { grant.logLimit = settings.logLimit }
     return grant
