@@ -118,6 +118,22 @@ enum Family {
     "carillon_consumer_lost_events", .gauge, labels: ["consumer"],
     "Events that retention removed unacknowledged, since the consumer was created.")
 
+  // MARK: Notices
+
+  static let lastSuccess = MetricFamily(
+    "carillon_job_last_success_timestamp_seconds", .gauge, labels: ["job_name"],
+    "When a job last succeeded; 0 if it never has.")
+  static let undeliveredNotices = MetricFamily(
+    "carillon_undelivered_notices", .gauge, "Notices that wait or are being sent.")
+  static let blockedNoticeAge = MetricFamily(
+    "carillon_blocked_notice_age_seconds", .gauge,
+    "Age of the oldest notice whose recipient cannot be reached; 0 if there is none.")
+  static let deliveredNotices = MetricFamily(
+    "carillon_delivered_notices", .gauge, "Notices delivered since the cluster was founded.")
+  static let failedNoticeTries = MetricFamily(
+    "carillon_failed_notice_tries", .gauge,
+    "Failed tries to send a message, since the cluster was founded.")
+
   // MARK: The cluster
 
   static let isLeader = MetricFamily("carillon_is_leader", .gauge, "1 if this node leads.")

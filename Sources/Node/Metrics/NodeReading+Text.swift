@@ -13,6 +13,7 @@ extension NodeReading {
       writeQueues(work.queues, to: &text)
       text.add(Family.delayedEvents, count: delayedEvents)
       ConsumerMetrics(consumers).write(to: &text, at: clock)
+      writeNotices(to: &text)
       writeMembers(to: &text)
     }
     writeConsensus(to: &text)
@@ -20,6 +21,14 @@ extension NodeReading {
   }
 
   private func age(of time: Instant) -> Timeout { max(.zero, clock - time) }
+
+  private func writeNotices(to text: inout MetricsText) {
+    for (job, time) in lastSuccesses { text.add(Family.lastSuccess, [job], count: time.seconds) }
+    text.add(Family.undeliveredNotices, count: notices.undelivered)
+    text.add(Family.blockedNoticeAge, span: age(of: notices.blocked.first?.since ?? clock))
+    text.add(Family.deliveredNotices, count: notices.delivered)
+    text.add(Family.failedNoticeTries, count: notices.failedTries)
+  }
 
   private func writeTotals(_ work: WorkFigures, to text: inout MetricsText) {
     for state in JobOutcomes.outcomes {

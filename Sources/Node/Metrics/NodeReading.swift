@@ -20,6 +20,8 @@ struct NodeReading: Sendable {
   var work: WorkFigures?
   var consumers: [ConsumerFigures] = []
   var delayedEvents = 0
+  var notices = NoticeFigures()
+  var lastSuccesses: [(job: String, time: Instant)] = []
   var members: [MemberReading] = []
 
   struct MemberReading: Sendable {
@@ -45,6 +47,8 @@ extension Node {
     reading.work = replicaBox.read { $0.machine.workFigures() }
     reading.consumers = replicaBox.read { $0.machine.consumerFigures() }
     reading.delayedEvents = replicaBox.read { $0.machine.delayedEventCount }
+    reading.notices = replicaBox.read { $0.machine.noticeFigures }
+    reading.lastSuccesses = replicaBox.read { $0.machine.lastSuccesses(maxCount: 10_000) }
     reading.members = reading.status.members.map { read($0, in: reading.status) }
     return reading
   }

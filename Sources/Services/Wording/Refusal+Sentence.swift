@@ -28,6 +28,7 @@ extension Refusal {
     case .signIn(let rule): rule.sentence
 
     // A field of the request.
+    case .required("channel.url"): "a channel needs one of addresses, url and url_secret"
     case .required(let field) where field.hasSuffix(".handler"): "it is required, or a command"
     case .required: "it is required"
     case .badLaunch(_, let rule, let text): rule.sentence(about: quoted(text))
@@ -251,13 +252,20 @@ extension Refusal {
     case .principal: "\(quoted(name)) stands for callers without credentials: choose another name"
     case .glob:
       "\(quoted(name)) is no pattern: letters, digits, '.', '_', '-', '/', and '*' for any text"
+    case .address:
+      "\(quoted(name)) is no mail address: write one like ops@example.org, without a name"
+    case .recipient:
+      "\(quoted(name)) is neither a mail address like ops@example.org nor a channel's name"
     case .subject: "\(quoted(name)) is no subject of a certificate, as 'CN=ci,O=Example'"
     }
   }
 
   /// Apply checks the spans among the settings as milliseconds.
   private static func isSpanSetting(_ field: String) -> Bool {
-    field.hasPrefix("settings.")
+    if field.contains("notify.") || ["settings.digest_window", "settings.timeout"].contains(field) {
+      return true
+    }
+    return field.hasPrefix("settings.")
       && Settings.range(of: String(field.trimmingPrefix("settings.")))?.isSpan == true
   }
 
@@ -272,6 +280,8 @@ extension Refusal {
       case .consumer:
         "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
           + "coalesce, reenter, labels; a seek moves it"
+      case .noticeChannel:
+        "description, addresses, url, url_secret, format, signing_secret, all_jobs, modules, on"
       case .queue: "description, labels, concurrency, depth_limit"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "

@@ -115,6 +115,16 @@ extension StateMachine {
     case .acknowledge: return scope(receiving: try read(AcknowledgeRequest.self).consumer)
     case .reject: return scope(receiving: try read(RejectRequest.self).consumer)
 
+    case .updateNoticeSettings:
+      return .cluster(try read(UpdateNoticeSettingsRequest.self).updateMask.joined(separator: ", "))
+    case .createNoticeChannel:
+      return .cluster(try read(CreateNoticeChannelRequest.self).channel?.name ?? "")
+    case .updateNoticeChannel:
+      return .cluster(try read(UpdateNoticeChannelRequest.self).channel?.name ?? "")
+    case .deleteNoticeChannel: return .cluster(try read(DeleteNoticeChannelRequest.self).channel)
+    case .discardNotices: return .cluster(try read(DiscardNoticesRequest.self).recipient)
+    case .sealNotices, .settleNotices: return .cluster()
+
     case .putBundleChunk:
       // A bundle does nothing until a module names it.
       let chunk = try command.decode(BundleChunkCommand.init)

@@ -54,6 +54,7 @@ extension StateMachine {
     let response = ReleaseResponse(held: false, snapshotTime: heldSince)
     guard let since = heldSince else { return .success(response.encoded()) }
     heldSince = nil
+    noticeState.watches.markReleased(at: time, &output)
     var text = JSONText()
     text.member("snapshot_time", since)
     announce("cluster.released", key: "", text, principal: command.principal, &output)

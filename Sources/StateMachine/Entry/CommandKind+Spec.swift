@@ -70,6 +70,16 @@ extension CommandKind {
     case .acknowledge: Spec("Acknowledge", .operator, AcknowledgeResponse.rules, .floods)
     case .reject: Spec("Reject", .operator, RejectResponse.rules, .floods)
 
+    case .updateNoticeSettings:
+      Spec("UpdateNoticeSettings", .admin, NoticeSettings.rules, .clusterWide)
+    case .createNoticeChannel:
+      Spec("CreateNoticeChannel", .admin, NoticeChannel.rules, [.grows, .clusterWide])
+    case .updateNoticeChannel:
+      Spec("UpdateNoticeChannel", .admin, NoticeChannel.rules, .clusterWide)
+    case .deleteNoticeChannel: Spec("DeleteNoticeChannel", .admin, nil, .clusterWide)
+    case .discardNotices: Spec("DiscardNotices", .admin, DiscardNoticesResponse.rules, .clusterWide)
+    case .sealNotices, .settleNotices: Spec(proposedByNodes: [])
+
     case .putBundleChunk: Spec("UploadBundle", .operator, UploadBundleResponse.rules, .grows)
     case .applyModule: Spec("ApplyModule", .operator, ApplyModuleResponse.rules, .grows)
     case .enableModule: Spec("EnableModule", .operator, Module.rules, .grows)

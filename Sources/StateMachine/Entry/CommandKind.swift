@@ -146,4 +146,14 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case deliver = 238
   /// `BacklogCommand`, by the leader.
   case countBacklog = 239
+
+  // Notices.
+  case updateNoticeSettings = 250
+  case createNoticeChannel = 251
+  case updateNoticeChannel = 252
+  case deleteNoticeChannel = 253
+  case discardNotices = 254
+  /// `SealNoticesCommand` and `SettleNoticesCommand`, by the leader.
+  case sealNotices = 255
+  case settleNotices = 256
 }

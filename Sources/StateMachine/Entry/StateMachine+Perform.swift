@@ -96,6 +96,14 @@ extension StateMachine {
     case .deliver: deliver(try command.decode(DeliverCommand.init), &output)
     case .countBacklog: countBacklog(try command.decode(BacklogCommand.init), &output)
 
+    case .updateNoticeSettings: try updateNoticeSettings(command.request(), &output)
+    case .createNoticeChannel: try createNoticeChannel(command.request(), command, &output)
+    case .updateNoticeChannel: try updateNoticeChannel(command.request(), &output)
+    case .deleteNoticeChannel: try deleteNoticeChannel(command.request(), &output)
+    case .discardNotices: try discardNotices(command.request(), &output)
+    case .sealNotices: sealNotices(try command.decode(SealNoticesCommand.init(_:)), &output)
+    case .settleNotices: settleNotices(try command.decode(SettleNoticesCommand.init(_:)), &output)
+
     case .putBundleChunk: try putBundleChunk(command.decode(BundleChunkCommand.init), &output)
     case .applyModule: try applyModule(command.request(), command, &output)
     case .enableModule: try enableModule(command.request(), command, &output)

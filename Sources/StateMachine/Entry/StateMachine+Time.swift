@@ -2,7 +2,8 @@ public import Units
 
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
-  case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers
+  case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
+    notices
 
   static let ordered = allCases
 }
@@ -41,6 +42,7 @@ extension StateMachine {
     case .signIns, .hookCalls: nil
     case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
+    case .notices: heldSince == nil ? soonestNoticeCheck : nil
     }
   }
 
@@ -60,6 +62,7 @@ extension StateMachine {
       case .hookCalls: hookCalls.removeEnded(at: time, &output)
       case .delayedEvents: publishDueEvents(&output)
       case .consumers: advanceConsumers(&output)
+      case .notices: advanceWatches(&output)
       }
     }
   }
@@ -111,6 +114,7 @@ extension StateMachine {
 
   /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
+    finishNotices(&output)
     removeStaleTimers()
     removeFinishedSweeps()
     if !entry.touchedRoots.isEmpty { writeChangedRoots(&output) }

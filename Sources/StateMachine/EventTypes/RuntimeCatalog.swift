@@ -42,6 +42,11 @@ enum RuntimeCatalog {
     ("job.deleted", "A job was deleted", job),
     ("job.disabled", "A job was disabled", job),
     ("job.enabled", "A job was enabled", job),
+    ("job.failing", "A job with notices began to fail", "job execution reason"),
+    ("job.late", "A job with notices did not start", "job execution? reason"),
+    ("job.recovered", "A job with notices succeeded after a trouble", "job execution"),
+    ("job.slow", "A job with notices runs for too long", "job execution"),
+    ("job.stale", "A job with notices has had no success for too long", "job"),
     ("job.updated", "A job's definition changed", job),
     (
       "listener.stopped", "An event did not start a listener",

@@ -8,7 +8,10 @@ enum RuntimeEvents {
     "consumer": ["created", "deleted", "moved", "paused", "resumed", "updated"],
     "execution": ["cancelled", "completed", "expired", "failed", "timeout"],
     "freeze": ["ended", "started"],
-    "job": ["created", "deleted", "disabled", "enabled", "updated"],
+    "job": [
+      "created", "deleted", "disabled", "enabled", "failing", "late", "recovered", "slow", "stale",
+      "updated",
+    ],
     "listener": ["stopped"],
     "module": ["applied", "deleted", "disabled", "enabled"],
     "node": ["added", "announced", "removed", "updated"],

@@ -5,6 +5,7 @@ import Units
 extension StateMachine {
   /// Sets the timer that acts if the worker does not end the attempt.
   mutating func setEndTimer(_ slot: Int32) {
+    watchDuration(of: slot)
     deadlines.insert(executions[slot].end, executions[slot].id, slot)
     if deadlines.needsRebuild(live: executions.count) {
       StateMachine.trim(&deadlines, of: executions)

@@ -71,6 +71,7 @@ extension StateMachine {
     output.notices.append(.finished(execution: before.id))
     if before.dedup != .zero { startCoalesced(after: before, &output) }
     announce(before, job: name, state, &output)
+    noteEnd(of: before, ended, &output)
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {

@@ -86,6 +86,7 @@ extension StateMachine {
     version.queue = queue(named: definition.queue, &output)
     jobs[job: slot].current = jobs.insert(version)
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
+    updateWatch(of: slot, &output)
     announceJob("job.created", slot, principal, &output)
     return slot
   }
@@ -135,6 +136,7 @@ extension StateMachine {
     jobs[job: slot].current = new
     jobs[job: slot].number += 1
     jobs[job: slot].updated = time
+    updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)
     if jobs[version: old].live == 0 {
       jobs.remove(version: old)
     } else {
@@ -210,6 +212,7 @@ extension StateMachine {
     let id = jobs[job: slot].id
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
+    removeWatch(of: id, &output)
     if version >= .lists, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])
     }

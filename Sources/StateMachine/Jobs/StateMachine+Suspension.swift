@@ -26,6 +26,7 @@ extension StateMachine {
   /// Brings a job back into service. Its schedules continue from this time, as after a pause.
   mutating func resumeJob(_ slot: Int32, _ output: inout ApplyOutput) {
     jobs[job: slot].deletion = .none
+    updateWatch(of: slot, isResumed: true, &output)
     jobs[job: slot].updated = time
     put(job: slot, &output)
     for id in jobs[job: slot].schedules {

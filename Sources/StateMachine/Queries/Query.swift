@@ -45,6 +45,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// A `FetchRequest` that names the consumer by id; answers a `DeliveryPlan`, or nothing if there is
   /// nothing to propose.
   case deliveryPlan
+  case getNoticeSettings, getNoticeChannel, listNoticeChannels, listNotices
   case getModule, listModules
   /// A `RollbackModuleRequest`; answers the `ApplyModuleRequest` that carries it out.
   case rollback
@@ -70,7 +71,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
     switch self {
     case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
-      .listConsumers:
+      .listConsumers, .listNotices:
       true
     default: false
     }

@@ -95,6 +95,13 @@ extension StateMachine {
     case .listDeadEvents:
       return try listDeadEvents(ListDeadLettersRequest(decoding: query.body), visibility)
     case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))
+    case .getNoticeSettings: return .answer(noticeState.settings.encoded())
+    case .getNoticeChannel:
+      return getNoticeChannel(try GetNoticeChannelRequest(decoding: query.body), query.principal)
+    case .listNoticeChannels:
+      return try listNoticeChannels(
+        ListNoticeChannelsRequest(decoding: query.body), query.principal)
+    case .listNotices: return try listNotices(ListNoticesRequest(decoding: query.body), visibility)
     case .getModule:
       let request = try GetModuleRequest(decoding: query.body)
       guard shows(module: request.module, to: visibility) else {

@@ -16,6 +16,9 @@ public import Units
 /// 15 token                    TokenRecord
 /// 17 hash of a label's key    from which execution on the label is indexed
 /// 18 freeze                   FreezeState
+/// 1C                          NoticeSettings
+/// 1D channel                  ChannelState
+/// 1E job                      JobWatch; under job 0, what WatchTable has handled
 /// 20 job                      JobState
 /// 21 job version              JobVersion that a live execution still names
 /// 22 job                      JobCounts
@@ -43,6 +46,10 @@ public import Units
 /// 47 execution                CoalescedEvents.Run that waits for its end
 /// 48 operation                OperationRecord
 /// 49 event                    HookCalls.Call
+/// 4A                          counters of OutboxTable
+/// 4B recipient                Outbox
+/// 4C recipient                SealNoticesCommand of its message under way
+/// 4D serial                   JobNotice
 /// 50 record                   IdempotencyWindow.StoredKey
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
@@ -79,6 +86,9 @@ public enum Keys {
     case token = 0x15
     case indexedLabel = 0x17
     case freeze = 0x18
+    case noticeSettings = 0x1C
+    case noticeChannel = 0x1D
+    case jobWatch = 0x1E
     case job = 0x20
     case jobVersion = 0x21
     case jobCounts = 0x22
@@ -106,6 +116,10 @@ public enum Keys {
     case coalescedRun = 0x47
     case operation = 0x48
     case hookCall = 0x49
+    case noticeCounts = 0x4A
+    case outbox = 0x4B
+    case noticeMessage = 0x4C
+    case notice = 0x4D
     case idempotency = 0x50
     case finished = 0x80
     case creation = 0x81

@@ -128,6 +128,9 @@ extension StateMachine {
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:
         return machine.consumers.load(kind, key, value)
+      case .noticeSettings, .noticeChannel, .jobWatch, .noticeCounts, .outbox, .noticeMessage,
+        .notice:
+        return machine.noticeState.load(kind, key, value)
       case .session:
         guard let id = key.number(), let session = SessionState(RecordID(id), value) else {
           return false

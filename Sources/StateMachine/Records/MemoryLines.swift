@@ -81,7 +81,7 @@ extension StateMachine {
     }
     lines += ledger.memoryLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
-    lines += consumers.memoryLines
+    lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines
     for operation in operations.all { add("operation", operation.encoded(), "\(operation.id)") }
     if !operations.running.isEmpty { lines.append("operations \(operations.running)") }

@@ -186,6 +186,7 @@ extension Refusal.ResourceKind {
     case .consumer: "consumer"
     case .route: "route"
     case .delayedEvent: "delayed event"
+    case .noticeChannel: "channel"
     }
   }
 }

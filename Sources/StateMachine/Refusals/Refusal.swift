@@ -186,6 +186,10 @@ public enum Refusal: Error, Hashable, Sendable {
     case glob = 6
     /// Of a certificate.
     case subject = 7
+    /// For mail.
+    case address = 20
+    /// A mail address, or the name of a channel.
+    case recipient = 21
   }
 
   /// Types of a manifest's members.
@@ -226,5 +230,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case consumer = 19
     case route = 20
     case delayedEvent = 21
+    case noticeChannel = 25
   }
 }

@@ -93,6 +93,7 @@ extension StateMachine {
     guard times.count > 0 else { return }
     schedules[place].skipped += times.count
     countFrozen(times.count, from: times.first)
+    noteSkip(.frozen, ofJob: schedules[place].job, &output)
     recordSkip(times, .frozen, on: freeze, of: place, &output)
     var text = scheduleText(place, "")
     text.member("due", times.last)
@@ -133,6 +134,7 @@ extension StateMachine {
     }
     guard left > 0 else { return }
     schedules[place].missed += left
+    noteSkip(.missed, ofJob: schedules[place].job, &output)
     times.count = left
     recordSkip(times, .missed, of: place, &output)
     var text = scheduleText(place, "")
@@ -268,6 +270,7 @@ extension StateMachine {
     _ place: Int, _ times: DueTimes, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += 1
+    noteSkip(reason, ofJob: schedules[place].job, &output)
     let other = occupant(of: place)?.id
     if times.count > 0 {
       let obstacle = reason == .overlap || reason == .bufferFull ? other : nil

@@ -100,6 +100,7 @@ extension StateMachine {
       new.decided = max(old.decided, time)
     }
     schedules[place] = new
+    if new.isActive, !old.isActive { expectSuccessAnew(ofJob: new.job, &output) }
     schedules.refresh(place)
     putSchedule(place, &output)
     if new.name == "default", new.expression != old.expression || new.zone != old.zone {
@@ -182,6 +183,7 @@ extension StateMachine {
       recordSkip(DueTimes(first: first, last: time, count: 0), .paused, of: place, &output)
     }
     schedules[place].isPaused = false
+    expectSuccessAnew(ofJob: schedules[place].job, &output)
     schedules[place].note = ""
     schedules[place].pausedBy = ""
     schedules[place].pausedSince = .epoch

@@ -1,0 +1,65 @@
+import Messages
+import Units
+
+/// All that apply knows about notices. A cluster that uses none has no record of it.
+struct NoticeState: Sendable {
+  var settings = NoticeSettings(version: 1)
+  /// Whoever changes them calls `indexSubscriptions`.
+  var channels = ResourceTable<ChannelState>()
+  var watches = WatchTable()
+  var outboxes = OutboxTable()
+  /// The events of the current entry. They are published at its end, where they cannot take record ids
+  /// that a command has counted on.
+  var events: [(event: NewEvent, origin: EventOrigin)] = []
+
+  private var hearsAllJobs = false
+  private var heardModules: Set<String> = []
+
+  var hasSubscriptions: Bool { hearsAllJobs || !heardModules.isEmpty }
+
+  func isSubscribed(to module: String) -> Bool { hearsAllJobs || heardModules.contains(module) }
+
+  mutating func indexSubscriptions() {
+    hearsAllJobs = channels.all.contains { $0.message.allJobs }
+    heardModules = Set(channels.all.flatMap(\.message.modules))
+  }
+
+  func channel(named name: String) -> NoticeChannel? {
+    channels.index(named: name).map { channels[$0].message }
+  }
+
+  /// Sorted, and each once. A channel for mail stands for its addresses.
+  func recipients(
+    of policy: NotifyPolicy, module: String, wants: ([NotifyPolicy.Kind]) -> Bool
+  ) -> [String] {
+    var names = wants(policy.on) ? policy.to : []
+    for channel in channels.all.lazy.map(\.message)
+    where (channel.allJobs || channel.modules.contains(module)) && wants(channel.on) {
+      names.append(channel.name)
+    }
+    let expanded = names.flatMap { name -> [String] in
+      let addresses = channel(named: name)?.addresses ?? []
+      return addresses.isEmpty ? [name] : addresses
+    }
+    return Set(expanded).sorted()
+  }
+
+  mutating func load(_ kind: Keys.Kind, _ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    switch kind {
+    case .noticeSettings:
+      guard let stored = try? NoticeSettings(decoding: value) else { return false }
+      settings = stored
+      return true
+    case .noticeChannel:
+      defer { indexSubscriptions() }
+      return channels.load(key, value)
+    case .jobWatch: return watches.load(key, value)
+    default: return outboxes.load(kind, key, value)
+    }
+  }
+
+  var memoryLines: [String] {
+    ["notices \(Hash128(of: settings.encoded())) \(hearsAllJobs) \(heardModules.sorted())"]
+      + channels.memoryLines + watches.memoryLines + outboxes.memoryLines
+  }
+}

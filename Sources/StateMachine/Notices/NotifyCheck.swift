@@ -1,0 +1,74 @@
+import Messages
+import Units
+
+/// Checks `Job.notify`, and the parts that channels have in common with it.
+enum NotifyCheck {
+  static let maxRecipients = 16
+  static let maxLimit = Timeout.hours(24 * 400)
+
+  static func check(_ policy: NotifyPolicy?, _ field: String) throws(Refusal) {
+    guard let policy else { return }
+    try check(list: policy.to, "\(field).to", maxCount: maxRecipients) { name, path in
+      isAddress(name) || Names.refuse(name, path) == nil
+        ? nil : .badName(path, kind: .recipient, name: name.prefix(bytes: 256))
+    }
+    try check(kinds: policy.on, "\(field).on")
+    try check(span: policy.longerThan, "\(field).longer_than", max: maxLimit)
+    try check(span: policy.startWithin, "\(field).start_within", max: maxLimit)
+    try check(span: policy.successWithin, "\(field).success_within", max: maxLimit)
+    if policy.on.contains(.ranTooLong), policy.longerThan == nil {
+      throw .required("\(field).longer_than")
+    }
+    if policy.on.contains(.noSuccess), policy.successWithin == nil {
+      throw .required("\(field).success_within")
+    }
+  }
+
+  static func check(
+    list: [String], _ field: String, maxCount: Int, _ refuse: (String, String) -> Refusal?
+  ) throws(Refusal) {
+    guard list.count <= maxCount else { throw .tooMany(field, count: list.count, most: maxCount) }
+    for (index, item) in list.enumerated() {
+      if let refusal = refuse(item, "\(field)[\(index)]") { throw refusal }
+    }
+  }
+
+  static func check(kinds: [NotifyPolicy.Kind], _ field: String) throws(Refusal) {
+    guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, most: 16) }
+    for kind in kinds where !(1...5).contains(kind.rawValue) {
+      throw .unknownValue(field, value: kind.rawValue)
+    }
+  }
+
+  static func check(span: Timeout?, _ field: String, max: Timeout) throws(Refusal) {
+    guard let span, span < .seconds(1) || span > max else { return }
+    throw .outOfRange(field, value: span.milliseconds, least: 1_000, most: max.milliseconds)
+  }
+
+  static func refuse(address: String, _ field: String) -> Refusal? {
+    isAddress(address) ? nil : .badName(field, kind: .address, name: address.prefix(bytes: 256))
+  }
+
+  /// RFC 5321's dot-string and domain. Nothing in them can end a header or an SMTP command.
+  static func isAddress(_ text: String) -> Bool {
+    func isDotted(_ part: Substring.UTF8View, marks: String) -> Bool {
+      part.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false).allSatisfy {
+        word in
+        !word.isEmpty && word.allSatisfy { isAlphanumeric($0) || marks.utf8.contains($0) }
+      }
+    }
+    guard text.utf8.count <= 254 else { return false }
+    let parts = text.utf8.split(separator: UInt8(ascii: "@"), omittingEmptySubsequences: false)
+    return parts.count == 2 && isDotted(parts[0], marks: "!#$%&'*+-/=?^_`{|}~")
+      && isDotted(parts[1], marks: "-")
+  }
+
+  private static func isAlphanumeric(_ byte: UInt8) -> Bool {
+    (UInt8(ascii: "a")...UInt8(ascii: "z")).contains(byte | 0x20)
+      || (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(byte)
+  }
+}
+
+extension NotifyPolicy {
+  var startLimit: Timeout { startWithin ?? .minutes(15) }
+}

@@ -1,0 +1,131 @@
+import Messages
+import Units
+
+extension StateMachine {
+  mutating func updateNoticeSettings(
+    _ request: UpdateNoticeSettingsRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.settings else { throw .required("settings") }
+    var merged = noticeState.settings
+    guard request.expectedVersion == 0 || request.expectedVersion == merged.version else {
+      throw .versionMismatch(
+        .settings, name: "notices", has: merged.version, expected: request.expectedVersion)
+    }
+    try merged.merge(given, mask: request.updateMask)
+    guard !request.validateOnly else { return answer(output) { merged.encoded() } }
+    if merged.encoded() != noticeState.settings.encoded() {
+      merged.version += 1
+      noticeState.settings = merged
+      output.put(Keys.key(.noticeSettings), merged.encoded())
+    }
+    for recipient in noticeState.outboxes.byRecipient.keys.sorted() {
+      noticeState.outboxes.wake(recipient, at: time, &output)
+    }
+    return answer(output) { merged.encoded() }
+  }
+
+  // MARK: Channels
+
+  mutating func createNoticeChannel(
+    _ request: CreateNoticeChannelRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.channel else { throw .required("channel") }
+    if let refusal = Names.refuse(given.name, "channel.name") { throw refusal }
+    var channel = ChannelState()
+    channel.message = NoticeChannel(
+      name: given.name, version: 1, createTime: time, updateTime: time, creator: command.principal)
+    try channel.merge(given, mask: [])
+    try noticeState.channels.checkNew(channel.name, maxCount: ChannelState.maxCount)
+    if !request.validateOnly {
+      channel.id = entry.nextID()
+      channel.message.id = channel.id.text
+      noticeState.channels.insert(channel, &output)
+      channelChanged(from: NoticeChannel(), to: channel.message, &output)
+    }
+    return answer(output) { channel.encoded() }
+  }
+
+  mutating func updateNoticeChannel(
+    _ request: UpdateNoticeChannelRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.channel else { throw .required("channel") }
+    let index = try noticeState.channels.find(
+      given.name.isEmpty ? given.id : given.name, field: "channel.name",
+      expecting: request.expectedVersion)
+    let old = noticeState.channels[index]
+    var channel = old
+    try channel.merge(given, mask: request.updateMask)
+    if !request.validateOnly, channel.encoded() != old.encoded() {
+      channel.message.version += 1
+      channel.message.updateTime = time
+      noticeState.channels[index] = channel
+      noticeState.channels.write(index, &output)
+      channelChanged(from: old.message, to: channel.message, &output)
+    }
+    return answer(output) { channel.encoded() }
+  }
+
+  mutating func deleteNoticeChannel(
+    _ request: DeleteNoticeChannelRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try noticeState.channels.find(
+      request.channel, field: "channel", expecting: request.expectedVersion)
+    if !request.validateOnly {
+      let old = noticeState.channels[index].message
+      noticeState.channels.remove(at: index, &output)
+      channelChanged(from: old, to: NoticeChannel(), &output)
+    }
+    return .success([])
+  }
+
+  /// O(jobs) if its subscription has changed.
+  private mutating func channelChanged(
+    from old: NoticeChannel, to new: NoticeChannel, _ output: inout ApplyOutput
+  ) {
+    if new.addresses.isEmpty {
+      noticeState.outboxes.wake(new.name, at: time, &output)
+    } else {
+      noticeState.outboxes.forward(new.name, to: new.addresses, at: time, &output)
+    }
+    guard old.allJobs != new.allJobs || old.modules != new.modules else { return }
+    noticeState.indexSubscriptions()
+    for job in jobs.order
+    where jobs[version: jobs[job: job].current].definition.policy.notify == nil {
+      updateWatch(of: job, &output)
+    }
+  }
+
+  // MARK: Messages
+
+  mutating func discardNotices(
+    _ request: DiscardNoticesRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard !request.recipient.isEmpty else { throw .required("recipient") }
+    // Strings compare by Unicode's tables, under which some other texts equal one in ASCII.
+    let isASCII = request.recipient.utf8.allSatisfy { $0 < 0x80 }
+    let count = isASCII ? noticeState.outboxes.discard(request.recipient, at: time, &output) : 0
+    return answer(output) { DiscardNoticesResponse(discarded: UInt64(count)).encoded() }
+  }
+
+  mutating func sealNotices(_ command: SealNoticesCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    guard heldSince == nil else { return .success([]) }
+    // The random part tells the messages of two clusters apart at a receiver.
+    var generator = entry.generator()
+    let id = "\(entry.nextID().text)-\(RecordID(generator.next()).text)"
+    let window = noticeState.settings.window
+    noticeState.outboxes.seal(command, id: id, at: time, window: window, &output)
+    return .success([])
+  }
+
+  mutating func settleNotices(_ command: SettleNoticesCommand, _ output: inout ApplyOutput)
+    -> CommandOutcome
+  {
+    var generator = entry.generator()
+    let backoff = Backoff().delay(afterAttempt: Int(min(command.tries, 30)) + 1, &generator)
+    let delay = max(backoff, min(command.retryAfter, .hours(1)))
+    noticeState.outboxes.settle(command, at: time, delay: delay, &output)
+    return .success([])
+  }
+}

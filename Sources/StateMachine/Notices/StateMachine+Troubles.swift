@@ -1,0 +1,155 @@
+import Messages
+import Units
+
+/// Decides when a job's trouble begins and ends. Each change is one event, and one notice for each recipient.
+extension StateMachine {
+  private static let maxNoticeErrorBytes = 512
+
+  /// Nil if neither the job nor a channel asks for its notices. Every execution passes here.
+  @inline(__always)
+  func notifyPolicy(of job: Int32) -> NotifyPolicy? {
+    let current = jobs[job: job].current
+    if let policy = jobs[version: current].definition.policy.notify { return policy }
+    guard noticeState.hasSubscriptions else { return nil }
+    return noticeState.isSubscribed(to: jobs[version: current].definition.module)
+      ? NotifyPolicy() : nil
+  }
+
+  /// Call it once the execution has left the tables, and while its job exists.
+  mutating func noteEnd(
+    of execution: LiveExecution, _ ended: FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    let job = execution.job
+    guard let policy = notifyPolicy(of: job), ended.state != .cancelled else { return }
+    if ended.state == .expired {
+      guard !isStopped(job, in: execution.queue) else { return }
+      return raise(JobNotice(kind: .didNotStart, reason: "EXPIRED"), job, execution, &output)
+    }
+    let over = endTroubles(of: job, policy, by: ended, &output)
+    guard ended.state != .completed || !over.isEmpty else { return }
+    var notice = JobNotice(kind: .recovered, host: host(ofSession: ended.last.session))
+    if notice.host.isEmpty { notice.host = ended.last.details.host }
+    if notice.host.isEmpty { notice.host = ended.last.worker }
+    guard ended.state != .completed else {
+      return report(notice, job, execution, ending: over, &output)
+    }
+    notice.kind = .failed
+    let isLost = ended.reason == "ATTEMPT_LOST" || ended.reason == "POISONED"
+    notice.reason = isLost ? ended.reason : ended.state.name
+    notice.error = ended.last.error.prefix(bytes: StateMachine.maxNoticeErrorBytes)
+    if case .resultTooLarge? = ended.last.fault { notice.error = "RESULT_TOO_LARGE" }
+    notice.exitCode = ended.last.exitCode
+    raise(notice, job, execution, &output)
+  }
+
+  /// Returns those from which the job has recovered. To be quick again is not worth a message.
+  private mutating func endTroubles(
+    of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, _ output: inout ApplyOutput
+  ) -> [NotifyPolicy.Kind] {
+    var watch = noticeState.watches[ended.job]
+    guard !watch.troubles.isEmpty else { return [] }
+    let over = watch.troubles.filter { kind in
+      switch kind {
+      case .ranTooLong: policy.longerThan.map { time - ended.last.started < $0 } ?? true
+      // A backlog that is worked off late is one trouble, not one for each execution.
+      case .didNotStart: longestWait(of: job).map { time - $0.since < policy.startLimit } ?? true
+      default: ended.state == .completed
+      }
+    }
+    guard !over.isEmpty else { return [] }
+    watch.troubles.removeAll { over.contains($0) }
+    watch.nextCheck = time
+    noticeState.watches.set(watch, of: ended.job, &output)
+    return over.filter { $0 != .ranTooLong }
+  }
+
+  /// A due time became no execution.
+  mutating func noteSkip(_ reason: SkipReason, ofJob id: RecordID, _ output: inout ApplyOutput) {
+    guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
+    if reason == .frozen || reason == .requested {
+      expectSuccessAnew(ofJob: id, &output)
+    } else if reason == .missed || reason == .queueFull,
+      !isStopped(job, in: jobs[version: jobs[job: job].current].queue)
+    {
+      raise(JobNotice(kind: .didNotStart, reason: reason.name), job, nil, &output)
+    }
+  }
+
+  func host(ofSession session: RecordID) -> String {
+    sessions.place(of: session).map { sessions[$0].hostLabel } ?? ""
+  }
+
+  /// Reports a trouble unless the job already has it.
+  mutating func raise(
+    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, _ output: inout ApplyOutput
+  ) {
+    let id = jobs[job: job].id
+    var watch = noticeState.watches[id]
+    guard !watch.troubles.contains(notice.kind), notifyPolicy(of: job) != nil else { return }
+    watch.troubles.append(notice.kind)
+    noticeState.watches.set(watch, of: id, &output)
+    report(notice, job, execution, ending: [], &output)
+  }
+
+  private mutating func report(
+    _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, ending: [NotifyPolicy.Kind],
+    _ output: inout ApplyOutput
+  ) {
+    guard let policy = notifyPolicy(of: job) else { return }
+    var notice = notice
+    notice.job = jobs[job: job].name
+    notice.jobId = jobs[job: job].id.text
+    notice.module = jobs[version: jobs[job: job].current].definition.module
+    (notice.time, notice.firstTime, notice.count) = (time, time, 1)
+    notice.execution = execution?.id.text ?? ""
+    notice.attempt = UInt32(execution?.attempt ?? 0)
+    notice.lastSuccessTime = Rendering.time(jobs[job: job].counts.figures.lastSuccess.time)
+    let recipients = noticeState.recipients(of: policy, module: notice.module) { kinds in
+      guard kinds.contains(notice.kind) else { return kinds.isEmpty }
+      // Who chose among the troubles hears only of the end of those.
+      return ending.isEmpty || kinds == [.recovered] || ending.contains { kinds.contains($0) }
+    }
+    for recipient in recipients {
+      noticeState.outboxes.add(notice, for: recipient, at: time, &output)
+    }
+    addEvent(for: notice, execution)
+  }
+
+  private mutating func addEvent(for notice: JobNotice, _ execution: LiveExecution?) {
+    var text = JSONText()
+    text.member("job", notice.job)
+    if let execution { text.member("execution", execution.id) }
+    if !notice.reason.isEmpty { text.member("reason", notice.reason) }
+    var event = NewEvent()
+    event.name =
+      switch notice.kind {
+      case .failed: "job.failing"
+      case .ranTooLong: "job.slow"
+      case .didNotStart: "job.late"
+      case .noSuccess: "job.stale"
+      default: "job.recovered"
+      }
+    event.key = notice.job
+    event.payload = text.closed()
+    // With its chain, a listener of these events cannot start itself for ever.
+    let origin = EventOrigin(
+      cause: execution?.id ?? .none, root: execution?.root ?? .none,
+      execution: execution?.id ?? .none, chain: execution?.chain ?? [],
+      source: StateMachine.systemSource)
+    noticeState.events.append((event, origin))
+  }
+
+  /// Publishes the entry's changes, and sets the timers of the jobs that it gave work. Notices need no
+  /// record ids, so an entry that has used up its ids loses only events.
+  mutating func finishNotices(_ output: inout ApplyOutput) {
+    var index = 0
+    while index < noticeState.events.count, entry.room >= StateMachine.recordsPerEvent {
+      let (event, origin) = noticeState.events[index]
+      publish(event, origin, &output)
+      index += 1
+    }
+    if !noticeState.events.isEmpty { noticeState.events = [] }
+    for job in entry.touchedJobs where jobs[job: job].isTouched { watchStarts(of: job, &output) }
+    removeStaleOverruns()
+  }
+}

@@ -1,0 +1,204 @@
+import Messages
+import Units
+
+/// The troubles that come with time. A job has one timer, however many of its executions wait. That
+/// timer may be early but never late: a check computes what is due from the state, and sets it again.
+extension StateMachine {
+  private static let maxChecksPerEntry = 200
+  /// A job with more schedules never counts as paused, since each check would visit them all.
+  private static let maxPausedSchedules = 1_000
+  /// A freeze or a queue's pause that ended earlier than this before a success was due is no excuse.
+  /// Else a short daily freeze would hide a weekly job's failure for ever.
+  private static let maxExcuseAge = Timeout.hours(1)
+
+  var soonestNoticeCheck: Instant? {
+    guard let overrun = noticeState.watches.overruns.soonest else {
+      return noticeState.watches.checks.soonest
+    }
+    return min(overrun, noticeState.watches.checks.soonest ?? .distantFuture)
+  }
+
+  mutating func advanceWatches(_ output: inout ApplyOutput) {
+    guard heldSince == nil else { return }
+    for _ in 0..<StateMachine.maxChecksPerEntry {
+      removeStaleOverruns()
+      if let item = noticeState.watches.overruns.first, item.when <= time {
+        reportOverrun(item, &output)
+      } else if let item = noticeState.watches.checks.first, item.when <= time {
+        checkWatch(of: item.id, &output)
+      } else {
+        return
+      }
+    }
+  }
+
+  // MARK: Setting timers
+
+  /// Follows a change of the job's definition, or of the channels.
+  ///
+  /// - Parameter isResumed: it could not run until this entry.
+  mutating func updateWatch(of job: Int32, isResumed: Bool = false, _ output: inout ApplyOutput) {
+    let id = jobs[job: job].id
+    guard let policy = notifyPolicy(of: job) else { return removeWatch(of: id, &output) }
+    var watch = noticeState.watches[id]
+    if isResumed { watch.enabled = time }
+    if policy.successWithin == nil {
+      watch.expectedSince = .epoch
+    } else if isResumed || watch.expectedSince == .epoch {
+      watch.expectedSince = time
+    }
+    if policy.successWithin != nil || jobs[job: job].live > 0 { watch.nextCheck = time }
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  mutating func removeWatch(of job: RecordID, _ output: inout ApplyOutput) {
+    noticeState.watches.set(JobWatch(), of: job, &output)
+  }
+
+  /// Somebody has kept the job's schedule from firing.
+  mutating func expectSuccessAnew(ofJob id: RecordID, _ output: inout ApplyOutput) {
+    var watch = noticeState.watches[id]
+    guard watch.expectedSince != .epoch else { return }
+    watch.expectedSince = time
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  mutating func watchStarts(of job: Int32, _ output: inout ApplyOutput) {
+    guard let policy = notifyPolicy(of: job), jobs[job: job].live > 0 else { return }
+    let id = jobs[job: job].id
+    var watch = noticeState.watches[id]
+    watch.nextCheck = min(watch.nextCheck, time + policy.startLimit)
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  // MARK: Did not start, no success
+
+  private mutating func checkWatch(of id: RecordID, _ output: inout ApplyOutput) {
+    guard let job = jobs.slot(of: id), let policy = notifyPolicy(of: job) else {
+      return removeWatch(of: id, &output)
+    }
+    let start = checkStart(of: job, within: policy.startLimit, &output)
+    let success = policy.successWithin.map { checkSuccess(of: job, within: $0, &output) }
+    var watch = noticeState.watches[id]
+    watch.nextCheck = min(start, success ?? .distantFuture)
+    noticeState.watches.set(watch, of: id, &output)
+  }
+
+  /// Returns when to check again. What gets ready later cannot be late before `limit` has passed.
+  private mutating func checkStart(
+    of job: Int32, within limit: Timeout, _ output: inout ApplyOutput
+  ) -> Instant {
+    guard jobs[job: job].live > 0 else { return .distantFuture }
+    guard let (slot, since) = longestWait(of: job) else { return time + limit }
+    guard since + limit <= time else { return since + limit }
+    raise(
+      JobNotice(kind: .didNotStart, reason: "WAITING", limit: limit), job, executions[slot], &output
+    )
+    return .distantFuture
+  }
+
+  /// Returns when to check again.
+  private mutating func checkSuccess(
+    of job: Int32, within limit: Timeout, _ output: inout ApplyOutput
+  ) -> Instant {
+    let (id, queue) = (jobs[job: job].id, jobs[version: jobs[job: job].current].queue)
+    var watch = noticeState.watches[id]
+    let due = max(watch.expectedSince, jobs[job: job].counts.figures.lastSuccess.time) + limit
+    guard due <= time else { return due }
+    guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return time + limit }
+    let resumed = lastResumption(of: queue) { $0.stopsQueues || !jobs[job: job].schedules.isEmpty }
+    if resumed + limit > time, resumed + StateMachine.maxExcuseAge > due {
+      watch.expectedSince = resumed
+      noticeState.watches.set(watch, of: id, &output)
+      return resumed + limit
+    }
+    raise(JobNotice(kind: .noSuccess, limit: limit), job, nil, &output)
+    return .distantFuture
+  }
+
+  /// Of the job's executions that are first in their line, the one that has been free to start for longest.
+  func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
+    var longest: TimerHeap.Item?
+    let enabled = noticeState.watches[jobs[job: job].id].enabled
+    for group in jobs[job: job].versions.flatMap({ jobs[version: $0].groups }) {
+      let queue = jobs.ready[group: group].queue
+      guard !isStopped(job, in: queue) else { continue }
+      let resumed = max(enabled, lastResumption(of: queue, \.stopsQueues))
+      for priority in UInt8(1)...9 {
+        var offset = 0
+        let first = jobs.ready[group: group].items.next(
+          priority: priority, &offset, isReady: { executions.isReady($0) })
+        guard let first else { continue }
+        let wait = TimerHeap.Item(
+          when: max(resumed, executions[first.slot].notBefore), id: first.id, slot: first.slot)
+        if longest.map({ wait < $0 }) ?? true { longest = wait }
+      }
+    }
+    return longest.map { ($0.slot, $0.when) }
+  }
+
+  /// Whether somebody has decided that the job does not start.
+  func isStopped(_ job: Int32, in queue: Int32) -> Bool {
+    heldSince != nil || freezes.stopsQueues || queues[queue].isPaused
+      || jobs[job: job].deletion != .none
+      || !jobs[version: jobs[job: job].current].definition.isEnabled
+  }
+
+  private func areSchedulesStopped(of job: Int32) -> Bool {
+    let ids = jobs[job: job].schedules
+    guard !ids.isEmpty else { return false }
+    if freezes.leavingOut(time) != nil { return true }
+    return ids.count <= StateMachine.maxPausedSchedules
+      && !ids.contains { schedules.place(of: $0).map { schedules[$0].isActive } ?? false }
+  }
+
+  /// A queue does not store when it was resumed, so any change of it counts.
+  private func lastResumption(of queue: Int32, _ applies: (FreezeState) -> Bool) -> Instant {
+    freezes.all.reduce(max(queues[queue].updated, noticeState.watches.released)) {
+      applies($1) ? max($0, $1.ended ?? .epoch) : $0
+    }
+  }
+
+  // MARK: Ran too long
+
+  /// The limit is that of the definition which the attempt runs.
+  @inline(__always)
+  private func overrunTime(of slot: Int32) -> Instant? {
+    jobs[version: executions[slot].version].definition.policy.notify?.longerThan
+      .map { executions[slot].granted + $0 }
+  }
+
+  /// For an attempt that starts, or is loaded.
+  mutating func watchDuration(of slot: Int32) {
+    guard let when = overrunTime(of: slot) else { return }
+    let item = TimerHeap.Item(when: when, id: executions[slot].id, slot: slot)
+    guard isPending(overrun: item) else { return }
+    noticeState.watches.overruns.insert(when, item.id, slot)
+    guard noticeState.watches.overruns.needsRebuild(live: Int(counts.running)) else { return }
+    var overruns = noticeState.watches.overruns
+    overruns.rebuild { isPending(overrun: $0) }
+    noticeState.watches.overruns = overruns
+  }
+
+  private func isPending(overrun item: TimerHeap.Item) -> Bool {
+    noticeState.watches.lastOverrun < item && executions.slot(of: item.id) == item.slot
+      && executions[item.slot].phase == .running && overrunTime(of: item.slot) == item.when
+  }
+
+  mutating func removeStaleOverruns() {
+    while let item = noticeState.watches.overruns.first, !isPending(overrun: item) {
+      noticeState.watches.overruns.removeFirst()
+    }
+  }
+
+  private mutating func reportOverrun(_ item: TimerHeap.Item, _ output: inout ApplyOutput) {
+    noticeState.watches.markHandled(overrun: item, &output)
+    let execution = executions[item.slot]
+    // An attempt from before a restore only waits to be found lost.
+    guard execution.granted >= noticeState.watches.released else { return }
+    let notice = JobNotice(
+      kind: .ranTooLong, host: host(ofSession: execution.session),
+      limit: item.when - execution.granted)
+    raise(notice, execution.job, execution, &output)
+  }
+}
