@@ -16,7 +16,7 @@ from .cases import (
     under,
     values,
 )
-from .cases_jobs import CHILD_POLICY, TARGET
+from .cases_jobs import CHILD_POLICY, PLACEMENT, TARGET
 from .cases_workers import logged
 
 
@@ -36,6 +36,7 @@ NEW = {
     "queue": Acts(lambda w: w.name + "b"),
     "priority": Acts(1),
     "labels": LABELS,
+    **under("placement", PLACEMENT),
     **under("target", TARGET),
 }
 ENQUEUE = NEW | {

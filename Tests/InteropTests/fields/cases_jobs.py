@@ -69,6 +69,14 @@ def jobs(w, _):
     return [w.attempt("GetJob", job=name) for name in (w.name, w.name + "b")]
 
 
+PLACEMENT = {
+    "required": Tested(
+        "StateMachineTests/PlacementTests.swift:executionNarrowsItsJobThroughRetriesAndRequeues"
+    ),
+    "preferred": Tested(
+        "StateMachineTests/PlacementTests.swift:preferredWorkersComeFirstWhileTheyHaveRoom"
+    ),
+}
 TARGET = {
     "mode=ONE": Same(),
     "count": Warns(3),
@@ -130,6 +138,8 @@ JOB = {
     "indexed_labels.key": Acts("vm", given={"indexed_labels.pointer": "/vm"}, then=runs),
     "indexed_labels.pointer": Acts("/vm", given={"indexed_labels.key": "vm"}, then=runs),
     **CHILD_POLICY,
+    **under("placement", PLACEMENT),
+    "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),
     **under("target", TARGET),
     **under("retention", RETENTION),
 }
