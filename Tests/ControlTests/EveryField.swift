@@ -31,6 +31,9 @@ enum EveryField {
     case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
     case .labels: ("a=b", .object([.init("a", .string("b"))]))
     case .texts: ("seven", .array([.string("seven")]))
+    case .choices(let all): (FieldValue.word(all[2].name), .array([.string(all[2].name)]))
+    case .list(SecretReference.typeName):
+      ("a=file:B", .array([.object([.init("name", .string("a")), .init("file", .string("B"))])]))
     case .list:
       ("a=/b", .array([.object([.init("key", .string("a")), .init("pointer", .string("/b"))])]))
     case .choice(let choices):

@@ -59,7 +59,9 @@ import Units
       let cleared = try await JobUpdate.asyncParse(["j"] + clearing).request(for: job)
       #expect(cleared.updateMask.contains(leaf.path))
       let left = try EveryField.value(at: leaf.path, in: try #require(cleared.job))
-      #expect(left == (leaf.path == "enabled" ? .bool(false) : nil), "\(leaf.path)")
+      #expect(
+        left == (["enabled", "masking.defaults"].contains(leaf.path) ? .bool(false) : nil),
+        "\(leaf.path)")
 
       var without = try FieldValues(of: job).filter { $0.key != leaf.path }.message(Job.self)
       if leaf.path == "enabled" { without.enabled = false }

@@ -27,6 +27,9 @@ import Units
         switch leaf.field.kind {
         case .json: .bytes(Bytes("{ \"a\": [1.50, \"é\\n\", {}] }".utf8))
         case .labels: .labels([Label("a", "\"b\"")])
+        case .texts, .choices: .texts([text])
+        case .list(SecretReference.typeName):
+          .list([["name": .text("a"), "descriptor": .number(5)]])
         case .list: .list([["key": .text("a"), "pointer": .text("/b")]])
         default: try FieldValue(text, as: leaf.field.kind, for: leaf.path)
         }
@@ -54,6 +57,15 @@ import Units
     let plan = try JobPlan(wanted, in: stored)
     #expect(plan.changes.map(\.action) == [.unchanged, .unchanged, .unchanged])
     #expect(plan.job.config == job.config)
+  }
+
+  @Test func commandHasItsOwnDefaults() throws {
+    let stored = cluster(Job(name: "j", retry: RetryPolicy(retries: 0), command: "x", atBoot: true))
+    let start = #"{"name":"j","command":"x","schedule":"@reboot""#
+    #expect(try plan(start + "}", stored).changes.map(\.action) == [.unchanged])
+    let limited = try plan(start + #","retry":{"retries":3},"timeouts":{"attempt":"5m"}}"#, stored)
+      .job
+    #expect(limited.retry?.retries == 3 && limited.timeouts?.attempt == .minutes(5))
   }
 
   @Test func defaultsThatTheClusterFillsInAreNoDifference() throws {

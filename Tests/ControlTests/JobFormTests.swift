@@ -15,7 +15,8 @@ import Units
   @Test func everyFieldIsSetShownAndSpeltAsAFlag() async throws {
     for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
       let (text, json) = EveryField.sample(for: leaf)
-      let stored = Job(name: "j", enabled: leaf.path != "enabled")
+      let stored = Job(
+        name: "j", enabled: leaf.path != "enabled", masking: MaskingPolicy(defaults: false))
       let values = posted(stored, [leaf.path: text])
       try #require(values.changed == [leaf.path], "the form lacks \(leaf.path)")
       let job = try JobEditor.read(values, into: stored)

@@ -9,13 +9,13 @@ import Units
     let manifest = """
       {"capabilities": {"jobs": {"handlers": [
         {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
-        {"name": "b", "resources": {"network": true}}]},
-       "events": {"listeners": [{"handler": "on.sh", "resources": {"scratchBytes": "5MiB"}}]}}}
+        {"name": "b", "isolation": "sandbox", "resources": {"network": false}}]},
+       "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
     let warnings = ModuleDeploys.idleKeyWarnings(in: Bytes(manifest.utf8))
     #expect(
       warnings.map { $0.components(separatedBy: " has no effect")[0] } == [
-        "'a': resources.network", "'on.sh': resources.scratch_bytes",
+        "'a': resources.network", "'on.sh': writable_paths",
       ])
   }
 }

@@ -43,6 +43,15 @@ import Units
       memoryBytes: 1, cpuTime: .zero, processes: 1, openFiles: 1, fileBytes: 1, scratchBytes: 1,
       cpuPermille: 1, network: true, strict: true)
     full.retention = Retention(completed: rule, failed: rule, cancelled: rule, keepLast: 1)
+    (full.command, full.shell, full.input, full.directory, full.user) = ("c", "s", "i", "d", "u")
+    (full.environment, full.secrets) = ([Label("a", "b")], [SecretReference(name: "s")])
+    (full.waitForBackground, full.atBoot, full.isolation, full.writablePaths) = (
+      true, true, .host, ["w"]
+    )
+    full.placement = Placement(required: "r", preferred: "p")
+    full.masking = MaskingPolicy(defaults: false, rules: ["r"])
+    full.notify = NotifyPolicy(
+      to: ["t"], on: [.failed], longerThan: .zero, startWithin: .zero, successWithin: .zero)
     var job = Job()
     for field in FieldTable.job.leaves {
       let before = job
@@ -77,9 +86,7 @@ import Units
     }
     func paths(_ message: String) -> [String] {
       (fields[message] ?? []).flatMap { type, name in
-        // All fields of `Placement` are refused.
-        type == "Placement"
-          ? [] : fields[type] == nil ? [name] : paths(type).map { "\(name).\($0)" }
+        fields[type] == nil ? [name] : paths(type).map { "\(name).\($0)" }
       }
     }
     return paths(message)

@@ -37,6 +37,10 @@ import Units
       (.retention, "History: `retention` of a job or a listener"),
       (.retentionRule, "A rule: `completed`, `failed` or `cancelled` of `retention`"),
       (.resources, "Limits: `resources` of a job or a listener"),
+      (.placement, "Hosts: `placement` of a job or a listener"),
+      (.secret, "A secret: an item of `secrets`"),
+      (.masking, "Masking: `masking` of a job or a listener"),
+      (.notify, "Notices: `notify` of a job or a listener"),
       (.indexedLabel, "An indexed label: an item of `indexedLabels`"),
     ]
     return titles.map { part, title in
@@ -58,6 +62,8 @@ import Units
     case .flag: "`true` or `false`"
     case .json(let most): "any JSON, up to \(ByteCount(UInt64(most)))"
     case .choice(let words): words.map { "`\($0)`" }.joined(separator: ", ")
+    case .choices(let all): "a list of " + words(.choice(all))
+    case .texts: "a list of texts"
     case .time: "a time: `2027-03-01T08:00:00+01:00`"
     case .interval: "a number with `s`, `m`, `h`, `d`, `w`, `mo` or `y`"
     case .labels: "an object of texts"

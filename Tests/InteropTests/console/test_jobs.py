@@ -67,7 +67,7 @@ class Jobs(ConsoleTest):
         self.open("/jobs/create-vm")
         self.press("Run…", "Write the payload as JSON instead")
         self.fill({"Payload": '{"name": "web1", "cores": 4}'})
-        self.unfold("Priority and labels")
+        self.unfold("Priority, labels and host")
         self.field("Priority").select_option("1")
         self.press("Run")
         execution = self.site.wait(self.last_name, "COMPLETED")

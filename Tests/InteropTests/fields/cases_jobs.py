@@ -65,6 +65,14 @@ def leased(w, _):
     return w.take()
 
 
+def launched(w, _):
+    """The lease of a worker that can do everything."""
+    features = ["commands", "launch", "secrets", "masking", "sandbox"]
+    hello = w.hello() | {"capabilities": {"features": features, "users": ["carillon", "*"]}}
+    w.session = w.api("OpenSession", hello=hello)["welcome"]["session"]
+    return leased(w, None)
+
+
 def jobs(w, _):
     return [w.attempt("GetJob", job=name) for name in (w.name, w.name + "b")]
 
@@ -98,6 +106,27 @@ RETENTION = {
     "keep_last": Tested(KEEPING + "defaultOfKeepLastGivesWayAndAChosenOneDoesNot"),
 }
 LIMITS = "SandboxTests/LimitTests.swift:"
+COMMAND = {"handler": None, "command": "true"}
+SANDBOX = {"isolation": "SANDBOX"}
+SECRET = {"secrets.name": "db/password"}
+LAUNCH = {
+    "command": Acts("true", given={"handler": None}, then=launched),
+    "shell": Acts("/bin/bash", given=COMMAND, then=launched),
+    "input": Acts("text", given=COMMAND, then=launched),
+    "environment": Acts({"A": "b"}, then=launched),
+    "directory": Acts("/srv", then=launched),
+    "user": Acts("backup", then=launched),
+    "wait_for_background": Acts(True, then=launched),
+    "isolation=HOST": Same(then=lambda w, _: len(leased(w, None))),
+    "isolation=SANDBOX": Acts(then=launched),
+    "writable_paths": Acts(["/srv"], given=SANDBOX, then=launched),
+    "masking.defaults": Acts(False, then=launched),
+    "masking.rules": Acts(["pin [0-9]+"], then=launched),
+    "secrets.name": Acts("db/password", then=launched),
+    "secrets.environment": Acts("A", given=SECRET, then=launched),
+    "secrets.file": Acts("A", given=SECRET, then=launched),
+    "secrets.descriptor": Acts(5, given=SECRET, then=launched),
+}
 JOB = {
     "name": Acts(),
     "module": Acts(lambda w: w.module, then=runs),
@@ -128,15 +157,16 @@ JOB = {
     "resources.processes": Tested(LIMITS + "limitsProcesses"),
     "resources.open_files": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
     "resources.file_bytes": Tested(LIMITS + "limitsFileSizeAndOpenFiles"),
-    "resources.scratch_bytes": Warns(1 << 20),
-    "resources.cpu_permille": Warns(500),
-    "resources.network": Warns(True),
+    "resources.scratch_bytes": Acts(1 << 20, then=leased),
+    "resources.cpu_permille": Acts(500, then=leased),
+    "resources.network": Acts(True, given=SANDBOX, then=launched),
     "resources.strict": Tested(
         "WorkerTests/AttemptTests.swift:refusesStrictLimitsThatTheHostCannotEnforce"
     ),
     "payload_schema": Acts(encoded('{"type": "array"}'), then=runs),
     "indexed_labels.key": Acts("vm", given={"indexed_labels.pointer": "/vm"}, then=runs),
     "indexed_labels.pointer": Acts("/vm", given={"indexed_labels.key": "vm"}, then=runs),
+    **LAUNCH,
     **CHILD_POLICY,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),

@@ -167,7 +167,7 @@ class Fields(unittest.TestCase):
                 self.assertIn(f"{field} has no effect", warnings(self.api.send(name, request))[0])
 
     def test_an_update_warns_only_of_what_its_mask_names(self):
-        job = {"name": World(self.api).job, "resources": {"cpu_permille": 1}}
+        job = {"name": World(self.api).job, "child_policy": "IGNORE"}
         self.assertNotIn("warnings", self.api("UpdateJob", job=job, update_mask="labels"))
 
     def test_an_explicit_false_for_the_network_warns(self):
@@ -247,7 +247,7 @@ class Fields(unittest.TestCase):
         command = [BIN / "clusterctl", "job", "create", name, "--handler", "/bin/true"]
         environment = os.environ | {"CARILLON_ENDPOINTS": self.api.address}
         done = subprocess.run(command, env=environment, capture_output=True, text=True, check=True)
-        self.assertRegex(done.stderr, "^warning: .* never an absolute one\n$")
+        self.assertRegex(done.stderr, "^warning: .* never an absolute one; .*--command.\n$")
         self.assertNotIn("warning", done.stdout)
 
     def clusterctl(self, line, *more, given=None, api=None):
