@@ -646,6 +646,14 @@ MAINTENANCE: list[Case] = [
     ("MaintenanceService.SetLogLevel", "FIELD_INVALID|UNIMPLEMENTED", {"level": "info", "label": "~"}),
 ]
 
+COMMANDS: list[Case] = [
+    ("JobService.CreateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"job": {
+        "name": "command-~", "command": "true", "environment": {"A": "b"}}}, {"c": "id?"}),
+    ("JobService.UpdateJob", "FIELD_INVALID", {"job": {"name": "command-~", "shell": "sh"}, "update_mask": "shell"}),
+    ("JobService.UpdateJob", "", {"job": {"name": "command-~", "isolation": "SANDBOX"}, "update_mask": "isolation"}),
+    ("JobService.DeleteJob", "", {"job": "$c"}),
+]
+
 # Refusals that release 0.1.0 decides before the log, and therefore does not store under their key.
 NOT_KEPT = {
     ("ExecutionService.DeleteExecution", "EXECUTION_LIVE"),
@@ -668,6 +676,7 @@ NOT_KEPT = {
 }
 
 BLOCKS = {
+    "commands": COMMANDS,
     "jobs": JOBS, "schedules": SCHEDULES, "executions": EXECUTIONS, "queues": QUEUES, "events": EVENTS,
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
