@@ -1,3 +1,4 @@
+internal import SwiftASN1
 internal import Units
 internal import X509
 

@@ -1,0 +1,32 @@
+public import Messages
+public import Units
+
+/// What `clusterctl` and the console both say about a channel.
+extension NoticeChannel {
+  public var formText: String {
+    if !addresses.isEmpty { return "mail" }
+    if format == .slack { return "Slack" }
+    return signingSecret.isEmpty ? "webhook" : "signed webhook"
+  }
+
+  public var receiverText: String {
+    if !addresses.isEmpty { return addresses.joined(separator: ", ") }
+    return urlSecret.isEmpty ? url : "the URL in the secret \(urlSecret)"
+  }
+
+  public var scopeText: String {
+    if allJobs { return "all jobs" }
+    return (["jobs that name it"] + modules.map { "module \($0)" }).joined(separator: ", ")
+  }
+}
+
+extension JobNotice {
+  /// Whether it is undelivered for the reason in `lastError`.
+  public var isHeldUp: Bool { (state == .waiting || state == .sending) && !lastError.isEmpty }
+}
+
+extension NoticeSettings {
+  /// A deadline for TestNotice that outlasts the leader's wait for a slot and its try, so that the
+  /// caller learns the reason.
+  public var testTimeout: Timeout { (timeout ?? .seconds(30)) * 2 + .seconds(10) }
+}

@@ -1,0 +1,100 @@
+import Client
+import Gateway
+import Messages
+import Units
+
+enum NoticeForms {
+  static var settingsRows: [FormRow<NoticeSettings>] {
+    let usual: [FormRow<NoticeSettings>] = [
+      .text(
+        "smtp_url", \.smtpUrl, "smtp", "Mail server",
+        hint: "smtp://HOST:587 with STARTTLS, or smtps://HOST. Without one, mail waits."),
+      .text("sender", \.sender, "from", "Mail comes from", hint: "Such as carillon@example.org."),
+      .text("smtp_user", \.smtpUser, "smtp-user", "User at the mail server"),
+      .text(
+        "smtp_password_secret", \.smtpPasswordSecret, "smtp-password-secret",
+        "The secret that has the password", hint: "Its name, not the password."),
+      .list(
+        "allowed_hosts", \.allowedHosts, "allow", "Hosts that webhooks may reach",
+        hint: "HOST, HOST:PORT or *.DOMAIN, with commas between them."),
+      .text(
+        "console_url", \.consoleUrl, "console-url", "Where people reach this console",
+        hint: "For links. Empty is the leader's address."),
+    ]
+    let rare: [FormRow<NoticeSettings>] = [
+      .span(
+        "digest_window", \.digestWindow, "digest-window", "In a storm, one message every",
+        hint: "Empty is 1m."),
+      .span("timeout", \.timeout, "send-timeout", "One try may take", hint: "Empty is 30s."),
+      .flag("allow_plaintext", \.allowPlaintext, "smtp-plaintext", "Send mail without TLS"),
+      .text("proxy", \.proxy, "proxy", "Proxy for webhooks", hint: "http://HOST:PORT"),
+      .text(
+        "trusted_certificates", \.trustedCertificates, "trust", "Further authorities to trust",
+        .lines(4), hint: "Certificates in PEM."),
+    ]
+    return usual + rare.under("Sending")
+  }
+
+  static func settings(_ visit: Visit) async throws -> Form {
+    let (stored, rows) = (try await storedSettings(visit), settingsRows)
+    var form = Form("Notice settings", rows.map { $0.field(stored) }, visit, back: .notices)
+    form.about = "After a change, undelivered notices are tried again at once."
+    form.version = stored.version
+    form.command = command(changing: stored, form.values)
+    return form.submits("Save") { values in
+      // An empty mask would mean every field.
+      guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: .notices) }
+      try await visit.perform(
+        Methods.NoticeService.updateNoticeSettings,
+        UpdateNoticeSettingsRequest(
+          settings: try rows.read(values, into: stored), updateMask: values.changed,
+          expectedVersion: values.version))
+      return .done("Saved.", at: .notices)
+    }
+  }
+
+  /// The command adds and removes hosts, and takes certificates from a file.
+  static func command(changing stored: NoticeSettings, _ values: FormValues) -> Command {
+    let (hosts, trust) = (values.list("allowed_hosts"), "trusted_certificates")
+    let command = settingsRows.filter { $0.path != "allowed_hosts" && $0.path != trust }
+      .command(Command("notice setup"), values)
+      .options("allow", hosts.filter { !stored.allowedHosts.contains($0) })
+      .options("disallow", stored.allowedHosts.filter { !hosts.contains($0) })
+    guard values.changed.contains(trust) else { return command }
+    return command.option(named: "trust", values.text(trust).isEmpty ? "" : "AUTHORITIES.pem")
+  }
+
+  static func test(_ visit: Visit) async throws -> Form {
+    var form = Form("Send a test notice", [recipient], visit, back: .notices)
+    form.about = "The leader sends a sample, and waits until the receiver has taken it."
+    form.command = Command("notice test", form["recipient"])
+    return form.submits("Send", done: "The receiver has taken the test notice.") { values in
+      // Without a key, the call is never repeated on its way.
+      let options = visit.node.options(
+        isRead: false, within: try await storedSettings(visit).testTimeout)
+      _ = try await visit.node.access.unary(
+        Methods.NoticeService.testNotice,
+        TestNoticeRequest(recipient: values.text("recipient")).encoded(), options)
+    }
+  }
+
+  static func discard(_ visit: Visit) async throws -> Form {
+    var form = Form("Discard undelivered notices", [recipient], visit, back: .notices)
+    (form.about, form.destroys) = ("They will never be sent. Later notices are not affected.", true)
+    form.command = Command("notice discard", form["recipient"])
+    return form.submits("Discard") { values in
+      let answer: DiscardNoticesResponse = try await visit.write(
+        Methods.NoticeService.discardNotices,
+        DiscardNoticesRequest(recipient: values.text("recipient")))
+      return .done("\(answer.discarded.of("notice")) discarded.", at: .notices)
+    }
+  }
+
+  private static let recipient = Field(
+    "recipient", "Recipient", hint: "A mail address, or the name of a channel."
+  ).required
+
+  private static func storedSettings(_ visit: Visit) async throws -> NoticeSettings {
+    try await visit.read(Methods.NoticeService.getNoticeSettings, GetNoticeSettingsRequest())
+  }
+}

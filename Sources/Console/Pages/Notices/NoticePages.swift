@@ -1,0 +1,151 @@
+import Client
+import Messages
+import Units
+
+/// `/notices`: who was told of what, and what could not be delivered?
+enum NoticePages {
+  private static let undelivered = Link.notices.with("undelivered", "true")
+
+  static func list(_ visit: Visit) async throws -> Page {
+    let listing = Listing(visit, searching: "job")
+    let request = ListNoticesRequest(
+      pageSize: Listing.pageSize, pageToken: listing.pageToken, job: visit.input["job"],
+      recipient: visit.input["to"], undelivered: visit.input["undelivered"] == "true")
+    let list: ListNoticesResponse = try await visit.read(Methods.NoticeService.listNotices, request)
+    let title: HTML = """
+      Notices\(if: !request.job.isEmpty, " of \(request.job)")\
+      \(if: !request.recipient.isEmpty, " to \(request.recipient)")
+      """
+    let nothing: HTML =
+      request.undelivered
+      ? "Nothing waits to be delivered." : "There is no notice. A job's form says whom it notifies."
+    return Page(
+      "Notices", refresh: 2,
+      [
+        .heading(title, actions: actions(visit)),
+        tabs(request.undelivered ? undelivered : .notices), obstacles(list.notices, visit),
+        table(list.notices).html(ifEmpty: nothing), listing.pager(list.nextPageToken),
+      ])
+  }
+
+  static func channels(_ visit: Visit) async throws -> Page {
+    let listing = Listing(visit, searching: "name")
+    let list: ListNoticeChannelsResponse = try await visit.read(
+      Methods.NoticeService.listNoticeChannels,
+      ListNoticeChannelsRequest(pageSize: 200, pageToken: listing.pageToken))
+    var table = Table(
+      "channels",
+      ["Channel", "Form", .init("To", .wide), .init("Hears of", .minor), .init("About", .minor)])
+    for one in listing.sorted(list.channels, more: list.nextPageToken, by: \.name) {
+      table.add(
+        one.name,
+        [
+          .link(one.name, one.link), .text(one.formText), .excerpt(one.receiverText),
+          .excerpt(one.scopeText), .muted(.excerpt(one.description)),
+        ])
+    }
+    let new = button("New channel…", .noticeChannels / "-" / "new", visit)
+    return Page(
+      "Notice channels", refresh: 2,
+      [
+        .heading("Notice channels", actions: [new] + actions(visit)), tabs(.noticeChannels),
+        table.html(ifEmpty: "There is none. A channel names a webhook or some mail addresses."),
+        listing.pager(list.nextPageToken),
+      ])
+  }
+
+  static func channel(_ visit: Visit) async throws -> Page {
+    let channel = try await NoticeChannel.find(visit)
+    let recent: ListNoticesResponse = try await visit.read(
+      Methods.NoticeService.listNotices, ListNoticesRequest(pageSize: 20, recipient: channel.name))
+    let addresses = HTML(channel.addresses.map(recipient), separator: ", ")
+    let details = HTML.facts([
+      ("Form", .text(channel.formText)),
+      ("To", channel.addresses.isEmpty ? .text(channel.receiverText) : addresses),
+      ("Signed with", .text(channel.signingSecret)), ("Hears of", .text(channel.scopeText)),
+      ("Kinds", .text(channel.on.map(\.typedWord).joined(separator: ", "))),
+      ("Changed", .time(channel.updateTime)),
+    ])
+    let buttons = [
+      button("Send a test…", (.notices / "-" / "test").with("recipient", channel.name), visit),
+      button("Edit…", channel.link / "edit", visit),
+      button("Delete…", channel.link / "delete", visit),
+    ]
+    return Page(
+      "Notice channel \(channel.name)", refresh: 2,
+      [
+        .heading(
+          "\(HTML.link("Notice channel", .noticeChannels)) \(channel.name)",
+          about: .excerpt(channel.description, bytes: 4_000), actions: buttons),
+        .warnings(channel.warnings), obstacles(recent.notices, visit), .section("Details", details),
+        .section("Latest notices", recent.notices.isEmpty ? "" : table(recent.notices).html),
+      ])
+  }
+
+  private static func table(_ notices: [JobNotice]) -> Table {
+    var table = Table(
+      "notices",
+      [
+        "Time", "Job", "Kind", .init("Execution", .minor), .init("Host", .minor),
+        .init("Error", .wide), "To", "State",
+      ])
+    for notice in notices {
+      let kind = notice.kind == .unspecified ? "various" : notice.kind.typedWord
+      let look: Badge.Look =
+        switch notice.state {
+        case .delivered: .done
+        case .discarded: .quiet
+        default: notice.isHeldUp ? .warning : .waiting
+        }
+      table.add(
+        notice.id,
+        [
+          .time(notice.time),
+          notice.job.isEmpty ? .muted("various") : .link(notice.job, .job(notice.job)),
+          .text(notice.count > 1 ? "\(kind) ×\(notice.count)" : kind), .execution(notice.execution),
+          .excerpt(notice.host, bytes: 60),
+          .excerpt(notice.error.isEmpty ? notice.reason : notice.error),
+          recipient(notice.recipient), Badge.html(notice.state.word, look),
+        ])
+    }
+    return table
+  }
+
+  /// One warning for each recipient that cannot be reached.
+  private static func obstacles(_ notices: [JobNotice], _ visit: Visit) -> HTML {
+    var seen = Set<String>()
+    let held = notices.filter { $0.isHeldUp && seen.insert($0.recipient).inserted }
+    return HTML(
+      held.map { notice in
+        let discard = (.notices / "-" / "discard").with("recipient", notice.recipient)
+        return HTML.callout(
+          .warning,
+          """
+          Not delivered to \(notice.recipient): \(notice.lastError).\
+          \(if: notice.nextTryTime != nil, " Next try: \(HTML.time(notice.nextTryTime))")
+          """, actions: button("Discard…", discard, visit))
+      })
+  }
+
+  private static func recipient(_ name: String) -> HTML {
+    .link(name, Link.notices.with("to", name))
+  }
+
+  private static func tabs(_ current: Link) -> HTML {
+    let all: [(HTML, Link)] = [
+      ("All", .notices), ("Undelivered", undelivered), ("Channels", .noticeChannels),
+    ]
+    return .tabs("Notices", all.map { ($0, $1, $1 == current) })
+  }
+
+  private static func actions(_ visit: Visit) -> [HTML] {
+    [
+      button("Send a test…", .notices / "-" / "test", visit),
+      button("Settings…", .notices / "-" / "settings", visit),
+    ]
+  }
+
+  private static func button(_ label: String, _ target: Link, _ visit: Visit) -> HTML {
+    visit.overCluster.button(label, target, for: .admin)
+  }
+}

@@ -1,0 +1,57 @@
+internal import Client
+internal import Messages
+internal import Units
+
+extension NoticeChannel: NamedResource {
+  typealias Flags = NoticeChannelOptions
+
+  static let help = ResourceHelp(
+    noun: "notice channel", details: "receivers and warnings",
+    deletion: "its notices wait for a new channel of that name", exampleName: "ops",
+    exampleFilter: "", exampleUpdates: ["--mail ana@example.org", "--all-jobs --on failed"])
+
+  var lines: [String] {
+    ["\(name)   version \(version)   id \(id)"] + FieldLine.all(["about": description])
+      + FieldValues(of: self).lines(of: Flags.type, except: ["name", "description"])
+      + warnings.map { "warning: \($0)" }
+  }
+
+  static func table(_ channels: [NoticeChannel], wide: Bool) -> Table {
+    var table = Table(
+      [.init("CHANNEL"), .init("FORM"), .init("TO"), .init("HEARS OF"), .init("ABOUT")],
+      width: wide ? nil : Terminal.width)
+    for one in channels {
+      table.add([one.name, one.formText, one.receiverText, one.scopeText, one.description])
+    }
+    return table
+  }
+
+  static func get(_ name: String, on cluster: Cluster) async throws -> NoticeChannel {
+    try await cluster.read(
+      Methods.NoticeService.getNoticeChannel, GetNoticeChannelRequest(channel: name))
+  }
+
+  static func page(_ size: UInt32, _ token: String, filter: String, on cluster: Cluster)
+    async throws -> (items: [NoticeChannel], next: String)
+  {
+    let page: ListNoticeChannelsResponse = try await cluster.read(
+      Methods.NoticeService.listNoticeChannels,
+      ListNoticeChannelsRequest(pageSize: size, pageToken: token))
+    return (page.channels, page.nextPageToken)
+  }
+
+  func update(_ mask: [String], version: UInt64, isDryRun: Bool, on cluster: Cluster) async throws
+    -> NoticeChannel
+  {
+    try await cluster.write(
+      Methods.NoticeService.updateNoticeChannel,
+      UpdateNoticeChannelRequest(
+        channel: self, updateMask: mask, expectedVersion: version, validateOnly: isDryRun))
+  }
+
+  func delete(isDryRun: Bool, on cluster: Cluster) async throws {
+    let _: Empty = try await cluster.write(
+      Methods.NoticeService.deleteNoticeChannel,
+      DeleteNoticeChannelRequest(channel: name, expectedVersion: version, validateOnly: isDryRun))
+  }
+}
