@@ -48,6 +48,8 @@ extension Link {
   static let replay = Link("events", "-", "replay")
   static let eventTypes = Link("event-types")
   static let consumers = Link("consumers")
+  static let notices = Link("notices")
+  static let noticeChannels = Link("notices", "channels")
   static let queues = Link("queues")
   static let workers = Link("workers")
   static let modules = Link("modules")

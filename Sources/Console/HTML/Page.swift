@@ -37,7 +37,7 @@ extension Page {
   private static let places: [(name: String, target: Link)] = [
     ("Overview", .overview), ("Jobs", .jobs), ("Executions", .executions),
     ("Schedules", .schedules), ("Events", .events), ("Queues", .queues), ("Workers", .workers),
-    ("Modules", .modules), ("Cluster", .cluster),
+    ("Modules", .modules), ("Notices", .notices), ("Cluster", .cluster),
   ]
 
   var main: HTML {

@@ -86,7 +86,9 @@ struct MessageType: Sendable {
         add(message.messages(3), message.messages(4), in: name)
       }
     }
-    for name in ["types", "jobs", "schedules", "executions", "settings", "events", "consumers"] {
+    for name in [
+      "types", "jobs", "schedules", "executions", "settings", "events", "consumers", "notices",
+    ] {
       let file = WireFields(Descriptors.file(named: "carillon/v1/\(name).proto")?[...] ?? [])
       add(file.messages(4), file.messages(5), in: "carillon.v1")
     }
