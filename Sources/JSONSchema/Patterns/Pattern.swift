@@ -97,13 +97,24 @@ struct Pattern: Sendable {
     var reached: [Int]
     /// For each lookaround so far, one bit for each position: whether its body matches there.
     var matches: [[UInt64]] = []
+
+    func holds(_ lookaround: Int32, at position: Int) -> Bool {
+      matches[Int(lookaround)][position / 64] >> UInt64(position % 64) & 1 == 1
+    }
   }
 
   /// Whether the pattern matches anywhere in the text. O(characters × states).
   func occurs(in text: String, _ budget: inout WorkBudget) throws(WorkBudget.Exceeded) -> Bool {
+    var search = try prepare(text.unicodeScalars, &budget)
+    return try scan(text.unicodeScalars, backwardsFrom: nil, 0, &search, &budget) { _ in true }
+  }
+
+  /// Runs the lookarounds.
+  private func prepare(
+    _ scalars: some BidirectionalCollection<Unicode.Scalar>, _ budget: inout WorkBudget
+  ) throws(WorkBudget.Exceeded) -> Search {
     try budget.spend(2 * WorkBudget.step + states.count / 16)
     var search = Search(reached: [Int](repeating: -1, count: states.count))
-    let scalars = text.unicodeScalars
     let length = lookarounds.isEmpty ? 0 : scalars.count
     for (start, isAhead) in lookarounds {
       try budget.spend(2 * WorkBudget.step)
@@ -119,7 +130,51 @@ struct Pattern: Sendable {
       }
       search.matches.append(bits)
     }
-    return try scan(scalars, backwardsFrom: nil, 0, &search, &budget) { _ in true }
+    return search
+  }
+
+  /// The union of all matches, in order. Of the paths that reach a state, the one that began first goes
+  /// on, since its match covers those of the others.
+  func ranges(in text: [Unicode.Scalar], _ budget: inout WorkBudget) throws(WorkBudget.Exceeded)
+    -> [Range<Int>]
+  {
+    var search = try prepare(text, &budget)
+    var found: [Range<Int>] = []
+    var open: [(place: Int32, start: Int)] = []
+    var advanced = open
+    for position in 0...text.count {
+      let scalar = position < text.count ? text[position] : nil
+      var work = 0
+      open.append((0, position))
+      while let path = advanced.popLast() { open.append(path) }
+      while let (place, start) = open.popLast() {
+        work += 1
+        guard search.reached[Int(place)] != position else { continue }
+        search.reached[Int(place)] = position
+        switch states[Int(place)] {
+        case .match:
+          var first = start
+          while let last = found.last, last.upperBound >= first {
+            first = min(first, found.removeLast().lowerBound)
+          }
+          if first < position { found.append(first..<position) }
+        case .jump(let target): open.append((target, start))
+        case .fork(let target):
+          open.append((target, start))
+          open.append((place + 1, start))
+        case .assertion(let assertion):
+          let previous = position > 0 ? text[position - 1] : nil
+          if Pattern.holds(assertion, previous, scalar) { open.append((place + 1, start)) }
+        case .lookaround(let index, let isNegated):
+          if search.holds(index, at: position) != isNegated { open.append((place + 1, start)) }
+        case .character(let set):
+          if !sets[Int(set)].categories.isEmpty { work += 8 }
+          if let scalar, sets[Int(set)].contains(scalar) { advanced.append((place + 1, start)) }
+        }
+      }
+      try budget.spend(work)
+    }
+    return found
   }
 
   /// Starts an automaton at every position. Returns true as soon as `isDone` does, which gets each
@@ -154,8 +209,7 @@ struct Pattern: Sendable {
           let (before, after) = length == nil ? (previous, scalar) : (scalar, previous)
           if Pattern.holds(assertion, before, after) { open.append(place + 1) }
         case .lookaround(let index, let isNegated):
-          let bit = search.matches[Int(index)][position / 64] >> UInt64(position % 64) & 1
-          if (bit == 1) != isNegated { open.append(place + 1) }
+          if search.holds(index, at: position) != isNegated { open.append(place + 1) }
         case .character(let set):
           // Unicode's tables are slow.
           if !sets[Int(set)].categories.isEmpty { work += 8 }

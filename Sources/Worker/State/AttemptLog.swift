@@ -1,15 +1,22 @@
+import Masking
 import Sandbox
 import Units
 
 /// An attempt's output as lines that wait to be sent. It discards nothing. Its size is bounded,
 /// because the supervisor reads the handler's streams only as far ahead as
 /// `HandlerLimits.unconsumedOutput` allows.
-struct AttemptLog: Hashable, Sendable {
+struct AttemptLog: Sendable {
   /// Longer lines are split into pieces of this many bytes.
   static let longestLine = 16 << 10
   /// A line that is redrawn again and again, like a progress bar, is sent as it is after this time.
   static let redrawing = Timeout.seconds(1)
 
+  /// Set before the first output. Offsets and sizes count the masked bytes.
+  var masker = Masker()
+  private var masked: [OutputLine.Stream: MaskedStream] = [:]
+  /// Bytes of output that masking has taken out since `takeRemovedBytes`.
+  private var removedBytes: UInt64 = 0
+  private var lastOutput = Instant.epoch
   private var lines: [OutputLine] = []
   /// Lines before this index were taken.
   private var first = 0
@@ -52,7 +59,24 @@ struct AttemptLog: Hashable, Sendable {
   mutating func append(
     _ stream: OutputLine.Stream, _ bytes: ArraySlice<UInt8>, at time: Instant, now: Monotonic
   ) {
-    var rest = bytes
+    var masking = masked.removeValue(forKey: stream) ?? MaskedStream(masker)
+    let before = masking.removedBytes
+    split(stream, masking.append(bytes), time, now)
+    removedBytes += masking.removedBytes - before
+    masked[stream] = masking
+    lastOutput = time
+  }
+
+  /// No line stands for these bytes, so they have to be confirmed to the supervisor by themselves.
+  mutating func takeRemovedBytes() -> UInt64 {
+    defer { removedBytes = 0 }
+    return removedBytes
+  }
+
+  private mutating func split(
+    _ stream: OutputLine.Stream, _ bytes: Bytes, _ time: Instant, _ now: Monotonic
+  ) {
+    var rest = bytes[...]
     while let end = rest.firstIndex(of: UInt8(ascii: "\n")) {
       let line = rest[..<end]
       showRedrawn(besides: stream, now)
@@ -90,11 +114,20 @@ struct AttemptLog: Hashable, Sendable {
   }
 
   /// Adds the lines that have no line end, at the end of the attempt.
-  mutating func close(now: Monotonic) {
+  /// - Parameter isCut: the output may end in the middle of a secret.
+  mutating func close(now: Monotonic, isCut: Bool = false) {
+    var unchecked = 0
     for stream in [OutputLine.Stream.output, .error] {
+      guard var masking = masked.removeValue(forKey: stream) else { continue }
+      split(stream, masking.close(isCut: isCut), lastOutput, now)
+      unchecked += masking.uncheckedLines
       guard let line = unfinished.removeValue(forKey: stream), !line.bytes.isEmpty else { continue }
       add(stream, line.bytes[...], isEnded: false, line.time, now)
     }
+    guard unchecked > 0 else { return }
+    addSystemLine(
+      "lines hidden whole, because the masking rules cost too much or this worker cannot read one: "
+        + "\(unchecked)", at: lastOutput, now: now)
   }
 
   /// Adds lines that are redrawn again and again, in their present form, once a second.
@@ -125,6 +158,7 @@ struct AttemptLog: Hashable, Sendable {
     _ text: String, dropped: UInt64 = 0, at time: Instant, now: Monotonic
   ) {
     self.dropped += dropped
+    let text = masker.secrets.mask(text)
     put(.system, text, UInt64(text.utf8.count) + 1, dropped, time, now)
   }
 
@@ -165,7 +199,9 @@ struct AttemptLog: Hashable, Sendable {
       : String(decoding: shown, as: UTF8.self)
     put(stream, text, UInt64(bytes.count) + (isEnded ? 1 : 0), 0, time, now)
     if stream == .error {
-      let plain = PlainText.line(text)
+      var plain = PlainText.line(text)
+      // Control sequences may have stood in the middle of a secret.
+      if plain.utf8.count < text.utf8.count { plain = masker.mask(plain) }
       if plain.contains(where: { !$0.isWhitespace }) { noteError(plain) }
     }
   }

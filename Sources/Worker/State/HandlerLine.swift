@@ -1,3 +1,4 @@
+import Masking
 import Messages
 import Units
 
@@ -19,6 +20,8 @@ enum HandlerLine: Hashable, Sendable {
     init(_ description: String) { self.description = description }
   }
 
+  private static let maxErrorBytes = 4_000
+
   /// The member that identifies the kind of a line, and the members that may accompany it.
   private static let kinds: [(String, [String])] = [
     ("name", ["key", "payload", "not_before"]), ("progress", ["message"]), ("retry_after", []),
@@ -27,14 +30,16 @@ enum HandlerLine: Hashable, Sendable {
   ]
 
   /// - Parameter number: number of the line, to name it if the cluster refuses what it says.
-  init(parsing bytes: Bytes, number: Int) throws(Problem) {
-    let line: JSON
+  init(parsing bytes: Bytes, number: Int, masker: Masker = Masker()) throws(Problem) {
+    let written: JSON
     do throws(JSON.SyntaxError) {
-      line = try JSON(parsing: bytes)
+      written = try JSON(parsing: bytes)
     } catch {
       throw Problem("no JSON at column \(error.column): \(error.what)")
     }
-    guard case .object(let members) = line else { throw Problem("an object is expected: {…}") }
+    guard case .object(let given) = written else { throw Problem("an object is expected: {…}") }
+    let members = given.map { HandlerLine.mask($0, masker) }
+    let line = JSON.object(members)
     guard let (kind, others) = HandlerLine.kinds.first(where: { line[$0.0] != nil }),
       let value = line[kind]
     else {
@@ -61,6 +66,22 @@ enum HandlerLine: Hashable, Sendable {
     }
   }
 
+  /// Comes before anything is shortened or quoted, which could leave a part of a secret.
+  private static func mask(_ member: JSON.Member, _ masker: Masker) -> JSON.Member {
+    var member = member
+    if ["error", "unfinished", "message"].contains(member.key), let text = member.value.text {
+      // The launcher of a function shortens errors itself.
+      let start = text.prefix(bytes: 4 * maxErrorBytes)
+      member.value = .string(masker.mask(start, isCut: start.utf8.count >= maxErrorBytes))
+    } else if !masker.secrets.isEmpty, ["name", "key", "payload", "hold"].contains(member.key) {
+      let masked = masker.secrets.mask(json: Bytes(member.value.encoded.utf8))
+      member.value = (try? JSON(parsing: masked)) ?? .string(Masker.marker)
+    } else if !kinds.contains(where: { $0.0 == member.key || $0.1.contains(member.key) }) {
+      member.key = masker.secrets.mask(member.key)
+    }
+    return member
+  }
+
   private static func check(
     _ members: [JSON.Member], allowed: [String]
   ) throws(Problem) {
@@ -85,7 +106,7 @@ enum HandlerLine: Hashable, Sendable {
   }
 
   private static func readError(_ value: JSON, _ name: String) throws(Problem) -> String {
-    try readText(value, name, most: .max).prefix(bytes: 4_000)
+    try readText(value, name, most: .max).prefix(bytes: maxErrorBytes)
   }
 
   private static func readEvent(

@@ -1,9 +1,12 @@
+import Masking
 import Messages
 import Units
 
 /// What a handler reports on descriptors 3 and 4: its result, and JSON objects, one per line. An
 /// error in them is kept and fails the attempt, so that no event is lost silently.
-struct HandlerReport: Hashable, Sendable {
+struct HandlerReport: Sendable {
+  var masker = Masker()
+  /// Empty until `close` has checked and masked it.
   private(set) var result: Bytes = []
   private(set) var events: [EmittedEvent] = []
   private(set) var retryRequest: RetryRequest?
@@ -15,10 +18,11 @@ struct HandlerReport: Hashable, Sendable {
   var progress: Progress?
   /// The first error in the handler's output.
   private(set) var problem: String?
+  private var written: Bytes = []
   private var line: Bytes = []
   private var lines = 0
 
-  mutating func addResult(_ bytes: Bytes) { result += bytes }
+  mutating func addResult(_ bytes: Bytes) { written += bytes }
 
   mutating func addLines(_ bytes: Bytes) {
     var rest = bytes[...]
@@ -38,6 +42,7 @@ struct HandlerReport: Hashable, Sendable {
     } else {
       read()
     }
+    (result, written) = (written, [])
     while let last = result.last, last == 0x20 || last == 0x0A || last == 0x0D || last == 0x09 {
       result.removeLast()
     }
@@ -47,6 +52,7 @@ struct HandlerReport: Hashable, Sendable {
     } else if !result.isEmpty {
       do {
         try JSON.validate(result)
+        result = masker.secrets.mask(json: result)
       } catch {
         refuse("the result on descriptor 3 is not JSON: \(error)")
         result = []
@@ -56,7 +62,7 @@ struct HandlerReport: Hashable, Sendable {
 
   private mutating func refuse(_ problem: String) {
     // It may quote what the handler wrote.
-    if self.problem == nil { self.problem = problem.withoutNUL }
+    if self.problem == nil { self.problem = masker.secrets.mask(problem).withoutNUL }
   }
 
   /// Also called for a line that the cluster refused.
@@ -69,7 +75,7 @@ struct HandlerReport: Hashable, Sendable {
     lines += 1
     guard line.contains(where: { $0 > 0x20 }) else { return }
     do throws(HandlerLine.Problem) {
-      switch try HandlerLine(parsing: line, number: lines) {
+      switch try HandlerLine(parsing: line, number: lines, masker: masker) {
       case .event(let event):
         guard events.count < ReportRules.mostEvents else {
           throw HandlerLine.Problem("an attempt emits at most \(ReportRules.mostEvents) events")

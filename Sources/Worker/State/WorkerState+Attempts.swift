@@ -211,7 +211,7 @@ extension WorkerState {
       execution: attempt.grant.execution, token: attempt.grant.token, failure: failure,
       result: attempt.handlerReport.result)
     if let failure {
-      endReport.failure?.error = attempt.handlerReport.masker.secrets.mask(failure.error)
+      endReport.failure?.error = attempt.hidingSecrets(in: failure.error)
     }
     // Events of a failed attempt are not published, because its next attempt emits them again.
     if failure == nil { endReport.events = attempt.handlerReport.events }

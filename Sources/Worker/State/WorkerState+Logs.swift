@@ -11,6 +11,11 @@ extension WorkerState {
   mutating func sendLogs(_ now: Monotonic, _ actions: inout [WorkerAction]) {
     for place in attempts.indices where attempts[place].phase == .running {
       attempts[place].log.showRedrawn(now: now)
+      let removed = attempts[place].log.takeRemovedBytes()
+      if removed > 0 {
+        actions.append(
+          .command(.outputConsumed(attempt: attempts[place].grant.token, bytes: removed)))
+      }
     }
     guard link == .open else { return }
     var isMore = true

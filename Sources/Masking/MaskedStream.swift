@@ -1,0 +1,104 @@
+public import Units
+
+/// Masks a stream. The output does not depend on how the input is cut into chunks, and is never longer
+/// than the input. Line ends stay.
+///
+/// Each scanner reads the original bytes and marks ranges, so that one match cannot spoil another. A byte
+/// is released when all scanners have passed it.
+public struct MaskedStream: Sendable {
+  /// The most input that waits for what follows it.
+  public static let maxHeldBytes = RuleScanner.window
+  /// How far a scanner may look back.
+  private static let context = 256
+
+  private let masker: Masker
+  private var text = MarkedText()
+  private var released = 0
+  private var secretPosition = 0
+  private var credentials = CredentialScanner()
+  private var keys = PrivateKeyScanner()
+  private var rules = RuleScanner()
+  /// Of the marker that the output ends with.
+  private var stars = 0
+  /// By how much the output is shorter than the input that it stands for.
+  public private(set) var removedBytes: UInt64 = 0
+
+  /// Lines that are hidden whole, because the rules could not be applied to them.
+  public var uncheckedLines: Int { rules.uncheckedLines }
+
+  public init(_ masker: Masker) { self.masker = masker }
+
+  /// Returns what can be shown, whatever follows.
+  public mutating func append(_ bytes: ArraySlice<UInt8>) -> Bytes {
+    text.bytes += bytes
+    return advance()
+  }
+
+  /// - Parameter isCut: output was lost, so the beginning of a secret at the end is hidden too.
+  public mutating func close(isCut: Bool = false) -> Bytes {
+    text.ending = isCut ? .cut : .complete
+    return advance()
+  }
+
+  private mutating func advance() -> Bytes {
+    secretPosition = masker.secrets.scan(&text, from: secretPosition)
+    var end = secretPosition
+    if masker.usesDefaults {
+      credentials.scan(&text)
+      keys.scan(&text)
+      end = min(end, credentials.position, keys.position)
+    }
+    if !masker.rules.isEmpty {
+      rules.scan(&text, masker.rules)
+      end = min(end, rules.position)
+    }
+    let shown = release(upTo: end)
+    if released > 2 * MaskedStream.context { forget(released - MaskedStream.context) }
+    return shown
+  }
+
+  private mutating func release(upTo end: Int) -> Bytes {
+    guard end > released else { return [] }
+    var shown = Bytes()
+    let count = end - released
+    shown.reserveCapacity(count)
+    text.hidden.sort { $0.lowerBound < $1.lowerBound }
+    for range in text.hidden where range.lowerBound < end {
+      show(upTo: range.lowerBound, &shown)
+      hide(upTo: min(end, range.upperBound), &shown)
+    }
+    show(upTo: end, &shown)
+    text.hidden.removeAll { $0.upperBound <= end }
+    removedBytes += UInt64(count - shown.count)
+    return shown
+  }
+
+  private mutating func show(upTo end: Int, _ shown: inout Bytes) {
+    guard end > released else { return }
+    shown += text.bytes[released..<end]
+    (released, stars) = (end, 0)
+  }
+
+  private mutating func hide(upTo end: Int, _ shown: inout Bytes) {
+    while released < end {
+      if text.bytes[released].isLineEnd {
+        shown.append(text.bytes[released])
+        stars = 0
+      } else if stars < Masker.marker.utf8.count {
+        shown.append(UInt8(ascii: "*"))
+        stars += 1
+      }
+      released += 1
+    }
+  }
+
+  private mutating func forget(_ count: Int) {
+    text.bytes.removeFirst(count)
+    text.hidden = text.hidden.map { $0.lowerBound - count..<$0.upperBound - count }
+    released -= count
+    secretPosition -= count
+    credentials.position -= count
+    keys.position -= count
+    rules.position -= count
+  }
+}
