@@ -97,6 +97,9 @@ extension Refusal {
     case .notDelivered(_, let offset):
       "this consumer has made no such delivery of event #\(offset): send the offset and the token of a "
         + "delivery; nothing was changed"
+    case .foreignEvent(_, let name):
+      "this job may not emit \(quoted(name)) while the setting confine_roles is on: add it to its "
+        + "module's emitters; without a module, its worker needs the role publisher for it"
     case .undeclaredEvent(_, let name):
       "\(quoted(name)) has no event type, and the setting events_must_be_declared is on: add it to a "
         + "module's emitters, or use 'clusterctl event type create'"

@@ -41,6 +41,7 @@ extension StateMachine {
     }
     let scope = try scope(of: command)
     try check(scope, for: principal, method)
+    if confinesRoles { try check(confinement(of: command, within: scope), for: principal, method) }
     guard let subject = scope.subject else { return nil }
     var record = AuditRecord(
       principal: principal, origin: command.origin, method: method.name, subject: subject)

@@ -53,19 +53,22 @@ extension StateMachine {
     }
     let names = consumer.filter?.names ?? []
     let selectsRuntime = !names.isEmpty || consumer.filter?.includeSystem == true
-    for pattern in names.isEmpty ? ["**"] : names {
-      // A binding's pattern covers this one as a text only if it covers every name that this one does.
-      var item = Item(
-        kind: .event, name: pattern, target: AccessTarget(name: pattern), isLookedUp: false,
-        role: .viewer)
-      for name in RuntimeEvents.names where selectsRuntime && EventPattern.matches(pattern, name) {
-        item.target = .cluster
-        // These name sessions, which viewers do not see.
-        if name.utf8.starts(with: "worker.".utf8) { item.role = .operator }
-      }
-      items.append(item)
-    }
     return items
+      + (names.isEmpty ? ["**"] : names).map { item(reading: $0, selectsRuntime: selectsRuntime) }
+  }
+
+  /// What it takes to get all events that match a pattern.
+  func item(reading pattern: String, selectsRuntime: Bool) -> CommandScope.Item {
+    // A binding's pattern covers this one as a text only if it covers every name that this one does.
+    var item = Item(
+      kind: .event, name: pattern, target: AccessTarget(name: pattern), isLookedUp: false,
+      role: .viewer)
+    for name in RuntimeEvents.names where selectsRuntime && EventPattern.matches(pattern, name) {
+      item.target = .cluster
+      // These name sessions, which viewers do not see.
+      if name.utf8.starts(with: "worker.".utf8) { item.role = .operator }
+    }
+    return item
   }
 
   /// The consumer whose events a principal asks for, or why it may not have them.

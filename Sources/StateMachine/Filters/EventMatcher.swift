@@ -1,4 +1,5 @@
 public import Messages
+import Units
 
 /// Selects events for a subscriber, a consumer, a listener or a replay. It compares bytes, so apply may
 /// use it.

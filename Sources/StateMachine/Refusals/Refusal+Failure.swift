@@ -65,7 +65,7 @@ extension Refusal {
     case .bundleCorrupt: (.dataLoss, .bundleCorrupt)
     case .entryFull, .quota, .hookCallsFull:
       (.resourceExhausted, .quotaExceeded)
-    case .undeclaredEvent, .eventTypeInUse, .builtInEventType, .emitterConflict:
+    case .undeclaredEvent, .foreignEvent, .eventTypeInUse, .builtInEventType, .emitterConflict:
       (.failedPrecondition, .fieldInvalid)
     case .eventTypeFull(_, _, let isFinal):
       (isFinal ? .failedPrecondition : .resourceExhausted, .quotaExceeded)
@@ -93,7 +93,7 @@ extension Refusal {
       .unknownReference(let field, _, _), .unsupportedHere(let field, _),
       .publisherScope(let field), .badPointer(let field, _), .timeOutOfRange(let field, _, _),
       .badFilter(let field), .badSelector(let field, _), .undeclaredEvent(let field, _),
-      .emitterConflict(let field, _),
+      .emitterConflict(let field, _), .foreignEvent(let field, _),
       .offsetOutOfRange(let field, _, _, _), .needsSetting(let field, _),
       .badLaunch(let field, _, _), .filtersTooCostly(let field), .notDelivered(let field, _):
       field

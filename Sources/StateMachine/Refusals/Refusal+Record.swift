@@ -303,6 +303,10 @@ extension Refusal {
     case .hookCallsFull(let count):
       record.number(143)
       record.signed(Int64(count))
+    case .foreignEvent(let field, let name):
+      record.number(165)
+      record.shortText(field)
+      record.shortText(name)
     case .undeclaredEvent(let field, let name):
       record.number(130)
       record.shortText(field)
@@ -451,6 +455,7 @@ extension Refusal {
     case 122: self = .needsSetting(record.text(), setting: record.text())
     case 123: self = .notDelivered(record.text(), offset: record.number())
     case 124: self = .consumerHasJob(record.text())
+    case 165: self = .foreignEvent(record.text(), name: record.text())
     case 130: self = .undeclaredEvent(record.text(), name: record.text())
     case 131: self = .eventTypeFull(record.text(), cap: record.number(), isFinal: record.flag())
     case 132: self = .badHardCap

@@ -134,6 +134,8 @@ public enum Refusal: Error, Hashable, Sendable {
   // MARK: Event types
   /// The setting `events_must_be_declared` is on, and no type matches.
   case undeclaredEvent(String, name: String)
+  /// The setting `confine_roles` is on, and an attempt emits what is not its own.
+  case foreignEvent(String, name: String)
   /// `isFinal`: the caller is not asked to try again.
   case eventTypeFull(String, cap: UInt64, isFinal: Bool)
   case badHardCap

@@ -25,6 +25,7 @@ extension StateMachine {
         isFinal: true, reason: "RESULT_TOO_LARGE", &output)
       return result(of: report.execution)
     }
+    try checkEmitted(report.events, by: execution, in: session)
     var created: [RecordID] = []
     let origin = EventOrigin(
       cause: execution.id, root: execution.root, execution: execution.id, chain: execution.chain,

@@ -1,0 +1,106 @@
+import Messages
+import Units
+
+/// The setting `confine_roles`. A module has the events and the queue that are named after it, and what its
+/// manifest names. Adding to that takes a right over the event or queue itself.
+extension StateMachine {
+  private typealias Item = CommandScope.Item
+
+  var confinesRoles: Bool { settings.confineRoles != 0 && access.isOn }
+
+  /// What a command needs beside `scope`, which its principal has passed.
+  func confinement(of command: Invocation, within scope: CommandScope) throws(Refusal)
+    -> CommandScope
+  {
+    let rights = access.rights(of: command.principal)
+    guard !rights.hasEverywhere(.operator) else { return CommandScope([]) }
+    var targets = scope.items.filter { $0.kind == .job || $0.kind == .queue }.map(\.target)
+    var items: [Item] = []
+    if command.kind == .applyModule {
+      let manifest = try manifest(of: command.request() as ApplyModuleRequest)
+      targets += (manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
+        .map {
+          AccessTarget(module: manifest.name, queue: $0.queue, name: $0.name)
+        }
+      items = eventItems(of: manifest)
+    }
+    return CommandScope(
+      items + targets.filter { !$0.name.isEmpty }.flatMap { self.items(placing: $0, rights) })
+  }
+
+  /// For a job or an execution that comes into a module or a queue.
+  private func items(placing job: AccessTarget, _ rights: AccessRights) -> [Item] {
+    let present = target(ofJob: job.name)
+    guard job != present else { return [] }
+    // A grant that covers the job and has such a list names its module or queue.
+    let grants = rights.grants.filter { $0.role.covers(.operator) && $0.covers(job) }
+    var items: [Item] = []
+    if !job.module.isEmpty, job.module != present.module, grants.allSatisfy(\.modules.isEmpty) {
+      items.append(
+        Item(
+          kind: .module, name: job.module, target: AccessTarget(module: job.module),
+          isLookedUp: false))
+    }
+    if ![present.queue, job.module, JobDefinition().queue].contains(job.queue),
+      grants.allSatisfy(\.queues.isEmpty),
+      !storedModule(job.module).definitions.contains(where: { $0.queue == job.queue })
+    {
+      items.append(
+        Item(
+          kind: .queue, name: job.queue, target: AccessTarget(queue: job.queue), isLookedUp: false))
+    }
+    return items
+  }
+
+  private func eventItems(of manifest: Manifest) -> [Item] {
+    let old = storedModule(manifest.name)
+    let heard = manifest.subscriptions.filter { new in
+      !old.subscriptions.contains {
+        $0.pattern == new.pattern
+          && ($0.options.predicate.isEmpty
+            || $0.options.predicate.utf8.elementsEqual(new.options.predicate.utf8))
+      }
+    }
+    let emitted = (manifest.emitters.map(\.key) + manifest.routes.map(\.event)).filter {
+      !old.publishes($0)
+    }
+    return heard.map { item(reading: $0.pattern, selectsRuntime: true) }
+      .filter { $0.target == .cluster || !$0.name.isEvent(ofModule: manifest.name) }
+      + emitted.filter { !$0.isEvent(ofModule: manifest.name) }.map {
+        Item(
+          kind: .event, name: $0, target: AccessTarget(name: $0), isLookedUp: false,
+          role: .publisher)
+      }
+  }
+
+  /// A job without a module runs its worker's code, so the worker's rights count for it.
+  func checkEmitted(_ events: [NewEvent], by execution: LiveExecution, in session: RecordID)
+    throws(Refusal)
+  {
+    guard confinesRoles, !events.isEmpty, let place = sessions.place(of: session) else { return }
+    let name = jobs[version: execution.version].definition.module
+    let (module, rights) = (storedModule(name), access.rights(of: sessions[place].principal))
+    for (index, event) in events.enumerated() {
+      let isAllowed =
+        name.isEmpty
+        ? rights.hasEverywhere(.worker)
+          || rights.has(.publisher, over: AccessTarget(name: event.name))
+        : event.name.isEvent(ofModule: name) || module.publishes(event.name)
+      guard isAllowed else { throw .foreignEvent("events[\(index)].name", name: event.name) }
+    }
+  }
+
+  private func storedModule(_ name: String) -> ModuleState {
+    modules.place(ofName: name).map { modules.modules[$0] } ?? ModuleState()
+  }
+}
+
+extension ModuleState {
+  fileprivate func publishes(_ event: String) -> Bool {
+    emitters.contains { $0.key == event } || routes.contains { $0.event == event }
+  }
+}
+
+extension String {
+  fileprivate func isEvent(ofModule name: String) -> Bool { utf8.starts(with: "\(name).".utf8) }
+}
