@@ -13,7 +13,10 @@ struct SettingsService {
     context.registerRead(&router, Method.getSettings, .getSettings)
     context.registerWrite(&router, Method.updateSettings, .updateSettings) {
       (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
-      guard version < .functions, let request = try? UpdateSettingsRequest(decoding: body) else {
+      guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }
+      guard version < .functions else {
+        try Checks.masking(
+          rules: request.settings?.redactionRules ?? [], at: "settings.redaction_rules")
         return nil
       }
       return ServiceContext.ConvertedRequest(

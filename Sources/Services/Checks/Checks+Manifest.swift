@@ -64,6 +64,9 @@ extension Checks {
         }
       }
     }
+    for found in Checks.maskingFailures(in: tree).flatMap(\.violations) {
+      add(found.field, .fieldInvalid, found.description)
+    }
     if response.problems.isEmpty { response.module = check.module }
     return response
   }

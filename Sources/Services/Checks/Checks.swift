@@ -46,6 +46,7 @@ struct Checks: Sendable {
       throw Failure.field(path, .fieldInvalid, "the definition is missing")
     }
     try Checks.json(job.config, "", at: "\(path).config")
+    try Checks.masking(rules: job.masking?.rules ?? [], at: "\(path).masking.rules")
     if !job.payloadSchema.isEmpty {
       try Checks.json(job.payloadSchema, "", at: "\(path).payload_schema")
     }

@@ -141,6 +141,7 @@ extension Checks {
         if let failure = Checks.filterFailure(at: pointer, in: manifest) { throw failure }
       }
     }
+    if let first = Checks.maskingFailures(in: manifest, prefix: "manifest").first { throw first }
     guard let list = manifest["capabilities"]?["jobs"]?["handlers"],
       case .array(let handlers) = list
     else { return }

@@ -25,7 +25,7 @@ struct Setting {
       status: .usage)
   }
 
-  /// Reads `NAME=VALUE…` or `NAME VALUE`.
+  /// Reads `NAME=VALUE…` or `NAME VALUE`. A list gets one item from each assignment.
   static func assignments(_ words: [String]) throws(Problem) -> FieldValues {
     let isPair = words.count == 2 && !words[0].contains("=")
     var values = FieldValues()
@@ -41,6 +41,12 @@ struct Setting {
         throw Problem(
           "\(parts[0]) is a group of settings",
           hint: "name one of \(found.map(\.name).joined(separator: ", "))", status: .usage)
+      }
+      if setting.field.kind == .texts {
+        var items = [String(parts[1])]
+        if case .texts(let earlier)? = values[setting.name] { items = earlier + items }
+        values[setting.name] = .texts(items)
+        continue
       }
       guard values.updateValue(try setting.value(String(parts[1])), forKey: setting.name) == nil
       else { throw Problem("\(setting.name) is given twice", status: .usage) }
@@ -78,7 +84,7 @@ struct Setting {
   /// What holds for the settings that have no value by default, and are no bounds.
   private static let unset = [
     "retention.cancelled.age": "as failed", "retention.keep_last": "auto",
-    "events_must_be_declared": "false",
+    "events_must_be_declared": "false", "no_default_masking": "false", "confine_roles": "false",
   ]
 
   private static let meanings: [String: String] = {
@@ -97,6 +103,9 @@ struct Setting {
       "jobs": "the most jobs",
       "consumers": "the most consumers",
       "events_must_be_declared": "whether an event without a type is refused",
+      "redaction_rules": "regular expressions to mask in all jobs' logs",
+      "no_default_masking": "whether tokens and passwords stay in logs",
+      "confine_roles": "keeps narrowed roles to own events and queues",
       "session_ttl": "a worker that is silent for this long is lost",
       "kill_grace": "the time between SIGTERM and SIGKILL",
       "lateness": "for new schedules: a later due time is missed",

@@ -1,0 +1,33 @@
+internal import Masking
+internal import Messages
+internal import StateMachine
+internal import Units
+
+extension Checks {
+  static func masking(rules: [String], at path: String) throws(Failure) {
+    if let first = failures(ofRules: rules, field: { "\(path)[\($0)]" }).first { throw first }
+  }
+
+  /// - Parameter prefix: comes before the JSON pointer in the field of a failure.
+  static func maskingFailures(in manifest: JSON, prefix: String = "") -> [Failure] {
+    var found: [Failure] = []
+    for list in ["/capabilities/jobs/handlers", "/capabilities/events/listeners"] {
+      guard case .array(let jobs)? = manifest.value(at: list) else { continue }
+      for (index, job) in jobs.prefix(ManifestCheck.maxItems).enumerated() {
+        guard case .array(let rules)? = job["masking"]?["rules"] else { continue }
+        found += failures(ofRules: rules.map(\.text)) {
+          "\(prefix)\(list)/\(index)/masking/rules/\($0)"
+        }
+      }
+    }
+    return Array(found.prefix(ManifestCheck.most))
+  }
+
+  /// What is beyond the bounds or no text is left to apply.
+  private static func failures(ofRules rules: [String?], field: (Int) -> String) -> [Failure] {
+    rules.prefix(MaskingCheck.maxRules).enumerated().compactMap { index, rule in
+      guard let rule, rule.utf8.count <= MaskingCheck.maxRuleBytes else { return nil }
+      return MaskingRules.problem(of: rule).map { .field(field(index), .fieldInvalid, $0) }
+    }
+  }
+}
