@@ -5,6 +5,7 @@ import Units
 struct Field: Sendable {
   enum Kind: Sendable {
     case text
+    case password
     case number
     case lines(Int)
     case checkbox
@@ -31,6 +32,8 @@ struct Field: Sendable {
   var group = ""
   /// The name of a list of suggestions that `forms.js` knows.
   var suggests = ""
+  /// Set if `initial` leaves out passwords.
+  var hiddenText: HiddenText?
 
   init(
     _ name: String, _ label: String, _ kind: Kind = .text, _ initial: String = "", hint: String = ""
@@ -82,6 +85,8 @@ struct Field: Sendable {
     switch kind {
     case .hidden: return Form.hidden([Parameters.Pair(name: name, value: value)])
     case .text: control = "<input \(attributes) \(plain)>"
+    case .password:
+      control = #"<input type="password" \#(attributes) \#(plain) autocomplete="new-password">"#
     case .number: control = #"<input \#(attributes) \#(plain) inputmode="numeric" class="short">"#
     case .cron: control = "<input \(attributes) \(plain) data-cron>"
     case .file(let target):

@@ -16,6 +16,8 @@ struct Form: Sendable {
   static let versionName = "_version"
   static let previewName = "_preview"
   static let backName = "_back"
+  /// Lists the password fields, for the page that has only the input.
+  private static let passwordsName = "_passwords"
 
   let title: String
   let values: FormValues
@@ -88,7 +90,7 @@ struct Form: Sendable {
     if visit.purpose == .submit {
       do {
         let form = try await make(visit)
-        switch try await form.action?(form.values) {
+        switch try await form.action?(form.values.restoringPasswords()) {
         case .done(let notice, let next): return .done(notice, at: form.caller ?? next)
         case .show(let page): return .show(page)
         case nil: break
@@ -122,6 +124,15 @@ struct Form: Sendable {
       state.append(
         Parameters.Pair(name: FormValues.fingerprintName(field.name), value: fingerprint))
     }
+    let passwords = values.fields.filter { if case .password = $0.kind { true } else { false } }
+    if !passwords.isEmpty {
+      state.append(
+        Parameters.Pair(
+          name: Form.passwordsName, value: passwords.map(\.name).joined(separator: "\n")))
+    }
+    // The command would store the markers in place of the passwords.
+    let command =
+      values.fields.contains { $0.hiddenText != nil && values.typed($0) != nil } ? nil : command
     let derived = """
       <div id="derived">\(preview.map { #"<div class="preview">\#($0)</div>"# as HTML })\
       \(command?.html)</div>
@@ -163,7 +174,10 @@ struct Form: Sendable {
 
   /// For a form that cannot be shown again, because its record is gone or the node does not answer.
   static func kept(_ visit: Visit, after problem: HTTPProblem) -> Page {
-    let typed = visit.input.pairs.filter { !$0.name.hasPrefix("_") && !$0.value.isEmpty }
+    let passwords = Set(visit.input[passwordsName].split(whereSeparator: \.isNewline))
+    let typed = visit.input.pairs.filter {
+      !$0.name.hasPrefix("_") && !passwords.contains($0.name[...]) && !$0.value.isEmpty
+    }
     let shown = HTML.facts(typed.map { ($0.name, #"<pre class="document">\#($0.value)</pre>"#) })
     let again: HTML = """
       <form method="post" action="\(visit.here)">\(hidden(visit.input.pairs))\

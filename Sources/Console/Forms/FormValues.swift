@@ -12,6 +12,8 @@ struct FormValues: Sendable {
   let fields: [Field]
   let input: Parameters
   let isPosted: Bool
+  /// What fields with hidden passwords stand for. Only an action gets these, never a page.
+  var restored: [String: String] = [:]
 
   static func fingerprintName(_ name: String) -> String { "_was." + name }
 
@@ -21,7 +23,16 @@ struct FormValues: Sendable {
 
   subscript(name: String) -> String {
     guard let field = fields.first(where: { $0.name == name }) else { return input[name] }
-    return typed(field) ?? field.initial
+    return restored[name] ?? typed(field) ?? field.initial
+  }
+
+  func restoringPasswords() throws(Failure) -> FormValues {
+    var values = self
+    for field in fields {
+      values.restored[field.name] = try field.hiddenText?.restoring(
+        self[field.name], field: field.name)
+    }
+    return values
   }
 
   /// Nil if the person left it as it was.
@@ -35,7 +46,7 @@ struct FormValues: Sendable {
   }
 
   var changed: [String] {
-    fields.filter { typed($0) != nil && self[$0.name] != $0.initial }.map(\.name)
+    fields.filter { typed($0) ?? $0.initial != $0.initial }.map(\.name)
   }
 
   /// Whether both the person and somebody else have changed it.

@@ -1,3 +1,4 @@
+import Masking
 import Messages
 import Units
 
@@ -37,12 +38,15 @@ struct PayloadFields: Sendable {
     var required: [JSON] = []
     if case .array(let names)? = schema["required"] { required = names }
     var (properties, room) = ([Property](), PayloadFields.mostBytes)
+    let passwords = PasswordSchema(bytes)
     for member in members {
       let schema = PayloadFields.resolved(member.value, in: root)
       room -= schema.encoded.utf8.count
       guard room > 0 else { return nil }
       let isRequired = required.contains(.string(member.key))
-      properties.append(PayloadFields.property(member.key, schema, isRequired: isRequired))
+      let isPassword = passwords?.marks(member.key) == true || PasswordName(member.key) != nil
+      properties.append(
+        PayloadFields.property(member.key, schema, isRequired: isRequired, isPassword: isPassword))
     }
     self.properties = properties
   }
@@ -66,7 +70,9 @@ struct PayloadFields: Sendable {
     return Bytes(JSON.object(members).encoded.utf8)
   }
 
-  private static func property(_ key: String, _ schema: JSON, isRequired: Bool) -> Property {
+  private static func property(_ key: String, _ schema: JSON, isRequired: Bool, isPassword: Bool)
+    -> Property
+  {
     let type = schema["type"]?.text
     var choices: [JSON]?
     if type == "boolean" { choices = [.bool(true), .bool(false)] }
@@ -82,6 +88,7 @@ struct PayloadFields: Sendable {
     } else if type == "integer" || type == "number" {
       control = .text
     }
+    if isPassword, case .text = control { control = .password }
     var hints = [schema["description"]?.text]
     for (word, name) in [("minimum", "At least"), ("maximum", "At most"), ("pattern", "Matches")] {
       hints.append(schema[word].map { "\(name) \($0.text ?? $0.encoded)." })

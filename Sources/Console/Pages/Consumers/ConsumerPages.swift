@@ -123,13 +123,14 @@ enum ConsumerPages {
         "Event", .init("Key", .minor), .init("Why", .wide), .init("Deliveries", .number), "Since",
         .actions,
       ])
+    let passwords = try await visit.eventPasswords()
     for letter in list.deadLetters {
       let event = letter.event.orEmpty
       table.add(
         String(event.offset),
         [
           .link("\(event.name) #\(event.offset)", .event(event.id)), .excerpt(event.key, bytes: 40),
-          .line(.excerpt(letter.reason, bytes: 400), Payload(event.payload).excerpt),
+          .line(.excerpt(letter.reason, bytes: 400), passwords.excerpt(of: event)),
           .text(letter.deliveries.grouped), .time(letter.time),
           remedies(consumer, "offset = \(event.offset)", visit),
         ])

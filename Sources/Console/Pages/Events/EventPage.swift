@@ -6,6 +6,7 @@ import Units
 enum EventPage {
   static func render(_ visit: Visit) async throws -> Page {
     let event = try await find(visit)
+    let payload = try await visit.eventPasswords().payload(of: event)
     let all = Link.events.with("system", event.system ? "true" : "")
     let isWaiting = event.offset == 0
     let delay = HTML.callout(
@@ -21,7 +22,7 @@ enum EventPage {
         isWaiting
           ? delay
           : .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),
-        .section("Payload", Payload(event.payload).html(download: .event(event.id) / "payload")),
+        .section("Payload", payload.html(download: .event(event.id) / "payload")),
         .section(
           "Details",
           .facts([
@@ -35,7 +36,8 @@ enum EventPage {
   }
 
   static func payload(_ visit: Visit) async throws -> Response {
-    .download("\(visit.name).payload", try await find(visit).payload)
+    .download(
+      "\(visit.name).payload", try await visit.eventPasswords().payload(of: find(visit)).bytes)
   }
 
   static func publish(_ visit: Visit) async throws -> Form {

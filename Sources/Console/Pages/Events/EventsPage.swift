@@ -47,6 +47,7 @@ enum EventsPage {
       ListEventsRequest(
         pageToken: listing.pageToken, filter: listing.filter, name: wanted.names.first ?? "",
         delayed: isDelayed), visit)
+    let passwords = try await visit.eventPasswords()
     let top = [
       heading, tabs(isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
       box(wanted, listing, isDelayed: isDelayed), listing.refusal,
@@ -55,10 +56,10 @@ enum EventsPage {
     if isDelayed {
       return Page(
         "Delayed events", refresh: listing.typed.isEmpty ? 2 : Page.slowRefresh,
-        top + [delayed(list.events, visit), pager])
+        top + [delayed(list.events, passwords, visit), pager])
     }
     var table = table
-    for event in list.events { table.add(event.id, cells(event)) }
+    for event in list.events { table.add(event.id, cells(event, passwords)) }
     let follow = Link(segments: ["events", "-", "follow"], query: visit.here.query)
     let isLive = listing.pageToken.isEmpty && !listing.isRefused
     let stream: HTML =
@@ -80,7 +81,9 @@ enum EventsPage {
     return .tabs("Events", all.map { ($0, $1, $1 == current) })
   }
 
-  private static func delayed(_ events: [Event], _ visit: Visit) -> HTML {
+  private static func delayed(_ events: [Event], _ passwords: EventPasswords, _ visit: Visit)
+    -> HTML
+  {
     var table = Table(
       "delayed",
       [
@@ -93,13 +96,14 @@ enum EventsPage {
         [
           .time(event.notBeforeTime), .link(event.name, .event(event.id)),
           .excerpt(event.source, bytes: 40), .excerpt(event.key, bytes: 40),
-          Payload(event.payload).excerpt, visit.button("Cancel…", .event(event.id) / "cancel"),
+          passwords.excerpt(of: event), visit.button("Cancel…", .event(event.id) / "cancel"),
         ])
     }
     return table.html(ifEmpty: "No such event waits for its time.")
   }
 
-  static func follow(_ visit: Visit) throws -> Response {
+  static func follow(_ visit: Visit) async throws -> Response {
+    let passwords = try await visit.eventPasswords()
     let after = UInt64(visit.input["position"])
     let cursor = EventCursor(SubscribeRequest(filter: wanted(visit.input)), after: after)
     return try LiveStream(gathering: .milliseconds(250)).response(cursor, visit) { items in
@@ -108,7 +112,7 @@ enum EventsPage {
       let newest = try items.suffix(mostAtOnce).reversed().map {
         try SubscribeResponse(decoding: $0.message).item
       }
-      for case .event(let event)? in newest { rows += table.row(event.id, cells(event)) }
+      for case .event(let event)? in newest { rows += table.row(event.id, cells(event, passwords)) }
       if items.count > mostAtOnce {
         let remark = HTML.muted(
           "about \((items.count - mostAtOnce).grouped) more came too fast to show")
@@ -118,10 +122,10 @@ enum EventsPage {
     }
   }
 
-  private static func cells(_ event: Event) -> [HTML] {
+  private static func cells(_ event: Event, _ passwords: EventPasswords) -> [HTML] {
     [
       .time(event.time), .link(event.name, .event(event.id)), .excerpt(event.source, bytes: 40),
-      .excerpt(event.key, bytes: 40), Payload(event.payload).excerpt,
+      .excerpt(event.key, bytes: 40), passwords.excerpt(of: event),
       HTML(event.executions.prefix(3).map(HTML.execution), separator: " "),
     ]
   }

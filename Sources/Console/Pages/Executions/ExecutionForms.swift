@@ -10,7 +10,9 @@ enum ExecutionForms {
     var fields = [
       Field("keep_definition", "Use the job as it was then, not as it is", .checkbox)
     ]
-    if let stored { fields.insert(Field("payload", "Payload", .lines(8), stored), at: 0) }
+    let passwords = try await visit.passwords(of: execution)
+    let payload = Field("payload", "Payload", .lines(8), stored ?? "").hiding(passwords.hiding(in:))
+    if stored != nil { fields.insert(payload, at: 0) }
     var form = Form("Requeue \(execution.job)", fields, visit, back: .execution(execution.id))
     let earlier = HTML.execution(execution.requeuedAs)
     form.about = """
@@ -19,7 +21,7 @@ enum ExecutionForms {
       \(if: stored == nil, " Its payload is too large to edit here, or is no text.")
       """
     let isEdited = form.values.changed.contains("payload")
-    form.preview = isEdited ? Payload.difference(from: stored ?? "", to: form["payload"]) : ""
+    form.preview = isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
     form.command =
       Command("execution requeue", execution.id).option("payload", isEdited ? form["payload"] : "")
       .flag("keep-definition", if: form.values.flag("keep_definition"))

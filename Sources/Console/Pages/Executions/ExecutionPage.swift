@@ -6,6 +6,7 @@ import Units
 enum ExecutionPage {
   static func render(_ visit: Visit) async throws -> Page {
     let execution = try await visit.execution(withPayload: true)
+    let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)
     let attempt = min(max(1, UInt32(visit.input["attempt"]) ?? .max), max(1, execution.attempt))
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
@@ -26,7 +27,7 @@ enum ExecutionPage {
         #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
         attempts(execution, shown: attempt, visit),
         try await LogRequests.section(execution, attempt: attempt, visit),
-        .fold("Payload", Payload(execution.payload).html(download: link / "payload")),
+        .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
         .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
         .fold("Details", details(execution)),
@@ -35,7 +36,9 @@ enum ExecutionPage {
   }
 
   static func payload(_ visit: Visit) async throws -> Response {
-    .download("\(visit.name).payload", try await visit.execution(withPayload: true).payload)
+    let execution = try await visit.execution(withPayload: true)
+    let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
+    return .download("\(visit.name).payload", payload)
   }
 
   static func result(_ visit: Visit) async throws -> Response {

@@ -55,7 +55,16 @@ enum JobEditor {
       "masking.rules": !job.masking.orEmpty.rules.contains { $0.contains(where: \.isNewline) },
     ]
     return JobRow.all.filter { isEditable[$0.path] ?? true }
-      .map { $0.field(shown) }
+      .map { hidingPasswords($0.field(shown)) }
+  }
+
+  private static func hidingPasswords(_ field: Field) -> Field {
+    switch field.name {
+    case "config": field.hiding(Passwords().hiding(in:))
+    case "environment": field.hiding(Passwords.hiding(inVariables:))
+    case "command", "input": field.hiding(Passwords.hiding(inText:))
+    default: field
+    }
   }
 
   /// The job with what the person has changed.

@@ -31,7 +31,12 @@ enum JobForms {
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
     form.command = Command("execution run", job.name)
-      .option("payload", String(decoding: shown.payload, as: UTF8.self))
+      .option(
+        "payload",
+        String(
+          decoding: Passwords(schemas: [job.payloadSchema]).hiding(in: shown.payload), as: UTF8.self
+        )
+      )
       .option("priority", shown.priority == 0 ? "" : String(shown.priority))
       .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })

@@ -87,7 +87,7 @@ enum JobPages {
               ? "It runs when a host has booted." : "It runs only when it is asked to.")),
         try await OutcomeChart.section(job: job.name, visit),
         .section("Definition", definition(job)),
-        .fold("Configuration", Payload(job.config).html()),
+        .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
         .fold("Schema of the payload", Payload(job.payloadSchema).html()),
       ])
   }

@@ -116,7 +116,7 @@ enum ModulePages {
           jobs.html(ifEmpty: "It has none.")),
         .section("Routes", routes(module)),
         .section("Earlier versions", history.html(ifEmpty: "This is its first version.")),
-        .fold("Manifest", Payload(module.manifest).html()),
+        .fold("Manifest", Payload(Passwords.hiding(inManifest: module.manifest)).html()),
       ])
   }
 

@@ -41,7 +41,9 @@ enum ScheduleEditor {
 
   static func edit(_ visit: Visit) async throws -> Form {
     let stored = try await visit.schedule()
-    var form = Form("Edit \(stored.path)", fields(stored), visit, back: stored.link)
+    let passwords = try await visit.passwords(ofJob: stored.job)
+    let shown = fields(stored).map { $0.name == "payload" ? $0.hiding(passwords.hiding(in:)) : $0 }
+    var form = Form("Edit \(stored.path)", shown, visit, back: stored.link)
     form.version = stored.version
     form.command = Command("schedule update", stored.path).options(
       changedIn: form.values,

@@ -16,6 +16,7 @@ enum SchedulePage {
 
   static func render(_ visit: Visit) async throws -> Page {
     let schedule = try await visit.schedule()
+    let payload = try await visit.passwords(ofJob: schedule.job).hiding(in: schedule.payload)
     let past = try await past(schedule, visit)
     let coming = try await coming(schedule, most: 10, visit)
     let preview: PreviewScheduleResponse? = try? await visit.read(
@@ -67,7 +68,7 @@ enum SchedulePage {
           behind.html(ifEmpty: "No due time has come yet.")),
         .section("Coming", ahead.html(ifEmpty: "It has no further due time.")),
         .section("Definition", definition(schedule)),
-        .fold("Payload", Payload(schedule.payload).html()),
+        .fold("Payload", Payload(payload).html()),
       ])
   }
 

@@ -1,0 +1,70 @@
+import Masking
+import Messages
+import Units
+
+/// Keeps passwords off the screen: those that a schema marks, the values of password-like keys, and what
+/// workers mask by default. The API still gives them to every viewer.
+struct Passwords: Sendable {
+  private var schemas: [PasswordSchema] = []
+
+  init(schemas sources: [Bytes] = []) { schemas = sources.compactMap { PasswordSchema($0) } }
+
+  init(_ schemas: [PasswordSchema]) { self.schemas = schemas }
+
+  static func hiding(inText text: String) -> String { Masker().mask(text) }
+
+  static func hiding(_ value: String, named name: String) -> String {
+    value.isEmpty || PasswordName(name) == nil ? hiding(inText: value) : Masker.marker
+  }
+
+  /// For `NAME=VALUE`, one a line.
+  static func hiding(inVariables text: String) -> String {
+    text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
+      guard let sign = line.firstIndex(of: "=") else { return hiding(inText: String(line)) }
+      return line[...sign] + hiding(String(line[sign...].dropFirst()), named: String(line[..<sign]))
+    }.joined(separator: "\n")
+  }
+
+  /// The payloads of a manifest's schedules follow the schemas of their jobs.
+  static func hiding(inManifest bytes: Bytes) -> Bytes {
+    guard
+      case .array(let handlers)? = (try? JSON(parsing: bytes))?.value(
+        at: "/capabilities/jobs/handlers")
+    else { return Passwords().hiding(in: bytes) }
+    let schemas = handlers.enumerated().compactMap { index, handler in
+      PasswordSchema(
+        Bytes((handler["payloadSchema"]?.encoded ?? "").utf8),
+        under: ["capabilities", "jobs", "handlers", "\(index)", "schedules", nil, "payload"])
+    }
+    return Passwords(schemas).hiding(in: bytes)
+  }
+
+  func hiding(in text: String) -> String {
+    let bytes = Bytes(text.utf8)
+    let shown = hiding(in: bytes)
+    return shown == bytes ? text : Payload(shown).text ?? ""
+  }
+
+  /// The same bytes if they have no password.
+  func hiding(in bytes: Bytes) -> Bytes {
+    guard let json = try? JSON(parsing: bytes) else {
+      // The node also accepts JSON with repeated keys, to which no schema can be applied here.
+      if !schemas.isEmpty, !bytes.isEmpty { return Bytes(Masker.marker.utf8) }
+      return String(validating: bytes, as: UTF8.self).map { Bytes(Self.hiding(inText: $0).utf8) }
+        ?? bytes
+    }
+    let shown = Self.hidingByName(schemas.reduce(json) { $1.hiding(in: $0) }, key: "")
+    return shown == json ? bytes : Bytes(shown.encoded.utf8)
+  }
+
+  private static func hidingByName(_ json: JSON, key: String) -> JSON {
+    switch json {
+    case .string(let text): .string(hiding(text, named: key))
+    case .number where PasswordName(key) == .password: .string(Masker.marker)
+    case .array(let items): .array(items.map { hidingByName($0, key: key) })
+    case .object(let members):
+      .object(members.map { JSON.Member($0.key, hidingByName($0.value, key: $0.key)) })
+    default: json
+    }
+  }
+}
