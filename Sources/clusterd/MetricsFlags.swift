@@ -12,5 +12,11 @@ struct MetricsFlags: ParsableArguments {
       """, valueName: "host:port"))
   var metrics: String?
 
-  var values: [(AbsoluteConfigKey, String?)] { [("metrics", metrics)] }
+  @Option(
+    help: ArgumentHelp("Serve /metrics only for a bearer token from this file.", valueName: "file"))
+  var metricsTokenFile: String?
+
+  var values: [(AbsoluteConfigKey, String?)] {
+    [("metrics", metrics), ("metricsTokenFile", metricsTokenFile)]
+  }
 }

@@ -2,16 +2,20 @@ import Configuration
 import CoreMetrics
 import GRPC
 import Node
+import Sandbox
 import Telemetry
+import Units
 
 /// Where a node serves its metrics and probes.
 struct MetricsSettings {
-  static let keys = ["metrics"]
+  static let keys = ["metrics", "metricsTokenFile"]
   /// The default port is this much above the API's.
   static let portOffset = 90
 
   /// Nil for the default.
   private var address: Address?
+  private(set) var tokenFile: String?
+  private(set) var tokens: [ContentHash] = []
   let registry = MetricsRegistry.forNode()
 
   /// Returns nil if the node has no metrics.
@@ -26,6 +30,27 @@ struct MetricsSettings {
       }
     }
     _ = try address(beside: node.listen)
+    try readTokens(reader)
+  }
+
+  /// One a line, so that a token can be replaced without a gap.
+  private mutating func readTokens(_ reader: SettingReader) throws(UsageFailure) {
+    let key = "metricsTokenFile"
+    guard let path = try reader.string(key), !path.isEmpty else { return }
+    guard let bytes = try? HostFiles.read(path, limit: 4_097) else {
+      throw reader.invalid(key, "cannot read '\(path)'")
+    }
+    let lines = bytes.split { $0 == 0x0A || $0 == 0x0D }
+    guard bytes.count <= 4_096, !lines.isEmpty,
+      lines.allSatisfy({ $0.count >= 16 && $0.allSatisfy((0x21...0x7E).contains) })
+    else {
+      throw reader.invalid(
+        key,
+        "'\(path)' needs a token on each line, of 16 or more ASCII characters without spaces, "
+          + "and at most 4 KiB")
+    }
+    tokenFile = HostFiles.resolved(path)
+    tokens = lines.map { ContentHash(of: Bytes($0)) }
   }
 
   func attach(to options: inout NodeOptions) { options.metrics = registry }

@@ -14,7 +14,7 @@ struct RunningMetrics {
     guard let settings else { return nil }
     do {
       var address = try settings.address(beside: node.address)
-      let server = try await listen(at: address, node.metricsSource(settings.registry))
+      let server = try await listen(at: address, node.metricsSource(settings.registry), settings)
       address.port = server.port
       logger.notice("serving metrics", metadata: ["url": "http://\(address)/metrics"])
       return RunningMetrics(server: server)
@@ -27,10 +27,11 @@ struct RunningMetrics {
   func stop() async { await server.stop() }
 
   private static func listen(
-    at address: Address, _ source: MetricsServer.Source
+    at address: Address, _ source: MetricsServer.Source, _ settings: MetricsSettings
   ) async throws(NodeEnd) -> MetricsServer {
     do {
-      return try await MetricsServer.start(host: address.host, port: address.port, source: source)
+      return try await MetricsServer.start(
+        host: address.host, port: address.port, source: source, tokens: settings.tokens)
     } catch {
       throw NodeEnd(
         .unavailable,

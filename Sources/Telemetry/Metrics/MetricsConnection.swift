@@ -10,12 +10,17 @@ final class MetricsConnection: ChannelInboundHandler {
   /// What all connections have in common.
   final class Shared {
     let limits: MetricsServer.Limits
+    fileprivate let tokens: [ContentHash]
     fileprivate let probes: SharedReading<String?, String?>
     fileprivate let pages: SharedReading<MetricsServer.Printer, ByteBuffer>
     /// Oldest first.
     fileprivate var open: [MetricsConnection] = []
 
-    init(_ source: MetricsServer.Source, _ limits: MetricsServer.Limits, on loop: any EventLoop) {
+    init(
+      _ source: MetricsServer.Source, _ limits: MetricsServer.Limits, tokens: [ContentHash],
+      on loop: any EventLoop
+    ) {
+      self.tokens = tokens
       self.limits = limits
       let pause = TimeAmount.microseconds(limits.pause.microseconds)
       probes = SharedReading(on: loop, pause: pause, ask: source.probe) { $0 }
@@ -71,7 +76,7 @@ final class MetricsConnection: ChannelInboundHandler {
     guard head.method == .GET || isHead else {
       return answer(.methodNotAllowed, "only GET and HEAD are served")
     }
-    route(head.uri.prefix { $0 != "?" })
+    route(head.uri.prefix { $0 != "?" }, head.headers)
   }
 
   func userInboundEventTriggered(context: ChannelHandlerContext, event: Any) {
@@ -87,10 +92,22 @@ final class MetricsConnection: ChannelInboundHandler {
       "this port takes plain HTTP/1.1 with at most \(shared.limits.headerBytes) bytes of headers")
   }
 
-  private func route(_ path: Substring) {
+  /// Compares hashes, so that the time says nothing about a token.
+  private func isAuthorized(_ headers: HTTPHeaders) -> Bool {
+    guard !shared.tokens.isEmpty else { return true }
+    let words = headers.first(name: "Authorization")?.split(separator: " ") ?? []
+    return words.count == 2 && words[0].lowercased() == "bearer"
+      && shared.tokens.contains(ContentHash(of: Bytes(words[1].utf8)))
+  }
+
+  private func route(_ path: Substring, _ headers: HTTPHeaders) {
     let id = ObjectIdentifier(self)
     switch path {
     case "/metrics":
+      guard isAuthorized(headers) else {
+        return answer(
+          .unauthorized, "send the node's metrics token as 'Authorization: Bearer TOKEN'")
+      }
       shared.pages.wait(id) { [self] page in answer(.ok, page, MetricsText.contentType) }
     case "/livez": shared.probes.wait(id) { [self] _ in answer(.ok, "ok") }
     case "/readyz":
@@ -116,6 +133,7 @@ final class MetricsConnection: ChannelInboundHandler {
       "Content-Type": type, "Content-Length": "\(body.readableBytes)", "Connection": "close",
     ]
     if status == .methodNotAllowed { headers.add(name: "Allow", value: "GET, HEAD") }
+    if status == .unauthorized { headers.add(name: "WWW-Authenticate", value: "Bearer") }
     let head = HTTPResponseHead(version: .http1_1, status: status, headers: headers)
     channel.write(HTTPServerResponsePart.head(head), promise: nil)
     if !isHead { channel.write(HTTPServerResponsePart.body(.byteBuffer(body)), promise: nil) }

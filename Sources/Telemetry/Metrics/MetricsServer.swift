@@ -57,14 +57,16 @@ public final class MetricsServer: Sendable {
     self.shared = shared
   }
 
+  /// - Parameter tokens: hashes of the bearer tokens for `/metrics`; without any it is open.
   public static func start(
-    host: String, port: Int, source: Source, limits: Limits = Limits()
+    host: String, port: Int, source: Source, limits: Limits = Limits(), tokens: [ContentHash] = []
   ) async throws(CannotListen) -> MetricsServer {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     do {
       let shared = try await loop.submit {
-        NIOLoopBound(MetricsConnection.Shared(source, limits, on: loop), eventLoop: loop)
+        NIOLoopBound(
+          MetricsConnection.Shared(source, limits, tokens: tokens, on: loop), eventLoop: loop)
       }.get()
       let listener = try await ServerBootstrap(group: group)
         .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
