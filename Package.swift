@@ -140,6 +140,7 @@ let package = Package(
     module("Sandbox", ["CLinux", "SystemClock", "Units"]),
     module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),
+    module("Sealing", ["Certificates", "Units"] + signing),
     module("Notices", ["CCurl", "Messages", "Units"] + signing),
     module("Functions", ["Sandbox", "Units"], exclude: ["Assets"]),
 
@@ -148,7 +149,7 @@ let package = Package(
       "Node",
       [
         "CLinux", "Replica", "Raft", "StateMachine", "Journal", "Storage", "GRPC", "Certificates",
-        "Telemetry", "Messages", "Cron", "SystemClock", "Units", logging, metrics, deque,
+        "Telemetry", "Messages", "Cron", "SystemClock", "Sealing", "Units", logging, metrics, deque,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module(
@@ -159,7 +160,7 @@ let package = Package(
       [
         "Node", "StateMachine", "Scheduler", "Cron", "JSONSchema", "Archives", "GRPC", "Masking",
         "Messages",
-        "Certificates", "Functions", "Telemetry", "Notices", "Units", deque, logging,
+        "Certificates", "Functions", "Telemetry", "Notices", "Sealing", "Units", deque, logging,
       ]
         + nio, exclude: ["DESIGN.md"]),
     module("Client", ["GRPC", "Certificates", "Messages", "SystemClock", "Units"] + nio),
@@ -193,7 +194,7 @@ let package = Package(
       "Control",
       [
         "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
-        "Certificates", "Messages", "SystemClock", "Units", arguments,
+        "Certificates", "Messages", "SystemClock", "Sealing", "Units", arguments,
       ] + nio),
 
     module(
@@ -208,7 +209,7 @@ let package = Package(
       "clusterd",
       [
         "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
-        "Certificates", "Telemetry", "Messages", "Units", arguments, logging, metrics,
+        "Certificates", "Telemetry", "Messages", "Sealing", "Units", arguments, logging, metrics,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -314,7 +315,8 @@ let package = Package(
       "ServicesTests",
       [
         "TestKit", "Services", "Node", "Replica", "Raft", "GRPC", "Certificates", "Messages",
-        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notices", "Units", logging, metrics,
+        "StateMachine", "Cron", "Telemetry", "SystemClock", "Notices", "Sealing", "Units", logging,
+        metrics,
         "NetworkTestKit", "NodeTestKit",
       ] + nio),
     tests(
