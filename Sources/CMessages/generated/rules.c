@@ -1696,6 +1696,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {3, 0, 2, 0, 0},
   {3, 0, 2, 0, 0},
@@ -1877,29 +1879,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 0, 13, 0},
+  {9, 0, 0, 13, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 17, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 0, 8, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 298, 4, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 17, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 298, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1909,25 +1913,49 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 298, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 298, 4, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 298, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 0, 5, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {65535, 308, 4, 1, 0},
+  {65535, 309, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 306, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 0, 5, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 0, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 314, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 8, 0},
   {1, 0, 0, 8, 0},
@@ -1974,7 +2002,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 307, 4, 0, 0},
+  {1, 315, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1982,7 +2010,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 307, 4, 1, 0},
+  {65535, 315, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1997,19 +2025,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 313, 4, 1, 0},
+  {1, 321, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 315, 4, 0, 0},
+  {9, 323, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 0, 1, 0},
@@ -2031,13 +2059,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {9, 315, 4, 0, 0},
+  {9, 323, 4, 0, 0},
   {9, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2071,12 +2099,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 319, 4, 1, 0},
+  {65535, 327, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {9, 0, 0, 0, 0},
-  {9, 316, 4, 0, 0},
+  {9, 324, 4, 0, 0},
   {9, 20, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2091,7 +2119,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 25, 4, 1, 0},
   {1, 68, 4, 1, 0},
-  {1, 323, 4, 0, 0},
+  {1, 331, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2102,11 +2130,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 322, 4, 2, 2},
+  {65535, 330, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 25, 4, 1, 0},
-  {1, 323, 4, 0, 0},
+  {1, 331, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 36, 3, 0, 0},
@@ -2143,31 +2171,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 320, 4, 2, 1},
-  {1, 321, 4, 2, 1},
+  {1, 328, 4, 2, 1},
   {1, 329, 4, 2, 1},
-  {1, 330, 4, 2, 1},
-  {1, 324, 4, 2, 1},
-  {1, 327, 4, 2, 1},
-  {1, 326, 4, 2, 1},
-  {1, 314, 4, 2, 1},
-  {1, 331, 4, 2, 1},
-  {9, 315, 4, 2, 1},
+  {1, 337, 4, 2, 1},
+  {1, 338, 4, 2, 1},
+  {1, 332, 4, 2, 1},
+  {1, 335, 4, 2, 1},
+  {1, 334, 4, 2, 1},
+  {1, 322, 4, 2, 1},
+  {1, 339, 4, 2, 1},
+  {9, 323, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 318, 4, 2, 1},
-  {1, 335, 4, 2, 1},
-  {1, 336, 4, 2, 1},
-  {1, 333, 4, 2, 1},
-  {1, 317, 4, 2, 1},
-  {1, 337, 4, 2, 1},
-  {65535, 338, 4, 2, 1},
+  {1, 326, 4, 2, 1},
+  {1, 343, 4, 2, 1},
+  {1, 344, 4, 2, 1},
+  {1, 341, 4, 2, 1},
+  {1, 325, 4, 2, 1},
+  {1, 345, 4, 2, 1},
+  {65535, 346, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2180,10 +2208,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 334, 4, 1, 0},
+  {1, 342, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 315, 4, 0, 0},
+  {9, 323, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -2192,64 +2220,64 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 314, 4, 0, 0},
+  {1, 322, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 317, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 312, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 333, 4, 1, 0},
-  {65535, 337, 4, 0, 0},
+  {1, 325, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 320, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 341, 4, 1, 0},
+  {65535, 345, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 312, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 320, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 318, 4, 1, 0},
-  {65535, 333, 4, 1, 0},
-  {65535, 337, 4, 0, 0},
+  {65535, 326, 4, 1, 0},
+  {65535, 341, 4, 1, 0},
+  {65535, 345, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 326, 4, 0, 0},
+  {1, 334, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 320, 4, 0, 0},
+  {1, 328, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 321, 4, 0, 0},
+  {1, 329, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 324, 4, 0, 0},
+  {1, 332, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 327, 4, 0, 0},
+  {1, 335, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2258,14 +2286,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 38, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 313, 4, 1, 0},
+  {1, 321, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 312, 4, 1, 0},
+  {1, 320, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 337, 4, 32, 0},
+  {9, 345, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2275,14 +2303,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {9, 315, 4, 0, 0},
+  {9, 323, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 356, 4, 1, 0},
+  {65535, 364, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -3990,6 +4018,8 @@ const char *const carillon_field_names[] = {
   "key_pointer",
   "dedup_pointers",
   "dedup_window",
+  "secret",
+  "signature_header",
   NULL,
   "version",
   "bundle",
@@ -4177,10 +4207,10 @@ const char *const carillon_field_names[] = {
   "description",
   "value",
   "modules",
-  NULL,
-  NULL,
-  NULL,
-  NULL,
+  "no_jobs",
+  "key",
+  "users",
+  "warnings",
   NULL,
   NULL,
   NULL,
@@ -4194,6 +4224,8 @@ const char *const carillon_field_names[] = {
   NULL,
   "secret",
   "validate_only",
+  NULL,
+  "secret",
   NULL,
   "page_size",
   "page_token",
@@ -4211,6 +4243,30 @@ const char *const carillon_field_names[] = {
   "secret",
   "expected_version",
   "validate_only",
+  NULL,
+  "warnings",
+  NULL,
+  "local",
+  NULL,
+  "keys",
+  "nodes",
+  "warnings",
+  NULL,
+  "id",
+  "secrets",
+  "active",
+  NULL,
+  "node",
+  "keys",
+  "problem",
+  "answered",
+  NULL,
+  "key",
+  "force",
+  NULL,
+  "key",
+  "resealed",
+  "warnings",
   NULL,
   "session",
   "execution",
@@ -4854,103 +4910,111 @@ const carillon_message_rule carillon_message_rules[] = {
   {1667, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
   {1675, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
   {1682, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {1686, 8, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {1694, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {1699, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {1707, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {1709, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {1713, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {1722, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {1724, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {1729, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {1733, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {1736, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {1740, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {1745, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {1749, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {1752, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {1755, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {1762, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {1768, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {1783, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {1804, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {1832, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {1832, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {1837, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {1840, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {1842, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {1845, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {1848, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {1853, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {1857, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {1863, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {1866, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {1868, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {1870, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {1872, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {1874, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1895, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1898, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1903, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1906, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1911, 4, 65535, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1915, 5, 65535, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1920, 2, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1922, 4, 65535, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1926, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1971, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1971, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {1976, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {1979, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {1982, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {1986, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {1991, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {2008, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {2014, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {2024, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {2037, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {2076, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {2082, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {2090, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {2106, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {2110, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {2117, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {2127, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {2129, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {2133, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {2138, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {2151, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {2153, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2155, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2158, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2166, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2172, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2177, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2179, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2182, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2185, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2189, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2191, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2193, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2197, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2201, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2207, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2211, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2215, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2217, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2221, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2224, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2228, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2231, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2235, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2238, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2242, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2244, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2249, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2274, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2279, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2284, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2286, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1686, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {1696, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {1701, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {1709, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {1711, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {1715, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {1724, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {1726, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {1731, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {1735, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {1738, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {1742, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {1747, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {1751, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {1754, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {1757, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {1764, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {1770, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {1785, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {1806, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {1834, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {1834, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {1839, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {1842, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {1844, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {1847, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {1850, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {1855, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {1859, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {1865, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {1868, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {1870, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {1872, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {1874, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {1876, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1897, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1900, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {1902, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1907, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1910, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1915, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1919, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {1921, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {1923, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {1927, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {1931, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {1936, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {1939, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {1943, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {1948, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {1950, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {1954, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {1999, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {1999, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2004, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2007, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2010, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {2014, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {2019, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {2036, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {2042, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {2052, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {2065, 39, 65535, 0, 0}, /* carillon.v1.Lease */
+  {2104, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {2110, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {2118, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {2134, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {2138, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {2145, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {2155, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {2157, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {2161, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {2166, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2179, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2181, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2183, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2186, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2194, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2200, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2205, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2207, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2210, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2213, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2217, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2219, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2221, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2225, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2229, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2235, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2239, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2243, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2245, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2249, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2252, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2256, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2259, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2263, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2266, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2270, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2272, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2277, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2302, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2307, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2312, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2314, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

@@ -438,6 +438,7 @@ enum Comments {
     carillon.v1.Module.Route.role What a caller needs.
     carillon.v1.Module.Route.key_pointer Where the payload has the event's key, as a JSON pointer.
     carillon.v1.Module.Route.dedup_pointers Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
+    carillon.v1.Module.Route.secret The name of the secret with which each call is signed. The signature then stands for `role`.
     carillon.v1.ApplyModuleRequest.manifest JSON; comments and last commas are allowed.
     carillon.v1.ApplyModuleRequest.validate_only The answer says what would change; the bundle need not be there yet.
     carillon.v1.ApplyModuleRequest.enable Enable it in the same entry.
@@ -493,10 +494,27 @@ enum Comments {
     carillon.v1.ListNoticesRequest.job The name of a job.
     carillon.v1.ListNoticesRequest.undelivered Only WAITING and SENDING.
     carillon.v1.TestNoticeRequest.recipient A mail address, or the name of a channel.
-    carillon.v1.SecretService.ResolveSecrets For a held lease.
+    carillon.v1.SecretService.GetSecretKeys Which keys the secrets need, and which each node finds in its key file.
+    carillon.v1.SecretService.RotateSecretKey Seals all values with another key of the key file. After an interruption, call it again.
+    carillon.v1.SecretService.ResolveSecrets The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
     carillon.v1.Secret Never answers its value.
-    carillon.v1.Secret.value Input only.
-    carillon.v1.Secret.modules Modules that may use it; empty is all.
+    carillon.v1.Secret.value Input only; 1 byte to 64 KiB.
+    carillon.v1.Secret.modules The modules whose jobs and hooks may use it. Empty is all, and also jobs without a module.
+    carillon.v1.Secret.no_jobs No job gets it: it is for hooks or notices.
+    carillon.v1.Secret.key The id of the key that seals it.
+    carillon.v1.Secret.users What names it, such as `job backup`: the first 100. Only `GetSecret` has them.
+    carillon.v1.Secret.resolve_time When a worker last got it, to a minute.
+    carillon.v1.UpdateSecretRequest.update_mask Empty changes the fields that are set, so that a new value never opens a secret to more jobs.
+    carillon.v1.GetSecretKeysRequest.local Only the node that answers, which then needs no leader.
+    carillon.v1.SecretKeys.keys Those that every node needs.
+    carillon.v1.SecretKeys.Key.secrets How many values it seals.
+    carillon.v1.SecretKeys.Key.active Whether it seals new values.
+    carillon.v1.SecretKeys.Holder.keys The ids of the keys in its file, in their order.
+    carillon.v1.SecretKeys.Holder.problem Why it has none.
+    carillon.v1.RotateSecretKeyRequest.key A key's id. Empty is the last one in the leader's file.
+    carillon.v1.RotateSecretKeyRequest.force Goes on although a member lacks the key or does not answer, or a value cannot be opened.
+    carillon.v1.RotateSecretKeyResponse.resealed How many values this call has sealed again.
+    carillon.v1.ResolveSecretsRequest.names Some of `Lease.secrets`; empty is all of them.
     carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
     carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
     carillon.v1.Settings.warnings About the request that this answers.

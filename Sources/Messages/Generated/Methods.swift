@@ -887,30 +887,47 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: nil, requestRules: MessageRules(299), responseRules: MessageRules(298))
+      since: 9, requestRules: MessageRules(299), responseRules: MessageRules(298))
+    public static let getSecret = Method(
+      path: "/carillon.v1.SecretService/GetSecret", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
+      since: nil, requestRules: MessageRules(300), responseRules: MessageRules(298))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(300), responseRules: MessageRules(301))
+      since: nil, requestRules: MessageRules(301), responseRules: MessageRules(302))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
-      request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name}", body: "secret")],
-      since: nil, requestRules: MessageRules(302), responseRules: MessageRules(298))
+      request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
+      since: 9, requestRules: MessageRules(303), responseRules: MessageRules(298))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
-      request: "carillon.v1.DeleteSecretRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret}", body: "")],
-      since: nil, requestRules: MessageRules(303), responseRules: MessageRules(0))
-    /// For a held lease.
+      request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
+      since: 9, requestRules: MessageRules(304), responseRules: MessageRules(305))
+    /// Which keys the secrets need, and which each node finds in its key file.
+    public static let getSecretKeys = Method(
+      path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
+      since: nil, requestRules: MessageRules(306), responseRules: MessageRules(307))
+    /// Seals all values with another key of the key file. After an interruption, call it again.
+    public static let rotateSecretKey = Method(
+      path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
+      since: 9, requestRules: MessageRules(310), responseRules: MessageRules(311))
+    /// The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: nil, requestRules: MessageRules(304), responseRules: MessageRules(305))
+      since: 9, requestRules: MessageRules(312), responseRules: MessageRules(313))
 
-    public static let all: [Method] = [createSecret, listSecrets, updateSecret, deleteSecret, resolveSecrets]
+    public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
 
   /// `carillon.v1.SettingsService`
@@ -921,17 +938,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(308), responseRules: MessageRules(307))
+      since: nil, requestRules: MessageRules(316), responseRules: MessageRules(315))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(309), responseRules: MessageRules(307))
+      since: 1, requestRules: MessageRules(317), responseRules: MessageRules(315))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(310), responseRules: MessageRules(311))
+      since: nil, requestRules: MessageRules(318), responseRules: MessageRules(319))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -944,68 +961,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(328), responseRules: MessageRules(332))
+      since: 1, requestRules: MessageRules(336), responseRules: MessageRules(340))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(339), responseRules: MessageRules(340))
+      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(348))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(341), responseRules: MessageRules(342))
+      since: nil, requestRules: MessageRules(349), responseRules: MessageRules(350))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(343), responseRules: MessageRules(344))
+      since: nil, requestRules: MessageRules(351), responseRules: MessageRules(352))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(345), responseRules: MessageRules(346))
+      since: 1, requestRules: MessageRules(353), responseRules: MessageRules(354))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(348))
+      since: 1, requestRules: MessageRules(355), responseRules: MessageRules(356))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(349), responseRules: MessageRules(350))
+      since: 1, requestRules: MessageRules(357), responseRules: MessageRules(358))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(351), responseRules: MessageRules(352))
+      since: 1, requestRules: MessageRules(359), responseRules: MessageRules(360))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(353), responseRules: MessageRules(354))
+      since: 1, requestRules: MessageRules(361), responseRules: MessageRules(362))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(355), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(363), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(357), responseRules: MessageRules(358))
+      since: nil, requestRules: MessageRules(365), responseRules: MessageRules(366))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(359), responseRules: MessageRules(356))
+      since: nil, requestRules: MessageRules(367), responseRules: MessageRules(364))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(360), responseRules: MessageRules(356))
+      since: 1, requestRules: MessageRules(368), responseRules: MessageRules(364))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }

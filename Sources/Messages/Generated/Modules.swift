@@ -200,8 +200,11 @@ public struct Module: WireMessage {
     /// Calls with equal values here publish one event in `dedup_window`. Empty is the whole payload.
     public var dedupPointers: [String] = []
     public var dedupWindow: Timeout?
+    /// The name of the secret with which each call is signed. The signature then stands for `role`.
+    public var secret: String = ""
+    public var signatureHeader: String = ""
 
-    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: Timeout? = nil) {
+    public init(route: String = "", event: String = "", role: Access.Role = .unspecified, description: String = "", keyPointer: String = "", dedupPointers: [String] = [], dedupWindow: Timeout? = nil, secret: String = "", signatureHeader: String = "") {
       self.route = route
       self.event = event
       self.role = role
@@ -209,6 +212,8 @@ public struct Module: WireMessage {
       self.keyPointer = keyPointer
       self.dedupPointers = dedupPointers
       self.dedupWindow = dedupWindow
+      self.secret = secret
+      self.signatureHeader = signatureHeader
     }
 
     public init() {}
@@ -1180,6 +1185,8 @@ extension Module.Route: @unsafe Carried {
       self.dedupPointers = try unsafe Reading.texts(c.pointee.n_dedup_pointers, c.pointee.dedup_pointers, "dedup_pointers")
     }
     if unsafe c.pointee.dedup_window != nil { self.dedupWindow = try unsafe Reading.timeout(c.pointee.dedup_window, "dedup_window") }
+    if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
+    if unsafe c.pointee.signature_header.len > 0 { self.signatureHeader = try unsafe Reading.text(c.pointee.signature_header, "signature_header") }
   }
 
   @inline(never)
@@ -1205,6 +1212,12 @@ extension Module.Route: @unsafe Carried {
     if let dedupWindow {
       unsafe c.pointee.dedup_window = Writing.timeout(dedupWindow)
     }
+    if !secret.isEmpty {
+      unsafe c.pointee.secret = Writing.bytes(secret)
+    }
+    if !signatureHeader.isEmpty {
+      unsafe c.pointee.signature_header = Writing.bytes(signatureHeader)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1216,6 +1229,8 @@ extension Module.Route: @unsafe Carried {
     writer.field("keyPointer", keyPointer)
     writer.field("dedupPointers", dedupPointers)
     writer.field("dedupWindow", dedupWindow)
+    writer.field("secret", secret)
+    writer.field("signatureHeader", signatureHeader)
     writer.endObject()
   }
 }

@@ -10,23 +10,35 @@ public struct Secret: WireMessage {
   public var id: String = ""
   public var version: UInt64 = 0
   public var description: String = ""
-  /// Input only.
+  /// Input only; 1 byte to 64 KiB.
   public var value: Bytes = []
-  /// Modules that may use it; empty is all.
+  /// The modules whose jobs and hooks may use it. Empty is all, and also jobs without a module.
   public var modules: [String] = []
+  /// No job gets it: it is for hooks or notices.
+  public var noJobs: Bool = false
+  /// The id of the key that seals it.
+  public var key: String = ""
+  /// What names it, such as `job backup`: the first 100. Only `GetSecret` has them.
+  public var users: [String] = []
+  public var warnings: [String] = []
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
+  /// When a worker last got it, to a minute.
   public var resolveTime: Instant?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", value: Bytes = [], modules: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", resolveTime: Instant? = nil) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", value: Bytes = [], modules: [String] = [], noJobs: Bool = false, key: String = "", users: [String] = [], warnings: [String] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", resolveTime: Instant? = nil) {
     self.name = name
     self.id = id
     self.version = version
     self.description = description
     self.value = value
     self.modules = modules
+    self.noJobs = noJobs
+    self.key = key
+    self.users = users
+    self.warnings = warnings
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -44,6 +56,16 @@ public struct CreateSecretRequest: WireMessage {
   public init(secret: Secret? = nil, validateOnly: Bool = false) {
     self.secret = secret
     self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+public struct GetSecretRequest: WireMessage {
+  public var secret: String = ""
+
+  public init(secret: String = "") {
+    self.secret = secret
   }
 
   public init() {}
@@ -79,6 +101,7 @@ public struct ListSecretsResponse: WireMessage {
 
 public struct UpdateSecretRequest: WireMessage {
   public var secret: Secret?
+  /// Empty changes the fields that are set, so that a new value never opens a secret to more jobs.
   public var updateMask: [String] = []
   public var expectedVersion: UInt64 = 0
   public var validateOnly: Bool = false
@@ -107,10 +130,110 @@ public struct DeleteSecretRequest: WireMessage {
   public init() {}
 }
 
+public struct DeleteSecretResponse: WireMessage {
+  public var warnings: [String] = []
+
+  public init(warnings: [String] = []) {
+    self.warnings = warnings
+  }
+
+  public init() {}
+}
+
+public struct GetSecretKeysRequest: WireMessage {
+  /// Only the node that answers, which then needs no leader.
+  public var local: Bool = false
+
+  public init(local: Bool = false) {
+    self.local = local
+  }
+
+  public init() {}
+}
+
+public struct SecretKeys: WireMessage {
+  public struct Key: WireMessage {
+    public var id: String = ""
+    /// How many values it seals.
+    public var secrets: UInt32 = 0
+    /// Whether it seals new values.
+    public var active: Bool = false
+
+    public init(id: String = "", secrets: UInt32 = 0, active: Bool = false) {
+      self.id = id
+      self.secrets = secrets
+      self.active = active
+    }
+
+    public init() {}
+  }
+
+  public struct Holder: WireMessage {
+    public var node: String = ""
+    /// The ids of the keys in its file, in their order.
+    public var keys: [String] = []
+    /// Why it has none.
+    public var problem: String = ""
+    public var answered: Bool = false
+
+    public init(node: String = "", keys: [String] = [], problem: String = "", answered: Bool = false) {
+      self.node = node
+      self.keys = keys
+      self.problem = problem
+      self.answered = answered
+    }
+
+    public init() {}
+  }
+
+  /// Those that every node needs.
+  public var keys: [SecretKeys.Key] = []
+  public var nodes: [SecretKeys.Holder] = []
+  public var warnings: [String] = []
+
+  public init(keys: [SecretKeys.Key] = [], nodes: [SecretKeys.Holder] = [], warnings: [String] = []) {
+    self.keys = keys
+    self.nodes = nodes
+    self.warnings = warnings
+  }
+
+  public init() {}
+}
+
+public struct RotateSecretKeyRequest: WireMessage {
+  /// A key's id. Empty is the last one in the leader's file.
+  public var key: String = ""
+  /// Goes on although a member lacks the key or does not answer, or a value cannot be opened.
+  public var force: Bool = false
+
+  public init(key: String = "", force: Bool = false) {
+    self.key = key
+    self.force = force
+  }
+
+  public init() {}
+}
+
+public struct RotateSecretKeyResponse: WireMessage {
+  public var key: String = ""
+  /// How many values this call has sealed again.
+  public var resealed: UInt32 = 0
+  public var warnings: [String] = []
+
+  public init(key: String = "", resealed: UInt32 = 0, warnings: [String] = []) {
+    self.key = key
+    self.resealed = resealed
+    self.warnings = warnings
+  }
+
+  public init() {}
+}
+
 public struct ResolveSecretsRequest: WireMessage {
   public var session: String = ""
   public var execution: String = ""
   public var token: UInt64 = 0
+  /// Some of `Lease.secrets`; empty is all of them.
   public var names: [String] = []
 
   public init(session: String = "", execution: String = "", token: UInt64 = 0, names: [String] = []) {
@@ -177,6 +300,14 @@ extension Secret: @unsafe Carried {
     if unsafe c.pointee.n_modules > 0 {
       self.modules = try unsafe Reading.texts(c.pointee.n_modules, c.pointee.modules, "modules")
     }
+    self.noJobs = unsafe c.pointee.no_jobs != 0
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    if unsafe c.pointee.n_users > 0 {
+      self.users = try unsafe Reading.texts(c.pointee.n_users, c.pointee.users, "users")
+    }
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -205,6 +336,18 @@ extension Secret: @unsafe Carried {
     if !modules.isEmpty {
       unsafe c.pointee.n_modules = modules.count
       unsafe c.pointee.modules = Writing.all(modules)
+    }
+    unsafe c.pointee.no_jobs = noJobs ? 1 : 0
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
+    if !users.isEmpty {
+      unsafe c.pointee.n_users = users.count
+      unsafe c.pointee.users = Writing.all(users)
+    }
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
     }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
@@ -235,6 +378,10 @@ extension Secret: @unsafe Carried {
     writer.field("version", version)
     writer.field("description", description)
     writer.field("modules", modules)
+    writer.field("noJobs", noJobs)
+    writer.field("key", key)
+    writer.field("users", users)
+    writer.field("warnings", warnings)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -288,10 +435,49 @@ extension CreateSecretRequest: @unsafe Carried {
   }
 }
 
+extension GetSecretRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__GetSecretRequest
+  public static var typeName: String { "carillon.v1.GetSecretRequest" }
+  public static var rules: MessageRules { MessageRules(300) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_secret_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.secret.len > 0 { self.secret = try unsafe Reading.text(c.pointee.secret, "secret") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_secret_request__init(c)
+    if !secret.isEmpty {
+      unsafe c.pointee.secret = Writing.bytes(secret)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("secret", secret)
+    writer.endObject()
+  }
+}
+
 extension ListSecretsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSecretsRequest
   public static var typeName: String { "carillon.v1.ListSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_request()
   }
@@ -343,7 +529,7 @@ extension ListSecretsRequest: @unsafe Carried {
 extension ListSecretsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListSecretsResponse
   public static var typeName: String { "carillon.v1.ListSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_secrets_response()
   }
@@ -390,7 +576,7 @@ extension ListSecretsResponse: @unsafe Carried {
 extension UpdateSecretRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateSecretRequest
   public static var typeName: String { "carillon.v1.UpdateSecretRequest" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_secret_request()
   }
@@ -442,7 +628,7 @@ extension UpdateSecretRequest: @unsafe Carried {
 extension DeleteSecretRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteSecretRequest
   public static var typeName: String { "carillon.v1.DeleteSecretRequest" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_secret_request()
   }
@@ -484,10 +670,339 @@ extension DeleteSecretRequest: @unsafe Carried {
   }
 }
 
+extension DeleteSecretResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__DeleteSecretResponse
+  public static var typeName: String { "carillon.v1.DeleteSecretResponse" }
+  public static var rules: MessageRules { MessageRules(305) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__delete_secret_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__delete_secret_response__init(c)
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
+extension GetSecretKeysRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__GetSecretKeysRequest
+  public static var typeName: String { "carillon.v1.GetSecretKeysRequest" }
+  public static var rules: MessageRules { MessageRules(306) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__get_secret_keys_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.local = unsafe c.pointee.local != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__get_secret_keys_request__init(c)
+    unsafe c.pointee.local = local ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("local", local)
+    writer.endObject()
+  }
+}
+
+extension SecretKeys: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SecretKeys
+  public static var typeName: String { "carillon.v1.SecretKeys" }
+  public static var rules: MessageRules { MessageRules(307) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__secret_keys()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_keys > 0 {
+      self.keys = try unsafe Reading.messages(c.pointee.n_keys, c.pointee.keys, "keys")
+    }
+    if unsafe c.pointee.n_nodes > 0 {
+      self.nodes = try unsafe Reading.messages(c.pointee.n_nodes, c.pointee.nodes, "nodes")
+    }
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__secret_keys__init(c)
+    if !keys.isEmpty {
+      unsafe c.pointee.n_keys = keys.count
+      unsafe c.pointee.keys = Writing.messages(keys)
+    }
+    if !nodes.isEmpty {
+      unsafe c.pointee.n_nodes = nodes.count
+      unsafe c.pointee.nodes = Writing.messages(nodes)
+    }
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("keys", keys)
+    writer.field("nodes", nodes)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
+extension SecretKeys.Key: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SecretKeys__Key
+  public static var typeName: String { "carillon.v1.SecretKeys.Key" }
+  public static var rules: MessageRules { MessageRules(308) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__secret_keys__key()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    self.secrets = unsafe c.pointee.secrets
+    self.active = unsafe c.pointee.active != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__secret_keys__key__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    unsafe c.pointee.secrets = secrets
+    unsafe c.pointee.active = active ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("secrets", secrets)
+    writer.field("active", active)
+    writer.endObject()
+  }
+}
+
+extension SecretKeys.Holder: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SecretKeys__Holder
+  public static var typeName: String { "carillon.v1.SecretKeys.Holder" }
+  public static var rules: MessageRules { MessageRules(309) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__secret_keys__holder()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.node.len > 0 { self.node = try unsafe Reading.text(c.pointee.node, "node") }
+    if unsafe c.pointee.n_keys > 0 {
+      self.keys = try unsafe Reading.texts(c.pointee.n_keys, c.pointee.keys, "keys")
+    }
+    if unsafe c.pointee.problem.len > 0 { self.problem = try unsafe Reading.text(c.pointee.problem, "problem") }
+    self.answered = unsafe c.pointee.answered != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__secret_keys__holder__init(c)
+    if !node.isEmpty {
+      unsafe c.pointee.node = Writing.bytes(node)
+    }
+    if !keys.isEmpty {
+      unsafe c.pointee.n_keys = keys.count
+      unsafe c.pointee.keys = Writing.all(keys)
+    }
+    if !problem.isEmpty {
+      unsafe c.pointee.problem = Writing.bytes(problem)
+    }
+    unsafe c.pointee.answered = answered ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("node", node)
+    writer.field("keys", keys)
+    writer.field("problem", problem)
+    writer.field("answered", answered)
+    writer.endObject()
+  }
+}
+
+extension RotateSecretKeyRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__RotateSecretKeyRequest
+  public static var typeName: String { "carillon.v1.RotateSecretKeyRequest" }
+  public static var rules: MessageRules { MessageRules(310) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    self.force = unsafe c.pointee.force != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__rotate_secret_key_request__init(c)
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
+    unsafe c.pointee.force = force ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("key", key)
+    writer.field("force", force)
+    writer.endObject()
+  }
+}
+
+extension RotateSecretKeyResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__RotateSecretKeyResponse
+  public static var typeName: String { "carillon.v1.RotateSecretKeyResponse" }
+  public static var rules: MessageRules { MessageRules(311) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__rotate_secret_key_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
+    self.resealed = unsafe c.pointee.resealed
+    if unsafe c.pointee.n_warnings > 0 {
+      self.warnings = try unsafe Reading.texts(c.pointee.n_warnings, c.pointee.warnings, "warnings")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__rotate_secret_key_response__init(c)
+    if !key.isEmpty {
+      unsafe c.pointee.key = Writing.bytes(key)
+    }
+    unsafe c.pointee.resealed = resealed
+    if !warnings.isEmpty {
+      unsafe c.pointee.n_warnings = warnings.count
+      unsafe c.pointee.warnings = Writing.all(warnings)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("key", key)
+    writer.field("resealed", resealed)
+    writer.field("warnings", warnings)
+    writer.endObject()
+  }
+}
+
 extension ResolveSecretsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsRequest
   public static var typeName: String { "carillon.v1.ResolveSecretsRequest" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(312) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_request()
   }
@@ -542,7 +1057,7 @@ extension ResolveSecretsRequest: @unsafe Carried {
 extension ResolveSecretsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(313) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response()
   }
@@ -584,7 +1099,7 @@ extension ResolveSecretsResponse: @unsafe Carried {
 extension ResolveSecretsResponse.Value: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResolveSecretsResponse__Value
   public static var typeName: String { "carillon.v1.ResolveSecretsResponse.Value" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(314) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resolve_secrets_response__value()
   }

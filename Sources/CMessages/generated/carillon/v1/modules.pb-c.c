@@ -842,7 +842,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__emitter__descriptor =
   (ProtobufCMessageInit) carillon__v1__module__emitter__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[7] =
+static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descriptors[9] =
 {
   {
     "route",
@@ -928,6 +928,30 @@ static const ProtobufCFieldDescriptor carillon__v1__module__route__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "secret",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "signature_header",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Module__Route, signature_header),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__module__route__field_indices_by_name[] = {
   5,   /* field[5] = dedup_pointers */
@@ -937,11 +961,13 @@ static const unsigned carillon__v1__module__route__field_indices_by_name[] = {
   4,   /* field[4] = key_pointer */
   2,   /* field[2] = role */
   0,   /* field[0] = route */
+  7,   /* field[7] = secret */
+  8,   /* field[8] = signature_header */
 };
 static const ProtobufCIntRange carillon__v1__module__route__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 7 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
 {
@@ -951,7 +977,7 @@ const ProtobufCMessageDescriptor carillon__v1__module__route__descriptor =
   "Carillon__V1__Module__Route",
   "carillon.v1",
   sizeof(Carillon__V1__Module__Route),
-  7,
+  9,
   carillon__v1__module__route__field_descriptors,
   carillon__v1__module__route__field_indices_by_name,
   1,  carillon__v1__module__route__number_ranges,

@@ -25,6 +25,12 @@ void   carillon__v1__create_secret_request__init
   static const Carillon__V1__CreateSecretRequest init_value = CARILLON__V1__CREATE_SECRET_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__get_secret_request__init
+                     (Carillon__V1__GetSecretRequest         *message)
+{
+  static const Carillon__V1__GetSecretRequest init_value = CARILLON__V1__GET_SECRET_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__list_secrets_request__init
                      (Carillon__V1__ListSecretsRequest         *message)
 {
@@ -47,6 +53,48 @@ void   carillon__v1__delete_secret_request__init
                      (Carillon__V1__DeleteSecretRequest         *message)
 {
   static const Carillon__V1__DeleteSecretRequest init_value = CARILLON__V1__DELETE_SECRET_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__delete_secret_response__init
+                     (Carillon__V1__DeleteSecretResponse         *message)
+{
+  static const Carillon__V1__DeleteSecretResponse init_value = CARILLON__V1__DELETE_SECRET_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__get_secret_keys_request__init
+                     (Carillon__V1__GetSecretKeysRequest         *message)
+{
+  static const Carillon__V1__GetSecretKeysRequest init_value = CARILLON__V1__GET_SECRET_KEYS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__secret_keys__key__init
+                     (Carillon__V1__SecretKeys__Key         *message)
+{
+  static const Carillon__V1__SecretKeys__Key init_value = CARILLON__V1__SECRET_KEYS__KEY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__secret_keys__holder__init
+                     (Carillon__V1__SecretKeys__Holder         *message)
+{
+  static const Carillon__V1__SecretKeys__Holder init_value = CARILLON__V1__SECRET_KEYS__HOLDER__INIT;
+  *message = init_value;
+}
+void   carillon__v1__secret_keys__init
+                     (Carillon__V1__SecretKeys         *message)
+{
+  static const Carillon__V1__SecretKeys init_value = CARILLON__V1__SECRET_KEYS__INIT;
+  *message = init_value;
+}
+void   carillon__v1__rotate_secret_key_request__init
+                     (Carillon__V1__RotateSecretKeyRequest         *message)
+{
+  static const Carillon__V1__RotateSecretKeyRequest init_value = CARILLON__V1__ROTATE_SECRET_KEY_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__rotate_secret_key_response__init
+                     (Carillon__V1__RotateSecretKeyResponse         *message)
+{
+  static const Carillon__V1__RotateSecretKeyResponse init_value = CARILLON__V1__ROTATE_SECRET_KEY_RESPONSE__INIT;
   *message = init_value;
 }
 void   carillon__v1__resolve_secrets_request__init
@@ -118,7 +166,7 @@ const ProtobufCMessageDescriptor carillon__v1__secret__labels_entry__descriptor 
   (ProtobufCMessageInit) carillon__v1__secret__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[15] =
 {
   {
     "name",
@@ -193,6 +241,54 @@ static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[11
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "no_jobs",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Secret, no_jobs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "key",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Secret, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "users",
+    9,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Secret, n_users),
+    offsetof(Carillon__V1__Secret, users),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    10,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Secret, n_warnings),
+    offsetof(Carillon__V1__Secret, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -254,23 +350,27 @@ static const ProtobufCFieldDescriptor carillon__v1__secret__field_descriptors[11
   },
 };
 static const unsigned carillon__v1__secret__field_indices_by_name[] = {
-  6,   /* field[6] = create_time */
-  9,   /* field[9] = creator */
+  10,   /* field[10] = create_time */
+  13,   /* field[13] = creator */
   3,   /* field[3] = description */
   1,   /* field[1] = id */
-  8,   /* field[8] = labels */
+  7,   /* field[7] = key */
+  12,   /* field[12] = labels */
   5,   /* field[5] = modules */
   0,   /* field[0] = name */
-  10,   /* field[10] = resolve_time */
-  7,   /* field[7] = update_time */
+  6,   /* field[6] = no_jobs */
+  14,   /* field[14] = resolve_time */
+  11,   /* field[11] = update_time */
+  8,   /* field[8] = users */
   4,   /* field[4] = value */
   2,   /* field[2] = version */
+  9,   /* field[9] = warnings */
 };
 static const ProtobufCIntRange carillon__v1__secret__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 6 },
-  { 0, 11 }
+  { 16, 10 },
+  { 0, 15 }
 };
 const ProtobufCMessageDescriptor carillon__v1__secret__descriptor =
 {
@@ -280,7 +380,7 @@ const ProtobufCMessageDescriptor carillon__v1__secret__descriptor =
   "Carillon__V1__Secret",
   "carillon.v1",
   sizeof(Carillon__V1__Secret),
-  11,
+  15,
   carillon__v1__secret__field_descriptors,
   carillon__v1__secret__field_indices_by_name,
   2,  carillon__v1__secret__number_ranges,
@@ -336,6 +436,44 @@ const ProtobufCMessageDescriptor carillon__v1__create_secret_request__descriptor
   carillon__v1__create_secret_request__field_indices_by_name,
   1,  carillon__v1__create_secret_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__create_secret_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_secret_request__field_descriptors[1] =
+{
+  {
+    "secret",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetSecretRequest, secret),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_secret_request__field_indices_by_name[] = {
+  0,   /* field[0] = secret */
+};
+static const ProtobufCIntRange carillon__v1__get_secret_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_secret_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetSecretRequest",
+  "GetSecretRequest",
+  "Carillon__V1__GetSecretRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetSecretRequest),
+  1,
+  carillon__v1__get_secret_request__field_descriptors,
+  carillon__v1__get_secret_request__field_indices_by_name,
+  1,  carillon__v1__get_secret_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_secret_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__list_secrets_request__field_descriptors[4] =
@@ -605,6 +743,402 @@ const ProtobufCMessageDescriptor carillon__v1__delete_secret_request__descriptor
   carillon__v1__delete_secret_request__field_indices_by_name,
   1,  carillon__v1__delete_secret_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__delete_secret_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__delete_secret_response__field_descriptors[1] =
+{
+  {
+    "warnings",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__DeleteSecretResponse, n_warnings),
+    offsetof(Carillon__V1__DeleteSecretResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__delete_secret_response__field_indices_by_name[] = {
+  0,   /* field[0] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__delete_secret_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__delete_secret_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.DeleteSecretResponse",
+  "DeleteSecretResponse",
+  "Carillon__V1__DeleteSecretResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__DeleteSecretResponse),
+  1,
+  carillon__v1__delete_secret_response__field_descriptors,
+  carillon__v1__delete_secret_response__field_indices_by_name,
+  1,  carillon__v1__delete_secret_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__delete_secret_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__get_secret_keys_request__field_descriptors[1] =
+{
+  {
+    "local",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetSecretKeysRequest, local),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__get_secret_keys_request__field_indices_by_name[] = {
+  0,   /* field[0] = local */
+};
+static const ProtobufCIntRange carillon__v1__get_secret_keys_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__get_secret_keys_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.GetSecretKeysRequest",
+  "GetSecretKeysRequest",
+  "Carillon__V1__GetSecretKeysRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__GetSecretKeysRequest),
+  1,
+  carillon__v1__get_secret_keys_request__field_descriptors,
+  carillon__v1__get_secret_keys_request__field_indices_by_name,
+  1,  carillon__v1__get_secret_keys_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__get_secret_keys_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__secret_keys__key__field_descriptors[3] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Key, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "secrets",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Key, secrets),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "active",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Key, active),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__secret_keys__key__field_indices_by_name[] = {
+  2,   /* field[2] = active */
+  0,   /* field[0] = id */
+  1,   /* field[1] = secrets */
+};
+static const ProtobufCIntRange carillon__v1__secret_keys__key__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__secret_keys__key__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SecretKeys.Key",
+  "Key",
+  "Carillon__V1__SecretKeys__Key",
+  "carillon.v1",
+  sizeof(Carillon__V1__SecretKeys__Key),
+  3,
+  carillon__v1__secret_keys__key__field_descriptors,
+  carillon__v1__secret_keys__key__field_indices_by_name,
+  1,  carillon__v1__secret_keys__key__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__secret_keys__key__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__secret_keys__holder__field_descriptors[4] =
+{
+  {
+    "node",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Holder, node),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "keys",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__SecretKeys__Holder, n_keys),
+    offsetof(Carillon__V1__SecretKeys__Holder, keys),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "problem",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Holder, problem),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "answered",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SecretKeys__Holder, answered),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__secret_keys__holder__field_indices_by_name[] = {
+  3,   /* field[3] = answered */
+  1,   /* field[1] = keys */
+  0,   /* field[0] = node */
+  2,   /* field[2] = problem */
+};
+static const ProtobufCIntRange carillon__v1__secret_keys__holder__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__secret_keys__holder__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SecretKeys.Holder",
+  "Holder",
+  "Carillon__V1__SecretKeys__Holder",
+  "carillon.v1",
+  sizeof(Carillon__V1__SecretKeys__Holder),
+  4,
+  carillon__v1__secret_keys__holder__field_descriptors,
+  carillon__v1__secret_keys__holder__field_indices_by_name,
+  1,  carillon__v1__secret_keys__holder__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__secret_keys__holder__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__secret_keys__field_descriptors[3] =
+{
+  {
+    "keys",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__SecretKeys, n_keys),
+    offsetof(Carillon__V1__SecretKeys, keys),
+    &carillon__v1__secret_keys__key__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "nodes",
+    2,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__SecretKeys, n_nodes),
+    offsetof(Carillon__V1__SecretKeys, nodes),
+    &carillon__v1__secret_keys__holder__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__SecretKeys, n_warnings),
+    offsetof(Carillon__V1__SecretKeys, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__secret_keys__field_indices_by_name[] = {
+  0,   /* field[0] = keys */
+  1,   /* field[1] = nodes */
+  2,   /* field[2] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__secret_keys__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__secret_keys__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SecretKeys",
+  "SecretKeys",
+  "Carillon__V1__SecretKeys",
+  "carillon.v1",
+  sizeof(Carillon__V1__SecretKeys),
+  3,
+  carillon__v1__secret_keys__field_descriptors,
+  carillon__v1__secret_keys__field_indices_by_name,
+  1,  carillon__v1__secret_keys__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__secret_keys__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__rotate_secret_key_request__field_descriptors[2] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RotateSecretKeyRequest, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "force",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RotateSecretKeyRequest, force),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__rotate_secret_key_request__field_indices_by_name[] = {
+  1,   /* field[1] = force */
+  0,   /* field[0] = key */
+};
+static const ProtobufCIntRange carillon__v1__rotate_secret_key_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__rotate_secret_key_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RotateSecretKeyRequest",
+  "RotateSecretKeyRequest",
+  "Carillon__V1__RotateSecretKeyRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__RotateSecretKeyRequest),
+  2,
+  carillon__v1__rotate_secret_key_request__field_descriptors,
+  carillon__v1__rotate_secret_key_request__field_indices_by_name,
+  1,  carillon__v1__rotate_secret_key_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__rotate_secret_key_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__rotate_secret_key_response__field_descriptors[3] =
+{
+  {
+    "key",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RotateSecretKeyResponse, key),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "resealed",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__RotateSecretKeyResponse, resealed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "warnings",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__RotateSecretKeyResponse, n_warnings),
+    offsetof(Carillon__V1__RotateSecretKeyResponse, warnings),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__rotate_secret_key_response__field_indices_by_name[] = {
+  0,   /* field[0] = key */
+  1,   /* field[1] = resealed */
+  2,   /* field[2] = warnings */
+};
+static const ProtobufCIntRange carillon__v1__rotate_secret_key_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__rotate_secret_key_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.RotateSecretKeyResponse",
+  "RotateSecretKeyResponse",
+  "Carillon__V1__RotateSecretKeyResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__RotateSecretKeyResponse),
+  3,
+  carillon__v1__rotate_secret_key_response__field_descriptors,
+  carillon__v1__rotate_secret_key_response__field_indices_by_name,
+  1,  carillon__v1__rotate_secret_key_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__rotate_secret_key_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__resolve_secrets_request__field_descriptors[4] =

@@ -198,10 +198,12 @@ struct  Carillon__V1__Module__Route
   size_t n_dedup_pointers;
   ProtobufCBinaryData *dedup_pointers;
   Google__Protobuf__Duration *dedup_window;
+  ProtobufCBinaryData secret;
+  ProtobufCBinaryData signature_header;
 };
 #define CARILLON__V1__MODULE__ROUTE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__module__route__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__Module__Version

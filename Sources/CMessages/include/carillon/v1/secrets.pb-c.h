@@ -15,17 +15,24 @@ PROTOBUF_C__BEGIN_DECLS
 #endif
 
 #include "carillon/v1/options.pb-c.h"
-#include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "google/protobuf/timestamp.pb-c.h"
 
 typedef struct Carillon__V1__Secret Carillon__V1__Secret;
 typedef struct Carillon__V1__Secret__LabelsEntry Carillon__V1__Secret__LabelsEntry;
 typedef struct Carillon__V1__CreateSecretRequest Carillon__V1__CreateSecretRequest;
+typedef struct Carillon__V1__GetSecretRequest Carillon__V1__GetSecretRequest;
 typedef struct Carillon__V1__ListSecretsRequest Carillon__V1__ListSecretsRequest;
 typedef struct Carillon__V1__ListSecretsResponse Carillon__V1__ListSecretsResponse;
 typedef struct Carillon__V1__UpdateSecretRequest Carillon__V1__UpdateSecretRequest;
 typedef struct Carillon__V1__DeleteSecretRequest Carillon__V1__DeleteSecretRequest;
+typedef struct Carillon__V1__DeleteSecretResponse Carillon__V1__DeleteSecretResponse;
+typedef struct Carillon__V1__GetSecretKeysRequest Carillon__V1__GetSecretKeysRequest;
+typedef struct Carillon__V1__SecretKeys Carillon__V1__SecretKeys;
+typedef struct Carillon__V1__SecretKeys__Key Carillon__V1__SecretKeys__Key;
+typedef struct Carillon__V1__SecretKeys__Holder Carillon__V1__SecretKeys__Holder;
+typedef struct Carillon__V1__RotateSecretKeyRequest Carillon__V1__RotateSecretKeyRequest;
+typedef struct Carillon__V1__RotateSecretKeyResponse Carillon__V1__RotateSecretKeyResponse;
 typedef struct Carillon__V1__ResolveSecretsRequest Carillon__V1__ResolveSecretsRequest;
 typedef struct Carillon__V1__ResolveSecretsResponse Carillon__V1__ResolveSecretsResponse;
 typedef struct Carillon__V1__ResolveSecretsResponse__Value Carillon__V1__ResolveSecretsResponse__Value;
@@ -57,6 +64,12 @@ struct  Carillon__V1__Secret
   ProtobufCBinaryData value;
   size_t n_modules;
   ProtobufCBinaryData *modules;
+  protobuf_c_boolean no_jobs;
+  ProtobufCBinaryData key;
+  size_t n_users;
+  ProtobufCBinaryData *users;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -66,7 +79,7 @@ struct  Carillon__V1__Secret
 };
 #define CARILLON__V1__SECRET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0, {0,NULL}, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__CreateSecretRequest
@@ -78,6 +91,16 @@ struct  Carillon__V1__CreateSecretRequest
 #define CARILLON__V1__CREATE_SECRET_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__create_secret_request__descriptor) \
     , NULL, 0 }
+
+
+struct  Carillon__V1__GetSecretRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData secret;
+};
+#define CARILLON__V1__GET_SECRET_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_secret_request__descriptor) \
+    , {0,NULL} }
 
 
 struct  Carillon__V1__ListSecretsRequest
@@ -130,6 +153,92 @@ struct  Carillon__V1__DeleteSecretRequest
     , {0,NULL}, 0, 0 }
 
 
+struct  Carillon__V1__DeleteSecretResponse
+{
+  ProtobufCMessage base;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__DELETE_SECRET_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_secret_response__descriptor) \
+    , 0,NULL }
+
+
+struct  Carillon__V1__GetSecretKeysRequest
+{
+  ProtobufCMessage base;
+  protobuf_c_boolean local;
+};
+#define CARILLON__V1__GET_SECRET_KEYS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_secret_keys_request__descriptor) \
+    , 0 }
+
+
+struct  Carillon__V1__SecretKeys__Key
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  uint32_t secrets;
+  protobuf_c_boolean active;
+};
+#define CARILLON__V1__SECRET_KEYS__KEY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret_keys__key__descriptor) \
+    , {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__SecretKeys__Holder
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData node;
+  size_t n_keys;
+  ProtobufCBinaryData *keys;
+  ProtobufCBinaryData problem;
+  protobuf_c_boolean answered;
+};
+#define CARILLON__V1__SECRET_KEYS__HOLDER__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret_keys__holder__descriptor) \
+    , {0,NULL}, 0,NULL, {0,NULL}, 0 }
+
+
+struct  Carillon__V1__SecretKeys
+{
+  ProtobufCMessage base;
+  size_t n_keys;
+  Carillon__V1__SecretKeys__Key **keys;
+  size_t n_nodes;
+  Carillon__V1__SecretKeys__Holder **nodes;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__SECRET_KEYS__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__secret_keys__descriptor) \
+    , 0,NULL, 0,NULL, 0,NULL }
+
+
+struct  Carillon__V1__RotateSecretKeyRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  protobuf_c_boolean force;
+};
+#define CARILLON__V1__ROTATE_SECRET_KEY_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__rotate_secret_key_request__descriptor) \
+    , {0,NULL}, 0 }
+
+
+struct  Carillon__V1__RotateSecretKeyResponse
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData key;
+  uint32_t resealed;
+  size_t n_warnings;
+  ProtobufCBinaryData *warnings;
+};
+#define CARILLON__V1__ROTATE_SECRET_KEY_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__rotate_secret_key_response__descriptor) \
+    , {0,NULL}, 0, 0,NULL }
+
+
 struct  Carillon__V1__ResolveSecretsRequest
 {
   ProtobufCMessage base;
@@ -176,6 +285,9 @@ void   carillon__v1__secret__init
 /* Carillon__V1__CreateSecretRequest methods */
 void   carillon__v1__create_secret_request__init
                      (Carillon__V1__CreateSecretRequest         *message);
+/* Carillon__V1__GetSecretRequest methods */
+void   carillon__v1__get_secret_request__init
+                     (Carillon__V1__GetSecretRequest         *message);
 /* Carillon__V1__ListSecretsRequest methods */
 void   carillon__v1__list_secrets_request__init
                      (Carillon__V1__ListSecretsRequest         *message);
@@ -188,6 +300,27 @@ void   carillon__v1__update_secret_request__init
 /* Carillon__V1__DeleteSecretRequest methods */
 void   carillon__v1__delete_secret_request__init
                      (Carillon__V1__DeleteSecretRequest         *message);
+/* Carillon__V1__DeleteSecretResponse methods */
+void   carillon__v1__delete_secret_response__init
+                     (Carillon__V1__DeleteSecretResponse         *message);
+/* Carillon__V1__GetSecretKeysRequest methods */
+void   carillon__v1__get_secret_keys_request__init
+                     (Carillon__V1__GetSecretKeysRequest         *message);
+/* Carillon__V1__SecretKeys__Key methods */
+void   carillon__v1__secret_keys__key__init
+                     (Carillon__V1__SecretKeys__Key         *message);
+/* Carillon__V1__SecretKeys__Holder methods */
+void   carillon__v1__secret_keys__holder__init
+                     (Carillon__V1__SecretKeys__Holder         *message);
+/* Carillon__V1__SecretKeys methods */
+void   carillon__v1__secret_keys__init
+                     (Carillon__V1__SecretKeys         *message);
+/* Carillon__V1__RotateSecretKeyRequest methods */
+void   carillon__v1__rotate_secret_key_request__init
+                     (Carillon__V1__RotateSecretKeyRequest         *message);
+/* Carillon__V1__RotateSecretKeyResponse methods */
+void   carillon__v1__rotate_secret_key_response__init
+                     (Carillon__V1__RotateSecretKeyResponse         *message);
 /* Carillon__V1__ResolveSecretsRequest methods */
 void   carillon__v1__resolve_secrets_request__init
                      (Carillon__V1__ResolveSecretsRequest         *message);
@@ -208,6 +341,9 @@ typedef void (*Carillon__V1__Secret_Closure)
 typedef void (*Carillon__V1__CreateSecretRequest_Closure)
                  (const Carillon__V1__CreateSecretRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__GetSecretRequest_Closure)
+                 (const Carillon__V1__GetSecretRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__ListSecretsRequest_Closure)
                  (const Carillon__V1__ListSecretsRequest *message,
                   void *closure_data);
@@ -219,6 +355,27 @@ typedef void (*Carillon__V1__UpdateSecretRequest_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__DeleteSecretRequest_Closure)
                  (const Carillon__V1__DeleteSecretRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__DeleteSecretResponse_Closure)
+                 (const Carillon__V1__DeleteSecretResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__GetSecretKeysRequest_Closure)
+                 (const Carillon__V1__GetSecretKeysRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SecretKeys__Key_Closure)
+                 (const Carillon__V1__SecretKeys__Key *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SecretKeys__Holder_Closure)
+                 (const Carillon__V1__SecretKeys__Holder *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SecretKeys_Closure)
+                 (const Carillon__V1__SecretKeys *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RotateSecretKeyRequest_Closure)
+                 (const Carillon__V1__RotateSecretKeyRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__RotateSecretKeyResponse_Closure)
+                 (const Carillon__V1__RotateSecretKeyResponse *message,
                   void *closure_data);
 typedef void (*Carillon__V1__ResolveSecretsRequest_Closure)
                  (const Carillon__V1__ResolveSecretsRequest *message,
@@ -238,10 +395,18 @@ typedef void (*Carillon__V1__ResolveSecretsResponse_Closure)
 extern const ProtobufCMessageDescriptor carillon__v1__secret__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__secret__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_secret_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_secret_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_secrets_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_secrets_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_secret_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_secret_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__delete_secret_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__get_secret_keys_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__secret_keys__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__secret_keys__key__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__secret_keys__holder__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__rotate_secret_key_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__rotate_secret_key_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__resolve_secrets_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__resolve_secrets_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__resolve_secrets_response__value__descriptor;
