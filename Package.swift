@@ -117,6 +117,7 @@ let package = Package(
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
+    module("JobImport", ["Cron", "Messages", "Units"]),
     module("JSONSchema", ["Units", "Messages"]),
     module("Masking", ["JSONSchema", "Messages", "Units"]),
     module(
@@ -249,6 +250,7 @@ let package = Package(
     tests("JournalTests", ["Journal", "Units"], exclude: ["Cases"]),
     tests("JSONSchemaTests", ["TestKit", "JSONSchema", "Messages", "Units"]),
     tests("MaskingTests", ["Masking", "Messages", "Units"]),
+    tests("JobImportTests", ["JobImport", "Cron", "Messages", "Units"]),
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
       "StateMachineTests", ["StateMachine", "ReleasedLog", "Messages", "Units"],
