@@ -70,7 +70,9 @@ struct ModuleDeploys {
         var job = Job()
         (job.command, job.shell) = (item["command"]?.text ?? "", item["shell"]?.text ?? "")
         job.input = item["input"]?.text ?? ""
-        job.writablePaths = item["writablePaths"]?.elements?.compactMap(\.text) ?? []
+        if case .array(let paths)? = item["writablePaths"] {
+          job.writablePaths = paths.compactMap(\.text)
+        }
         if item["isolation"]?.text?.lowercased() == "sandbox" { job.isolation = .sandbox }
         let name = (item["name"] ?? item["handler"])?.text ?? ""
         warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))

@@ -46,6 +46,17 @@ class Jobs(ConsoleTest):
         self.is_told("sweep is deleted.")
         self.assertFalse(self.site.has("/jobs/sweep"))
 
+    def test_a_script_is_stored_and_shown_as_it_was_typed(self):
+        script = "#!/bin/sh\necho '<b>swept</b>'\n"
+        self.open("/jobs")
+        self.press("New job…")
+        self.fill({"Name": "script", "Command": script})
+        self.press("Create")
+        self.sees("echo '<b>swept</b>'")
+        job = self.site.get("/jobs/script")
+        self.assertEqual((job["command"], job["retries"], job.get("timeout")), (script, 0, None))
+        self.press("Delete…", "Delete")
+
     def test_run_from_the_form_of_the_schema(self):
         self.tolerate(400)
         self.open("/jobs")
