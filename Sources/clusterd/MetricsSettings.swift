@@ -37,7 +37,7 @@ struct MetricsSettings {
   private mutating func readTokens(_ reader: SettingReader) throws(UsageFailure) {
     let key = "metricsTokenFile"
     guard let path = try reader.string(key), !path.isEmpty else { return }
-    guard let bytes = try? HostFiles.read(path, limit: 4_097) else {
+    guard let bytes = HostFiles.contents(path, limit: 4_097) else {
       throw reader.invalid(key, "cannot read '\(path)'")
     }
     let lines = bytes.split { $0 == 0x0A || $0 == 0x0D }

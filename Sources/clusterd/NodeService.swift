@@ -116,6 +116,7 @@ struct NodeService: Service {
     settings.worker.attach(to: &options)
     tracing.attach(to: &options)
     options.hidden = settings.privateDirectories
+    if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
     options.hidesKeys = !settings.keyFiles.isEmpty
     var client = ClientOptions()
     if let credentials = node.credentials {

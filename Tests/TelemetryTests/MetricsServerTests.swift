@@ -19,7 +19,8 @@ import Units
 
     let state = Mutex(State())
 
-    func start(_ change: (inout MetricsServer.Limits) -> Void = { _ in }) async throws
+    func start(tokens: [String] = [], _ change: (inout MetricsServer.Limits) -> Void = { _ in })
+      async throws
       -> MetricsServer
     {
       var limits = MetricsServer.Limits()
@@ -36,7 +37,8 @@ import Units
           self.run { answer { $0.add(MetricFamily("reading", .gauge, "R."), count: number) } }
         })
       return try await MetricsServer.start(
-        host: "127.0.0.1", port: 0, source: source, limits: limits)
+        host: "127.0.0.1", port: 0, source: source, limits: limits,
+        tokens: tokens.map { ContentHash(of: Bytes($0.utf8)) })
     }
 
     func release() {
@@ -110,6 +112,19 @@ import Units
     let answer = try await Client(server, sending: request).answer()
     #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
     #expect(answer.utf8.reversed().starts(with: end.utf8.reversed()), "\(answer)")
+    await server.stop()
+  }
+
+  @Test(arguments: [
+    ("/metrics", "", 401), ("/metrics?x", "Bearer ol", 401), ("/metrics", "Basic old", 401),
+    ("/metrics", "Bearer old", 200), ("/metrics", "bearer new", 200), ("/livez", "", 200),
+    ("/readyz", "", 200),
+  ])
+  func onlyMetricsNeedAToken(path: String, credentials: String, status: Int) async throws {
+    let server = try await Watched().start(tokens: ["old", "new"])
+    let request = "GET \(path) HTTP/1.1\r\nAuthorization: \(credentials)\r\n\r\n"
+    let answer = try await Client(server, sending: request).answer()
+    #expect(answer.hasPrefix("HTTP/1.1 \(status) "), "\(answer)")
     await server.stop()
   }
 

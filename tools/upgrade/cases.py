@@ -584,6 +584,8 @@ EVENT_REFUSALS: list[Case] = [
     ("ModuleService.CallHook", "NOT_FOUND|UNIMPLEMENTED", {"module": "none-~", "route": "r"}),
     ("SettingsService.UpdateSettings", "|UNIMPLEMENTED", {
         "settings": {"consumers": 9, "events_must_be_declared": True}, "validate_only": True}),
+    ("SettingsService.UpdateSettings", "|UNIMPLEMENTED", {"validate_only": True, "settings": {
+        "redaction_rules": ["a+"], "no_default_masking": True, "confine_roles": True}}),
 ]
 
 MARKS = [{"offset": "$d.event.offset", "token": "$d.token"}]

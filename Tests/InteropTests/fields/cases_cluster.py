@@ -140,6 +140,9 @@ SETTINGS = {
     "events_must_be_declared": Acts(
         True, then=trying("PublishEvents", lambda w: {"events": [{"name": w.name}]})
     ),
+    "redaction_rules": Acts(["pin [0-9]+"], then=changing(lambda w: w.lease and w.take())),
+    "no_default_masking": Acts(True, then=changing(lambda w: w.lease and w.take())),
+    "confine_roles": Tested("StateMachineTests/ConfinementTests.swift:manifestNeedsRights"),
     "session_ttl": Acts(
         "500s", then=changing(lambda w: w.api("KeepAlive", session=w.session)["ttl"])
     ),

@@ -1,0 +1,61 @@
+import Messages
+import Testing
+import Units
+
+@testable import Console
+
+@Suite struct PasswordTests {
+  private static let schema = Bytes(
+    ##"""
+    {"properties": {"pin": {"type": "string", "format": "password"}, "next": {"$ref": "#"},
+      "hosts": {"items": {"anyOf": [{"properties": {"key": {"writeOnly": true}}}]}}}}
+    """##.utf8)
+  private let passwords = Passwords(schemas: [schema])
+
+  @Test(arguments: [
+    (
+      #"{"pin":"1","next":{"pin":"2"},"key":"3"}"#, #"{"pin":"***","next":{"pin":"***"},"key":"3"}"#
+    ),
+    (#"{"hosts":[{"key":{"a":1},"n":1}]}"#, #"{"hosts":[{"key":"***","n":1}]}"#),
+    (#"{"dbPassword":"x","url":"a://u:pass@h"}"#, #"{"dbPassword":"***","url":"a://u:***@h"}"#),
+    (#"{"pin":"1","pin":"2"}"#, "***"), (#"{ "n": 1 }"#, #"{ "n": 1 }"#),
+  ])
+  func hiding(stored: String, shown: String) {
+    #expect(String(decoding: passwords.hiding(in: Bytes(stored.utf8)), as: UTF8.self) == shown)
+  }
+
+  @Test(
+    arguments: [
+      (#"{"pin":"***","n":2}"#, #"{"pin":"1","n":2}"#), (#"{"pin":"new"}"#, #"{"pin":"new"}"#),
+      (#"{"hosts":[{"n":2,"key":"***"}]}"#, #"{"hosts":[{"n":2,"key":"b"}]}"#),
+      (
+        #"{"hosts":[{"n":1,"key":"***"},{"n":3,"key":"***"}]}"#,
+        #"{"hosts":[{"n":1,"key":"a"},{"n":3,"key":"b"}]}"#
+      ),
+      (#"{"hosts":[{"n":3,"key":"***"}]}"#, nil), (#"{"pun":"***"}"#, nil),
+      (#"{"pin":"***4"}"#, nil),
+    ] as [(String, String?)])
+  func editKeepsHiddenValuesOrIsRefused(edited: String, saved: String?) {
+    let stored = #"{"pin":"1","hosts":[{"n":1,"key":"a"},{"n":2,"key":"b"}]}"#
+    let text = HiddenText(stored: stored, shown: passwords.hiding(in: stored))
+    #expect((try? text.restoring(edited, field: "payload")) == saved)
+  }
+
+  @Test func jobFormHidesVariables() throws {
+    var job = Job(name: "j")
+    job.environment = [Label("A", "1"), Label("DB_PASSWORD", "two words")]
+    let field = try #require(JobEditor.fields(job).first { $0.name == "environment" })
+    #expect(field.initial == "A=1\nDB_PASSWORD=***")
+    #expect(
+      try field.hiddenText?.restoring("DB_PASSWORD=***\nB=2", field: "")
+        == "DB_PASSWORD=two words\nB=2")
+  }
+
+  @Test func runFormHasAPasswordField() {
+    let fields = PayloadFields(schema: Self.schema)?.fields ?? []
+    #expect(
+      fields.filter { if case .password = $0.kind { true } else { false } }.map(\.name) == [
+        "payload/pin"
+      ])
+  }
+}
