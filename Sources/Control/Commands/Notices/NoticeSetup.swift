@@ -128,12 +128,12 @@ struct NoticeSetup: ClusterCommand {
   private func store(_ password: Bytes, on cluster: Cluster) async throws {
     let secret = Secret(
       name: NoticeSetup.passwordSecret, description: "The password at the mail server.",
-      value: password)
+      value: password, noJobs: true)
     do {
       let _: Secret = try await cluster.write(
         Methods.SecretService.updateSecret,
         UpdateSecretRequest(secret: secret, updateMask: ["value"], validateOnly: dryRun))
-    } catch let problem as Problem where problem.status == .notFound {
+    } catch let problem as Problem where problem.status == .missing {
       let _: Secret = try await cluster.write(
         Methods.SecretService.createSecret,
         CreateSecretRequest(secret: secret, validateOnly: dryRun))
