@@ -83,7 +83,7 @@ struct CronParser {
     }
     let hint =
       switch name {
-      case "@reboot": "a cluster has no boot to follow; listen to an event or use an interval"
+      case "@reboot": "it has no due times, so give it as the job's own schedule, or set at_boot"
       case "@every": "an interval is not a cron expression: give it as the schedule's interval"
       default: "known are " + CronParser.macros.map(\.name).joined(separator: " ")
       }
