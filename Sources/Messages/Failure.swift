@@ -84,6 +84,7 @@ public enum Reason: String, Hashable, Sendable, CaseIterable {
   case plaintextMember = "PLAINTEXT_MEMBER"
   case bundleCorrupt = "BUNDLE_CORRUPT"
   case bundleUnknown = "BUNDLE_UNKNOWN"
+  case noticeUndelivered = "NOTICE_UNDELIVERED"
   case unimplemented = "UNIMPLEMENTED"
   case internalError = "INTERNAL"
 }

@@ -10,7 +10,7 @@ import Units
   /// The runtime's events in the recorded logs, which reach nearly all of them.
   private func recordedEvents() throws -> [EventRecord] {
     var events: [EventRecord] = []
-    let wanted = Set(RuntimeEvents.names.filter { !$0.hasPrefix("consumer.") })
+    let wanted = Set(RuntimeEvents.names).subtracting(newerEvents().map(\.name))
     let logs = ReleasedLogTests.ofRelease020
     let first = logs.filter { $0.contains("requests") || $0.contains("operations") }
     for name in first + logs.filter({ !first.contains($0) })
@@ -40,7 +40,8 @@ import Units
     node.send(.resumeConsumer, ResumeConsumerRequest(consumer: "c"))
     node.send(.seekConsumer, SeekConsumerRequest(consumer: "c", to: .offset(0)))
     node.send(.deleteConsumer, DeleteConsumerRequest(consumer: "c"))
-    return node.records(.event).compactMap(EventReads.event)
+    return (node.records(.event) + SingleNode.troubled().records(.event)).compactMap(
+      EventReads.event)
   }
 
   private func typeName(_ value: JSON) -> String {

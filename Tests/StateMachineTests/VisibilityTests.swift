@@ -52,6 +52,8 @@ import Units
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `ConsumerTests` has these.
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
+    // `TroubleTests` has these.
+    case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
     // `EventTypeTests` has these.
     case .getEventType, .listEventTypes: []
     // `OperationTests` has these.

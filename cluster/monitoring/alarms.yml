@@ -235,6 +235,17 @@ groups:
           summary: "{{ $labels.job }}: failed executions wait to be requeued or discarded: {{ $value }}"
           runbook: docs/alarms.md#carillondeadletters
 
+  - name: carillon-notices
+    rules:
+      - alert: CarillonNoticesUndelivered
+        expr: max by (job) (last_over_time(carillon_blocked_notice_age_seconds[2m])) > 10 * 60
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.job }}: a notice has been undelivered for {{ $value | humanizeDuration }}"
+          runbook: docs/alarms.md#carillonnoticesundelivered
+
   - name: carillon-consumers
     rules:
       # By age, since a count says nothing without the consumer's rate. A pause is somebody's decision.

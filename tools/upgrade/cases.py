@@ -622,6 +622,22 @@ CONSUMERS: list[Case] = [
 
 HOOK = {"module": "hooks-~", "route": "r", "payload": Json(n=1)}
 
+CHANNEL = {"name": "channel-~", "addresses": ["ops@example.org"]}
+
+NOTICES: list[Case] = [
+    ("NoticeService.UpdateNoticeSettings", "|UNIMPLEMENTED", {"settings": {"digest_window": "30s"}}),
+    ("NoticeService.UpdateNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": CHANNEL}),
+    ("NoticeService.DeleteNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": "channel-~"}),
+    ("NoticeService.TestNotice", "NOT_FOUND|UNIMPLEMENTED", {"recipient": "channel-~"}),
+    ("NoticeService.DiscardNotices", "|UNIMPLEMENTED", {"recipient": "channel-~"}),
+    ("NoticeService.CreateNoticeChannel", "|UNIMPLEMENTED", {"channel": CHANNEL}, {"c": "id?"}),
+    ("NoticeService.CreateNoticeChannel", "ALREADY_EXISTS", {"channel": CHANNEL}),
+    ("NoticeService.UpdateNoticeChannel", "NAME_INVALID", {"channel": {**CHANNEL, "addresses": ["a b"]}}),
+    ("NoticeService.UpdateNoticeChannel", "", {"channel": {**CHANNEL, "all_jobs": True}}),
+    ("NoticeService.DeleteNoticeChannel", "", {"channel": "channel-~"}),
+    ("NoticeService.DiscardNotices", "", {"recipient": "ops@example.org"}),
+]
+
 EVENT_TYPES: list[Case] = [
     ("EventService.CreateEventType", "|UNIMPLEMENTED", {"event_type": {
         "name": "typed.~", "schema": Json(required=["n"]), "retention": {"count": 1}}}, {"t": "id?"}),
@@ -683,4 +699,5 @@ BLOCKS = {
     "work": WORK, "modules": MODULES, "listeners": LISTENERS, "members": MEMBERS, "access": ACCESS,
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
+    "notices": NOTICES,
 }

@@ -22,6 +22,7 @@ UNKEYED = {
     "WorkerService.KeepAlive",
     "ConsumerService.Fetch",
     "ConsumerService.Consume",
+    "NoticeService.TestNotice",
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
     "MaintenanceService.SetLogLevel",

@@ -71,6 +71,7 @@ struct Diagnosis {
     facts.knownVersion = node.options.machineVersion
     facts.zones = node.zones?.release
     facts.keys = node.readMachine { $0.keyUsage }
+    facts.notices = node.readMachine { $0.noticeFigures } ?? NoticeFigures()
     facts.workers =
       node.readMachine { machine in
         machine.allSessions.map { Facts.Worker(name: $0.name, isolation: $0.isolation) }

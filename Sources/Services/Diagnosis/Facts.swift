@@ -66,6 +66,7 @@ struct Facts {
   var workers: [Worker] = []
   /// Nil while the node belongs to no cluster.
   var keys: KeyUsage?
+  var notices = NoticeFigures()
   /// Those of the leader's status.
   var leaderWarnings: [String] = []
   var certificate = Certificate()

@@ -12,6 +12,7 @@ struct Findings {
     var found = [
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
       keys?.of("", "keys"), SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
+      notices?.of("", "notices"),
     ]
     for member in facts.members {
       found += [

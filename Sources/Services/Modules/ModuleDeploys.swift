@@ -14,7 +14,9 @@ struct ModuleDeploys {
   func submit(_ command: Command, for call: NodeCall, completion: @escaping NodeCompletion) {
     let node = context.node
     let request = (try? ApplyModuleRequest(decoding: command.body)) ?? ApplyModuleRequest()
-    let idle = ModuleDeploys.idleKeyWarnings(in: request.manifest)
+    let idle =
+      ModuleDeploys.idleKeyWarnings(in: request.manifest)
+      + (node.readMachine { $0.noticeWarnings(about: request) } ?? [])
     guard let hash = ContentHash(text: request.bundle) else {
       return submit(command, warnings: idle, call, completion)
     }

@@ -62,6 +62,7 @@ extension Rendering {
     job.lastSuccess = state.counts.figures.lastSuccess.message
     job.lastFailure = state.counts.figures.lastFailure.message
     job.disabled = state.disableRecord?.message
+    job.warnings += machine.noticeWarnings(for: [machine.jobs[version: state.current].definition])
     if let warning = placementWarning(ofJob: slot, in: machine) { job.warnings.append(warning) }
     if state.deletion == .moduleDisabled, state.live == 0 {
       job.warnings.append("its module is disabled: it runs again when that is enabled")

@@ -45,6 +45,21 @@ extension StateMachine {
       ? "no mail server is set: clusterctl notice setup" : nil
   }
 
+  func noticeWarnings(for definitions: [JobDefinition]) -> [String] {
+    let recipients = definitions.flatMap { $0.policy.notify?.to ?? [] }
+    return Set(recipients.compactMap(noticeObstacle(for:))).sorted().map {
+      "notices will wait, as \($0)"
+    }
+  }
+
+  /// Most manifests have no notices, and are not parsed for this.
+  public func noticeWarnings(about request: ApplyModuleRequest) -> [String] {
+    guard request.manifest.contains("\"notify\"".utf8), let manifest = try? manifest(of: request)
+    else { return [] }
+    return noticeWarnings(
+      for: manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition))
+  }
+
   /// Those that have a message to seal or to send, the most overdue first. O(recipients).
   public func dueRecipients(at now: Instant) -> [String] {
     var found: [(Instant, String)] = []

@@ -272,6 +272,16 @@ tests:
         exp_samples: [{labels: '{alertname="CarillonConsumerLosesEvents", consumer="loses"}', value: 1}]
       - {eval_time: 13m, expr: *firing}
 
+  - name: a recipient of notices that stays unreachable
+    interval: 1m
+    input_series:
+      - {series: 'carillon_blocked_notice_age_seconds{instance="n1"}', values: 0+60x20}
+    promql_expr_test:
+      - {eval_time: 15m30s, expr: *firing}
+      - eval_time: 16m
+        expr: *firing
+        exp_samples: [{labels: '{alertname="CarillonNoticesUndelivered"}', value: 1}]
+
   - name: dead letters of a consumer that stay, and some that are requeued in time
     interval: 1m
     input_series:

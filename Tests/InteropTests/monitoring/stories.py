@@ -192,7 +192,9 @@ class Work(Cluster):
 
 
 class Consumers(Cluster):
-    """One consumer's program rejects an event and dies. Another is paused beyond its retention."""
+    """One consumer's program rejects an event and dies. Another is paused beyond its retention.
+
+    A notice has no mail server."""
 
     size = 1
     alarms = (
@@ -200,6 +202,7 @@ class Consumers(Cluster):
         "CarillonConsumerLosesEvents",
         "CarillonConsumerLags",
         "CarillonConsumerDeadLetters",
+        "CarillonNoticesUndelivered",
     )
 
     def furnish(self):
@@ -213,6 +216,8 @@ class Consumers(Cluster):
         self.ctl("event", "type", "create", "cpu.measured", "--keep", "12s")
         self.ctl("consumer", "create", "graphs", "--events", "cpu.*")
         self.ctl("consumer", "pause", "graphs")
+        notify = ["--notify", "opps@example.org", "--notify-success-within", "1s"]
+        self.ctl("job", "create", "unheard", "--command", "true", *notify)
 
     def story(self):
         self.fires("CarillonConsumerNearsCut", consumer="graphs")
@@ -221,6 +226,8 @@ class Consumers(Cluster):
         self.spawn("graphs", ["clusterctl", "consumer", "follow", "graphs"])
         self.fires("CarillonConsumerLags", consumer="cmdb")
         self.fires("CarillonConsumerDeadLetters", consumer="cmdb")
+        self.fires("CarillonNoticesUndelivered")
+        self.mend_by_page("CarillonNoticesUndelivered")
         self.mend_by_page("CarillonConsumerDeadLetters")
         self.ctl("consumer", "follow", "cmdb", "-n", "2")
         self.ends(*self.alarms)

@@ -1,0 +1,157 @@
+internal import GRPC
+internal import Messages
+internal import Node
+internal import Notices
+internal import StateMachine
+internal import Units
+
+/// `carillon.v1.NoticeService`. Its handlers keep it, and with it the courier, alive.
+final class NoticeService {
+  private static let maxTests = 8
+
+  private let context: ServiceContext
+  private let transfers: NoticeTransfers
+  private let courier: NoticeCourier
+  private var runningTests = 0
+
+  private var node: Node { context.node }
+
+  init(context: ServiceContext) {
+    self.context = context
+    transfers = NoticeTransfers(context.node)
+    courier = NoticeCourier(context.node, transfers)
+  }
+
+  func register(into router: inout Router) {
+    typealias Method = Methods.NoticeService
+    context.registerRead(&router, Method.getNoticeSettings, .getNoticeSettings)
+    context.registerWrite(&router, Method.updateNoticeSettings, .updateNoticeSettings) {
+      (body: Bytes) throws(Failure) in
+      try NoticeService.check(
+        UpdateNoticeSettingsRequest(decoding: body).settings ?? NoticeSettings())
+    }
+    define(&router, Method.createNoticeChannel, .createNoticeChannel) { (body) throws(Failure) in
+      try CreateNoticeChannelRequest(decoding: body).channel
+    }
+    define(&router, Method.updateNoticeChannel, .updateNoticeChannel) { (body) throws(Failure) in
+      try UpdateNoticeChannelRequest(decoding: body).channel
+    }
+    context.registerWrite(&router, Method.deleteNoticeChannel, .deleteNoticeChannel)
+    context.registerRead(&router, Method.getNoticeChannel, .getNoticeChannel)
+    context.registerRead(&router, Method.listNoticeChannels, .listNoticeChannels)
+    context.registerRead(&router, Method.listNotices, .listNotices)
+    context.registerWrite(&router, Method.discardNotices, .discardNotices)
+    node.serve(into: &router, Method.testNotice, .leader) { [self] call in
+      do throws(Failure) {
+        try test(TestNoticeRequest(decoding: call.request).recipient, call)
+      } catch {
+        call.fail(error, at: node.appliedPosition)
+      }
+    }
+  }
+
+  // MARK: Settings and channels
+
+  private static func refuse(_ problem: String?, _ field: String) throws(Failure) {
+    if let problem { throw .field(field, .fieldInvalid, problem) }
+  }
+
+  /// Checks each field by itself, since a mask may leave the others as they are.
+  private static func check(_ settings: NoticeSettings) throws(Failure) {
+    let policies = [
+      ("allowed_hosts", SendPolicy(allowedHosts: settings.allowedHosts)),
+      (
+        "trusted_certificates",
+        SendPolicy(allowedHosts: [], trustedCertificates: settings.trustedCertificates)
+      ),
+      ("proxy", SendPolicy(allowedHosts: [], proxy: settings.proxy)),
+    ]
+    for (field, policy) in policies {
+      try refuse(DestinationCheck.problem(of: policy), "settings.\(field)")
+    }
+    if !settings.smtpUrl.isEmpty {
+      let relay = MailRelay(url: settings.smtpUrl, from: "sender@example.org")
+      try refuse(
+        DestinationCheck.problem(of: .mail(relay, to: []), policy: nil), "settings.smtp_url")
+    }
+    if settings.smtpUser.utf8.contains(where: { $0 < 0x20 }) {
+      try refuse("it must have no line breaks or control characters", "settings.smtp_user")
+    }
+    try check(url: settings.consoleUrl, "settings.console_url")
+  }
+
+  private static func check(url: String, _ field: String) throws(Failure) {
+    guard !url.isEmpty else { return }
+    try refuse(DestinationCheck.problem(of: .webhook(url: url, secret: nil), policy: nil), field)
+  }
+
+  private func define(
+    _ router: inout Router, _ method: Messages.Method, _ kind: CommandKind,
+    channel: @escaping @Sendable (Bytes) throws(Failure) -> NoticeChannel?
+  ) {
+    node.serve(into: &router, method, .write, checksLargeRequests: true) { [self] call in
+      let submit = { [self] (command: Command) in
+        node.submit(command, for: call) { [self] in call.finish($0.with(warnings(about: $0))) }
+      }
+      context.handle(call, method, kind, proceed: submit) { (body, _) throws(Failure) in
+        try NoticeService.check(url: channel(body)?.url ?? "", "channel.url")
+        return nil
+      }
+    }
+  }
+
+  /// Hosts, secrets and the mail server may be set up after the channel, so their absence is no refusal.
+  private func warnings(about answer: NodeAnswer) -> AnswerWarnings? {
+    guard let channel = try? NoticeChannel(decoding: answer.result.get()) else { return nil }
+    var problem = channel.addresses.first.flatMap(obstacle(for:))
+    do throws(Failure) {
+      let route = try NoticeRoute(to: channel, at: node)
+      problem = problem ?? DestinationCheck.problem(of: route.destination, policy: route.policy)
+    } catch {
+      problem = error.message
+    }
+    return problem.flatMap {
+      AnswerWarnings(["its notices will wait: \($0)"], in: \NoticeChannel.warnings)
+    }
+  }
+
+  private func obstacle(for recipient: String) -> String? {
+    node.readMachine { $0.noticeObstacle(for: recipient) }
+  }
+
+  // MARK: A sample
+
+  private func test(_ recipient: String, _ call: NodeCall) throws(Failure) {
+    guard !recipient.isEmpty else { throw Refusal.required("recipient").clientFailure }
+    if recipient.utf8.contains(UInt8(ascii: "@")) {
+      try NoticeService.refuse(DestinationCheck.problem(ofAddress: recipient), "recipient")
+    } else if node.readMachine({ $0.noticeChannel(named: recipient) }) == nil {
+      throw Refusal.notFound(.noticeChannel, name: recipient).clientFailure
+    }
+    if let obstacle = obstacle(for: recipient) { throw NoticeService.undelivered(obstacle) }
+    guard runningTests < NoticeService.maxTests else {
+      throw Failure(
+        .resourceExhausted, .quotaExceeded,
+        "\(runningTests) test notices are under way: wait for one to end", retryAfter: .seconds(1))
+    }
+    var sample = NoticeContent(kind: .test, job: "test", time: node.wallClock)
+    let console = node.readMachine { $0.noticeSettings.consoleUrl } ?? ""
+    sample.link = console.isEmpty ? node.consoleURL : console
+    let message = NoticeMessage(
+      id: "test-\(RecordID(UInt64.random(in: 1...UInt64.max)).text)", cluster: "", notices: [sample]
+    )
+    runningTests += 1
+    transfers.send(to: recipient) {
+      message
+    } then: { [self] failure in
+      runningTests -= 1
+      if let failure { return call.fail(NoticeService.undelivered(failure.message)) }
+      call.respond(TestNoticeResponse(messageId: message.id).encoded(), at: node.appliedPosition)
+    }
+  }
+
+  private static func undelivered(_ why: String) -> Failure {
+    Failure(
+      .failedPrecondition, .noticeUndelivered, "the notice was not delivered: \(why.withoutNUL)")
+  }
+}

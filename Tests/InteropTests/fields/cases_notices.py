@@ -1,0 +1,113 @@
+"""Notices. Nothing is sent: no host is allowed, and the mail server is only validated."""
+
+from .cases import STALE, Acts, Guards, Shown, Tested, method, pages, under, values
+
+URL = "http://127.0.0.1:9/hook"
+KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS"
+LOGIN = {"smtp_user": "u", "smtp_password_secret": "s"}
+
+
+def channel(w):
+    return {"name": w.name, "url": URL}
+
+
+def created(w, suffix=""):
+    return w.api("CreateNoticeChannel", channel={"name": w.name + suffix, "url": URL})["name"]
+
+
+def stored(w, answer):
+    """Deletes it too, so that it hears of no other world's jobs."""
+    found = w.attempt("GetNoticeChannel", channel=w.name)
+    w.attempt("DeleteNoticeChannel", channel=w.name)
+    return found
+
+
+def waiting(w):
+    """A notice for each of two channels that do not exist."""
+    job = {"name": w.job, "notify": {"to": [w.name, w.name + "b"]}}
+    w.api("UpdateJob", job=job, update_mask="notify")
+    assert w.failed
+    return {"recipient": w.name}
+
+
+def listed(w):
+    w.api("DiscardNotices", **waiting(w))
+    return {}
+
+
+def reset(w, answer):
+    found = w.api("GetNoticeSettings")
+    w.api("UpdateNoticeSettings", settings={})
+    return found
+
+
+SETTINGS = {
+    "smtp_url": Guards("http://127.0.0.1", given={"sender": "a@example.org"}),
+    "sender": Shown("a@example.org"),
+    "smtp_user": Shown("v", given=LOGIN),
+    "smtp_password_secret": Shown("t", given=LOGIN),
+    "allowed_hosts": Guards(["a/b"]),
+    "console_url": Shown(URL),
+    "digest_window": Shown("5s"),
+    "allow_plaintext": Guards(True, given=LOGIN),
+    "trusted_certificates": Guards("no PEM"),
+    "proxy": Guards("no URL"),
+    "timeout": Shown("5s"),
+}
+CHANNEL = (
+    {
+        "name": Acts(),
+        "description": Shown("d"),
+        "addresses": Acts(["a@example.org"], given={"url": ""}),
+        "url": Acts(),
+        "url_secret": Acts("s", given={"url": ""}),
+        "signing_secret": Shown("s"),
+        "all_jobs": Shown(True),
+        "modules": Shown(["m"]),
+    }
+    | values("format", Shown(), "JSON SLACK")
+    | values("on", Shown(given={"modules": ["m"]}), KINDS)
+)
+
+method(
+    "UpdateNoticeSettings",
+    lambda w: {"settings": {"digest_window": "9s"}},
+    under("settings", SETTINGS)
+    | {"update_mask": Acts("sender"), "expected_version": STALE, "validate_only": Acts(True)},
+    then=reset,
+)
+method(
+    "CreateNoticeChannel",
+    lambda w: {"channel": channel(w)},
+    under("channel", CHANNEL) | {"validate_only": Acts(True)},
+    then=stored,
+)
+method(
+    "UpdateNoticeChannel",
+    lambda w: {"channel": {"name": created(w), "url": URL + "2"}},
+    under("channel", CHANNEL)
+    | {"update_mask": Acts("description"), "expected_version": STALE, "validate_only": Acts(True)},
+    then=stored,
+)
+method(
+    "DeleteNoticeChannel",
+    lambda w: {"channel": created(w)},
+    {"channel": Acts(), "expected_version": STALE, "validate_only": Acts(True)},
+    then=stored,
+)
+method("GetNoticeChannel", lambda w: {"channel": created(w)}, {"channel": Acts()}, reads=True)
+method(
+    "ListNoticeChannels",
+    lambda w: created(w) and created(w, "b") and {},
+    pages("ListNoticeChannels", filtered=None, orders=False),
+    reads=True,
+)
+method(
+    "ListNotices",
+    listed,
+    pages("ListNotices", filtered=None, orders=False)
+    | {"job": Acts("none"), "recipient": Acts(lambda w: w.name), "undelivered": Acts(True)},
+    reads=True,
+)
+method("DiscardNotices", waiting, {"recipient": Acts()})
+method("TestNotice", lambda w: {}, {"recipient": Tested("TESTNOTICE")})

@@ -1,0 +1,165 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+/// When a notice is decided. `OutboxTests` has what becomes of it.
+@Suite struct TroubleTests {
+  @Test func eachTroubleIsToldOnceAndOneRecoveryEndsThem() throws {
+    var node = SingleNode.troubled()
+    try node.continueReloaded()
+    #expect(node.troubles == ["late", "stale", "slow", "failing", "recovered"])
+    let notices = node.listedNotices()
+    try #require(
+      notices.map(\.kind) == [.didNotStart, .noSuccess, .ranTooLong, .failed, .recovered])
+    #expect(notices[3].error == "no" && notices[3].host == "w" && notices[3].attempt == 1)
+    node.idle(for: .minutes(59))
+    #expect(node.troubles.count == 5)
+    node.idle(for: .minutes(2))
+    #expect(node.troubles.last == "stale")
+  }
+
+  @Test func onlyTheLastAttemptCountsAndATimeoutIsAFailure() {
+    var node = SingleNode.notifying()
+    _ = node.job("b") { $0.notify = NotifyPolicy(to: [SingleNode.ops]) }
+    node.runOnce("b", succeeds: false)
+    node.tick(after: .seconds(5))
+    #expect(node.troubles.isEmpty && node.startAll().count == 1)
+    for _ in 0..<2 { node.tick(after: .hours(48)) }
+    #expect(node.listedNotices().map(\.reason) == ["TIMEOUT"])
+  }
+
+  @Test func jobWithoutNoticesLeavesNoRecordAndADeletedOneNoWatch() {
+    var node = SingleNode.notifying { $0.successWithin = .hours(1) }
+    #expect(node.records(.jobWatch).count == 1)
+    node.send(.deleteJob, DeleteJobRequest(job: "a"))
+    node.job("b", notify: nil)
+    node.runOnce("b", succeeds: false)
+    #expect(node.troubles.isEmpty && node.records(.jobWatch).isEmpty)
+    #expect(node.machine.soonestNoticeCheck == nil)
+  }
+
+  @Test func delayedExecutionIsLateOnlyAfterItsTime() {
+    var node = SingleNode.notifying()
+    let due = node.clock + .minutes(100)
+    _ = node.enqueue("a") { $0.notBeforeTime = due }
+    node.idle(for: .hours(9))
+    #expect(node.listedNotices().map(\.time) == [due + .minutes(15)])
+  }
+
+  @Test func lateBacklogIsOneTrouble() {
+    var node = SingleNode.notifying()
+    for _ in 0..<3 { _ = node.enqueue("a") }
+    for _ in 0..<3 {
+      node.idle(for: .hours(1))
+      #expect(node.troubles == ["late"])
+      for grant in node.dispatch([node.machine.allSessions[0].id], credits: 1) {
+        node.complete(grant)
+      }
+    }
+    #expect(node.troubles == ["late", "recovered"])
+  }
+
+  @Test(arguments: [false, true]) func expiredExecutionDidNotStart(isPaused: Bool) {
+    var node = SingleNode.notifying()
+    let end = node.clock + .seconds(5)
+    _ = node.enqueue("a") { $0.startByTime = end }
+    if isPaused { node.send(.pauseQueue, PauseQueueRequest(queue: "default")) }
+    node.tick(after: .seconds(6))
+    #expect(node.listedNotices().map(\.reason) == (isPaused ? [] : ["EXPIRED"]))
+  }
+
+  @Test func missedDueTimeDidNotStart() {
+    var node = SingleNode.notifying(schedule: "0 0 1 1 *")
+    let (schedule, due) = (node.machine.allSchedules[0], node.clock + .seconds(1))
+    let next = NextDue(
+      schedule: schedule.id, number: schedule.number, decided: schedule.decided, next: due)
+    node.propose(.setNextDue, NextDueCommand(zones: .zero, items: [next]).encoded())
+    let fire = FireCommand(
+      schedule: schedule.id, number: schedule.number, zones: .zero, due: due, through: due,
+      count: 1,
+      next: due + .hours(8_760))
+    node.propose(.fire, fire.encoded(), after: .hours(4_000))
+    #expect(node.listedNotices().map(\.reason) == ["MISSED"])
+  }
+
+  @Test(arguments: ["queue", "job", "freeze", "hold", "schedule"])
+  func clocksBeginAnewAfterAPause(of subject: String) throws {
+    var node = SingleNode.notifying(schedule: "0 * * * *") { $0.successWithin = .minutes(15) }
+    if subject != "schedule" { _ = node.enqueue("a") }
+    switch subject {
+    case "queue": node.send(.pauseQueue, PauseQueueRequest(queue: "default"))
+    case "job": node.send(.disableJob, DisableJobRequest(job: "a"))
+    case "freeze":
+      node.send(.freeze, FreezeRequest(note: "n", untilTime: node.clock + .minutes(130)))
+    case "hold": node.machine.heldSince = node.clock
+    default: node.send(.pauseSchedule, PauseScheduleRequest(schedule: "a"))
+    }
+    node.idle(for: .minutes(130))
+    node.send(.resumeQueue, ResumeQueueRequest(queue: "default"))
+    node.send(.enableJob, EnableJobRequest(job: "a"))
+    node.send(.release, ReleaseRequest(rerunRunning: true))
+    node.send(.resumeSchedule, ResumeScheduleRequest(schedule: "a"))
+    try node.continueReloaded()
+    node.idle(for: .minutes(14))
+    #expect(node.troubles == [])
+    node.idle(for: .minutes(2))
+    #expect(node.troubles == (subject == "schedule" ? ["stale"] : ["late", "stale"]))
+  }
+
+  @Test func editsDoNotPutOffNoSuccess() {
+    var node = SingleNode.notifying { $0.successWithin = .hours(3) }
+    for priority in UInt32(1)...4 {
+      node.send(
+        .updateJob,
+        UpdateJobRequest(job: Job(name: "a", priority: priority), updateMask: ["priority"]))
+      node.idle(for: .hours(1))
+    }
+    #expect(node.troubles == ["stale"])
+  }
+
+  @Test func restartDoesNotRepeatAnOverrun() throws {
+    var node = SingleNode.notifying { $0.longerThan = .seconds(5) }
+    _ = node.enqueue("a")
+    _ = node.startAll()
+    try node.continueReloaded()
+    node.idle(for: .seconds(6))
+    node.runOnce(succeeds: true)
+    try node.continueReloaded()
+    node.idle(for: .seconds(6))
+    #expect(node.troubles == ["slow"])
+  }
+
+  @Test func channelsHearWhatTheySubscribeToAndViewersSeeTheirOwn() throws {
+    var node = SingleNode.withTwoTeams()
+    for team in ["ours", "theirs"] { _ = node.enqueue(team) }
+    node.createChannel(NoticeChannel(name: "all", url: "https://u:p@h/key", allJobs: true))
+    node.createChannel(NoticeChannel(name: "deaf", url: "https://h", allJobs: true, on: [.failed]))
+    for name in ["one", "two"] {
+      node.createChannel(NoticeChannel(name: name, addresses: ["a@b"], modules: ["ours"]))
+    }
+    try node.continueReloaded()
+    node.idle(for: .hours(1))
+    #expect(
+      node.listedNotices().map { "\($0.job) \($0.recipient)" } == [
+        "ours a@b", "ours all", "theirs all",
+      ])
+    node.grant("vic", .viewer, Binding(modules: ["ours"]))
+    #expect(node.listedNotices(by: "vic").map(\.job) == ["ours", "ours"])
+    let urls = ["ann", "vic"].map {
+      node.query(.getNoticeChannel, GetNoticeChannelRequest(channel: "all"), by: $0).message(
+        NoticeChannel.self)?.url
+    }
+    #expect(urls == ["https://u:p@h/key", "https://h/…"])
+  }
+
+  @Test(arguments: [
+    NotifyPolicy(to: ["a@b\r\nBcc: c"]), NotifyPolicy(to: ["A <a@b>"]), NotifyPolicy(to: [""]),
+    NotifyPolicy(to: ["a@b,c@d"]), NotifyPolicy(on: [.noSuccess]), NotifyPolicy(startWithin: .zero),
+  ])
+  func badPolicyIsRefused(policy: NotifyPolicy) {
+    var node = SingleNode()
+    #expect(node.job("a", notify: policy).failure?.code == .invalidArgument)
+  }
+}
