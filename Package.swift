@@ -222,7 +222,7 @@ let package = Package(
     program(
       "bench",
       [
-        "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Messages", "Raft",
+        "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages", "Raft",
         "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),

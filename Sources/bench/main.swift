@@ -8,7 +8,7 @@ struct BenchCommand: AsyncParsableCommand {
     subcommands: [
       LoadCommand.self, GapCommand.self, SteadyCommand.self, FillCommand.self, CoreCommand.self,
       ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
-      ListsCommand.self, EventsCommand.self, PlacementCommand.self,
+      ListsCommand.self, EventsCommand.self, MaskingCommand.self, PlacementCommand.self,
     ],
     defaultSubcommand: LoadCommand.self)
 
