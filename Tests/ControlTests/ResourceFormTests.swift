@@ -37,6 +37,25 @@ import Units
     try await checkEveryField(of: EventType(name: "r"), except: ["name"])
   }
 
+  @Test func everyFieldOfANoticeChannel() async throws {
+    try await checkEveryField(of: NoticeChannel(name: "r"), except: ["name"])
+  }
+
+  @Test func noticeSettings() async throws {
+    let stored = NoticeSettings(allowedHosts: ["kept", "removed"])
+    let rows = NoticeForms.settingsRows
+    // The command takes certificates from a file.
+    for leaf in EveryField.leaves(of: NoticeSettings.self) where leaf.path != "trusted_certificates"
+    {
+      let text = leaf.path == "allowed_hosts" ? "kept, added" : EveryField.sample(for: leaf).0
+      let values = FormValues(posting: [leaf.path: text], to: rows.map { $0.field(stored) })
+      let line = words(of: NoticeForms.command(changing: stored, values)).dropFirst(2)
+      let request = try await NoticeSetup.asyncParse(Array(line)).request(changing: stored)
+      #expect(request.updateMask == [leaf.path])
+      #expect(try rows.read(values, into: stored) == request.settings)
+    }
+  }
+
   /// The start cannot be changed, and a consumer's backoff has only the fields about waits.
   @Test func everyFieldOfAConsumer() async throws {
     try await checkEveryField(

@@ -52,9 +52,13 @@ class Contents(unittest.TestCase):
             self.assertIn(wanted, depends)
         # Debian 13 has or provides these names too. Look for a new one in each system of docs/install.md.
         common = """adduser libarchive13 libbz2-1.0 libc6 libgcc-s1 libgflags2.2 liblz4-1 libnghttp2-14
-            libprotobuf-c1 libsnappy1v5 libstdc++6 libxxhash0 libzstd1 tzdata zlib1g"""
+            libcurl4 libprotobuf-c1 libsnappy1v5 libstdc++6 libxxhash0 libzstd1 tzdata zlib1g"""
         names = {entry.split()[0] for entry in depends.split(",")}
         self.assertEqual(names - set(common.split()), set())
+
+    def test_only_the_node_loads_libcurl(self):
+        users = [one for one in PROGRAMS if "libcurl" in run("ldd", self.tree / "usr/bin" / one)]
+        self.assertEqual(users, ["clusterd"])
 
     def test_rocksdb_is_carried_with_its_terms(self):
         loaded = run("ldd", self.tree / "usr/bin/clusterd")

@@ -7,7 +7,7 @@
 ARG BASE=docker.io/library/debian:12-slim
 FROM ${BASE}
 
-# What handlers need. The example module needs Python.
+# What handlers need. The example module needs Python, and notices over TLS the certificates.
 ARG PACKAGES="python3 ca-certificates"
 
 # The user has a fixed number, because volumes outlive images and Kubernetes checks only numbers.

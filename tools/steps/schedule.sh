@@ -27,7 +27,7 @@ run_schedule() {
   fi
 
   alone unit-io load
-  side_by_side 'processes handlers' commands
+  side_by_side 'processes handlers' 'commands notices'
   alone failpoints power-cuts
   side_by_side 'console python' 'rest package'
   alone alarms

@@ -132,10 +132,13 @@ step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
 describe handlers "handlers in TypeScript, JavaScript and Python on real nodes"
 step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
 
+describe notices "notices from three nodes to a real SMTP server and to webhooks"
+step_notices() { tests Tests/InteropTests/notices/run --bin $bin; }
+
 describe console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
   "schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
-  local cases=(test_access test_cluster test_commands test_events test_jobs)
+  local cases=(test_access test_cluster test_commands test_events test_jobs test_notices)
   cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
   [ "$full" = no ] || cases=()
   tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
