@@ -52,12 +52,6 @@ public enum DestinationCheck {
       + "without a name, spaces or line breaks"
   }
 
-  /// The scheme, host and port, which are safe to show.
-  public static func origin(of url: String) -> String? {
-    guard let url = try? ParsedURL(url, schemes: webSchemes + mailSchemes) else { return nil }
-    return "\(url.scheme)://\(url.hostAndPort)"
-  }
-
   static func url(of destination: NoticeDestination, policy: SendPolicy?) throws(SendFailure)
     -> ParsedURL
   {
@@ -67,12 +61,13 @@ public enum DestinationCheck {
     case .webhook(let text, _), .slack(let text):
       url = try ParsedURL(text, schemes: webSchemes)
       if url.hasLogin, url.scheme == "http", !url.isLoopback {
-        throw .permanent("the login in the URL would cross the network in the clear: use https://")
+        throw SendFailure(
+          message: "the login in the URL would cross the network in the clear: use https://")
       }
     }
     if let policy, !policy.allowedHosts.contains(where: { HostPattern($0)?.matches(url) == true }) {
-      throw .permanent(
-        "\(url.hostAndPort) is not among the allowed hosts; an admin can add it: "
+      throw SendFailure(
+        message: "\(url.hostAndPort) is not among the allowed hosts; an admin can add it: "
           + "clusterctl notice setup --allow \(url.hostAndPort)")
     }
     return url
@@ -83,23 +78,26 @@ public enum DestinationCheck {
   {
     let url = try ParsedURL(relay.url, schemes: mailSchemes)
     guard !url.hasLogin else {
-      throw .permanent("the mail server's URL must have no login: name a user and a secret instead")
+      throw SendFailure(
+        message: "the mail server's URL must have no login: name a user and a secret instead")
     }
     guard url.path.utf8.dropFirst().allSatisfy({ $0.isAlphanumeric(or: "-.") }) else {
-      throw .permanent("only the domain for EHLO may follow the mail server's host")
+      throw SendFailure(message: "only the domain for EHLO may follow the mail server's host")
     }
     guard recipients.count <= maxRecipients else {
-      throw .permanent("\(recipients.count) recipients; a mail has at most \(maxRecipients)")
+      throw SendFailure(
+        message: "\(recipients.count) recipients; a mail has at most \(maxRecipients)")
     }
     for address in [relay.from] + recipients {
-      if let problem = problem(ofAddress: address) { throw .permanent(problem) }
+      if let problem = problem(ofAddress: address) { throw SendFailure(message: problem) }
     }
     guard (relay.user + relay.password).utf8.allSatisfy({ $0 >= 0x20 }) else {
-      throw .permanent("the mail user and password must have no line breaks or control characters")
+      throw SendFailure(
+        message: "the mail user and password must have no line breaks or control characters")
     }
     if !relay.user.isEmpty, relay.allowsPlaintext, url.scheme == "smtp", !url.isLoopback {
-      throw .permanent(
-        "the mail password would cross the network in the clear: use TLS, or no login")
+      throw SendFailure(
+        message: "the mail password would cross the network in the clear: use TLS, or no login")
     }
     return url
   }

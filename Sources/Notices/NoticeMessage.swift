@@ -34,16 +34,11 @@ public struct NoticeContent: Hashable, Sendable {
 public struct NoticeMessage: Hashable, Sendable {
   /// The same on every try, so that receivers can drop a repetition.
   public var id: String
-  /// The cluster's name for readers. It may be empty.
-  public var cluster: String
+  /// The caller bounds their number.
   public var notices: [NoticeContent]
-  /// Further notices, which are only counted.
-  public var omittedCount: Int
 
-  public init(id: String, cluster: String, notices: [NoticeContent], omittedCount: Int = 0) {
+  public init(id: String, notices: [NoticeContent]) {
     self.id = id
-    self.cluster = cluster
     self.notices = notices
-    self.omittedCount = omittedCount
   }
 }

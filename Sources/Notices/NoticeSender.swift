@@ -3,11 +3,9 @@ public import Units
 
 /// Composes messages and makes one try to deliver each. Trying again is the caller's task.
 public final class NoticeSender: Sendable {
-  public static let maxTransfers = 64
-
   private let slots = Mutex(
     TransferSlots<Transfer>(
-      maxRunning: NoticeSender.maxTransfers, maxPerReceiver: 8, maxWaiting: 1_024))
+      maxRunning: 64, maxPerReceiver: 8, maxWaiting: 1_024))
 
   public init() {}
 

@@ -10,31 +10,17 @@ public enum SendOutcome: Hashable, Sendable {
 public struct RefusedRecipient: Hashable, Sendable {
   public var address: String
   public var reply: String
-  public var isPermanent: Bool
-
-  public init(address: String, reply: String, isPermanent: Bool) {
-    self.address = address
-    self.reply = reply
-    self.isPermanent = isPermanent
-  }
 }
 
 public struct SendFailure: Error, Hashable, Sendable {
   public var message: String
-  /// Another try is unlikely to succeed before somebody changes the settings or the receiver.
-  public var isPermanent: Bool
   /// How long the receiver asked to be left alone, at most an hour.
   public var retryAfter: Timeout?
 
-  public init(message: String, isPermanent: Bool = false, retryAfter: Timeout? = nil) {
+  public init(message: String, retryAfter: Timeout? = nil) {
     self.message = message
-    self.isPermanent = isPermanent
     self.retryAfter = retryAfter
   }
 
   static let cancelled = SendFailure(message: "the sending was cancelled")
-
-  static func permanent(_ message: String) -> SendFailure {
-    SendFailure(message: message, isPermanent: true)
-  }
 }

@@ -25,12 +25,10 @@ enum MailForm {
   static func body(of message: NoticeMessage) -> String {
     if let single = message.single { return details(of: single) }
     var lines = [message.headline, ""]
-    for notice in message.listed {
+    for notice in message.notices {
       let error = notice.error.isEmpty ? "" : ": \(notice.shortError)"
       lines.append("\(notice.shownTime)  \(notice.headline)\(error)")
     }
-    let unlisted = message.totalCount - message.listed.count
-    if unlisted > 0 { lines.append("and \(unlisted) more") }
     if message.notices.count > NoticeMessage.maxDetailed {
       lines += ["", "The first \(NoticeMessage.maxDetailed) follow in full."]
     }

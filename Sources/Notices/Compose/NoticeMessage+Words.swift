@@ -2,15 +2,11 @@ internal import Units
 
 /// The wording and the bounds that all forms share.
 extension NoticeMessage {
-  static let maxListed = 1_000
   /// The notices of a digest that come with their logs.
   static let maxDetailed = 20
 
-  var totalCount: Int { notices.count + omittedCount }
-  var listed: ArraySlice<NoticeContent> { notices.prefix(Self.maxListed) }
-
   /// Nil for a digest.
-  var single: NoticeContent? { totalCount == 1 ? notices.first : nil }
+  var single: NoticeContent? { notices.count == 1 ? notices.first : nil }
 
   /// The ID as headers carry it. A dot would make the signed text ambiguous.
   var headerID: String {
@@ -19,18 +15,15 @@ extension NoticeMessage {
     return String(ContentHash(of: Bytes(id.utf8)).description.prefix(32))
   }
 
-  var subject: String {
-    "[\(cluster.isEmpty ? "carillon" : PlainText.line(cluster, maxBytes: 64))] \(headline)"
-  }
+  var subject: String { "[carillon] \(headline)" }
 
   var headline: String {
     if let single { return single.headline }
-    var parts: [String] = NoticeContent.Kind.allCases.compactMap { kind in
+    let parts: [String] = NoticeContent.Kind.allCases.compactMap { kind in
       let count = notices.count { $0.kind == kind }
       return count == 0 ? nil : "\(count) \(kind.words)"
     }
-    if omittedCount > 0 { parts.append("\(omittedCount) more") }
-    return "\(totalCount) notices: \(parts.joined(separator: ", "))"
+    return "\(notices.count) notices: \(parts.joined(separator: ", "))"
   }
 }
 

@@ -31,7 +31,7 @@ enum SlackForm {
 
   private static func digest(of message: NoticeMessage, title: String) -> String {
     var text = title
-    var unlisted = message.totalCount
+    var unlisted = message.notices.count
     let room = maxTextBytes - "\nand \(unlisted) more".utf8.count
     for notice in message.notices {
       var line = "\n• \(start(of: notice.headline, maxBytes: 400))"

@@ -6,14 +6,12 @@ internal import Units
 enum WebhookForm {
   /// A notice and a digest have the same members, so a receiver needs one code path.
   static func body(of message: NoticeMessage, now: Instant) -> Bytes {
-    let notices = message.listed.enumerated().map { index, notice in
+    let notices = message.notices.enumerated().map { index, notice in
       json(of: notice, isDetailed: index < NoticeMessage.maxDetailed)
     }
     let data: [JSON.Member] = [
-      .init("cluster", .string(message.cluster)),
       .init("summary", .string(message.headline)),
       .init("notices", .array(notices)),
-      .init("omittedCount", .number(String(message.totalCount - notices.count))),
     ]
     let body = JSON.object([
       .init("type", .string("notice.\(message.single?.kind.rawValue ?? "digest")")),
@@ -42,12 +40,13 @@ enum WebhookForm {
   }
 
   static func key(of secret: Bytes) throws(SendFailure) -> Bytes {
-    guard !secret.isEmpty else { throw .permanent("the signing secret is empty") }
+    guard !secret.isEmpty else { throw SendFailure(message: "the signing secret is empty") }
     let prefix = "whsec_".utf8
     guard secret.starts(with: prefix) else { return secret }
     let digits = secret.dropFirst(prefix.count).filter { $0 > 0x20 }
     guard let key = Base64.decode(digits[...]), !key.isEmpty else {
-      throw .permanent("the signing secret begins with whsec_, but no key in base64 follows")
+      throw SendFailure(
+        message: "the signing secret begins with whsec_, but no key in base64 follows")
     }
     return key
   }

@@ -36,7 +36,6 @@ struct MailDialogue {
     guard refusal == nil, let code = Int(line.prefix(3)), code >= 400 else { return }
     let masked = secrets.reduce(line) { $0.replacing($1, with: "***") }
     let reply = PlainText.line(masked, maxBytes: 200)
-    var isPermanent = code >= 500
     let what: String
     switch step {
     case .quit: return
@@ -46,10 +45,9 @@ struct MailDialogue {
     case .sender: what = "the sender: \(reply)"
     case .content: what = "the mail: \(reply)"
     case .recipient(let address):
-      refused.append(RefusedRecipient(address: address, reply: reply, isPermanent: isPermanent))
-      isPermanent = refused.allSatisfy(\.isPermanent)
+      refused.append(RefusedRecipient(address: address, reply: reply))
       what = "\(address)\(refused.count > 1 ? " and \(refused.count - 1) more" : ""): \(reply)"
     }
-    refusal = SendFailure(message: "refused \(what)", isPermanent: isPermanent)
+    refusal = SendFailure(message: "refused \(what)")
   }
 }

@@ -12,13 +12,14 @@ internal import CCurl
   init(_ text: String, schemes: [String]) throws(SendFailure) {
     let prefixes = schemes.map { "\($0)://" }
     guard prefixes.contains(where: text.lowercased().hasPrefix) else {
-      throw .permanent("the URL must begin with \(prefixes.joined(separator: " or "))")
+      throw SendFailure(message: "the URL must begin with \(prefixes.joined(separator: " or "))")
     }
     guard text.utf8.count <= Self.maxBytes,
       text.utf8.allSatisfy({ (0x21...0x7E).contains($0) && $0 != UInt8(ascii: "\\") })
     else {
-      throw .permanent(
-        "the URL must be at most \(Self.maxBytes) ASCII characters, without spaces, line breaks "
+      throw SendFailure(
+        message:
+          "the URL must be at most \(Self.maxBytes) ASCII characters, without spaces, line breaks "
           + "or backslashes")
     }
     guard let handle = unsafe curl_url() else { throw SendFailure(message: "out of memory") }
@@ -26,13 +27,13 @@ internal import CCurl
     let code = unsafe curl_url_set(handle, CURLUPART_URL, text, UInt32(CURLU_NON_SUPPORT_SCHEME))
     guard code == CURLUE_OK else {
       let reason = unsafe String(cString: curl_url_strerror(code))
-      throw .permanent("the URL cannot be read: \(reason)")
+      throw SendFailure(message: "the URL cannot be read: \(reason)")
     }
     // libcurl decodes percent signs in a host, and would then map other scripts to ASCII.
     let marks = host.hasPrefix("[") ? "[:.]" : "-._"
     guard !host.isEmpty, host.utf8.allSatisfy({ $0.isAlphanumeric(or: marks) }),
       part(CURLUPART_ZONEID) == nil
-    else { throw .permanent("the URL's host must be a name in ASCII or an IP address") }
+    else { throw SendFailure(message: "the URL's host must be a name in ASCII or an IP address") }
   }
 
   deinit { unsafe curl_url_cleanup(handle) }

@@ -19,7 +19,7 @@ struct TransferRequest: Sendable {
     url = try DestinationCheck.url(of: destination, policy: policy)
     switch destination {
     case .mail(let relay, let recipients):
-      guard !recipients.isEmpty else { throw .permanent("the mail has no recipient") }
+      guard !recipients.isEmpty else { throw SendFailure(message: "the mail has no recipient") }
       body = MailForm.mail(message, from: relay.from, to: recipients, now: now)
       kind = .mail(relay, to: recipients)
     case .webhook(_, let secret):

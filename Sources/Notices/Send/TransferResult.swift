@@ -31,7 +31,7 @@ struct TransferResult {
   private func statusFailure(of request: TransferRequest) -> SendFailure {
     var message = "\(request.receiver) answered with status \(status)"
     if status < 400 {
-      return .permanent(message + "; redirects are not followed: use the final URL")
+      return SendFailure(message: message + "; redirects are not followed: use the final URL")
     }
     // Slack names its reason in one word, like `channel_is_archived`. Other bodies may repeat the URL.
     let isWord = bodyStart.utf8.allSatisfy { (0x61...0x7A).contains($0) || $0 == UInt8(ascii: "_") }
@@ -39,7 +39,7 @@ struct TransferResult {
       message += " (\(bodyStart))"
     }
     return SendFailure(
-      message: message, isPermanent: status < 500 && ![408, 425, 429].contains(status),
+      message: message,
       retryAfter: retryAfterSeconds > 0 ? .seconds(Int64(min(retryAfterSeconds, 3_600))) : nil)
   }
 
@@ -59,18 +59,19 @@ struct TransferResult {
       let reason = unsafe String(cString: strerror(Int32(clamping: systemError)))
       return SendFailure(message: "cannot connect to \(receiver): \(reason)")
     case CURLE_PEER_FAILED_VERIFICATION, CURLE_SSL_CACERT_BADFILE:
-      return .permanent(
-        "the certificate of \(receiver) has expired, is for another name, or is from an unknown "
+      return SendFailure(
+        message:
+          "the certificate of \(receiver) has expired, is for another name, or is from an unknown "
           + "authority; to trust one: clusterctl notice setup --trust FILE")
     case CURLE_USE_SSL_FAILED:
-      return .permanent(
-        "\(receiver) does not offer STARTTLS; to send in the clear, without a login: "
+      return SendFailure(
+        message: "\(receiver) does not offer STARTTLS; to send in the clear, without a login: "
           + "clusterctl notice setup --smtp-plaintext")
     case CURLE_SSL_CONNECT_ERROR:
       let hint = request.url.scheme == "smtps" ? "; ports 25 and 587 take smtp://" : ""
       return SendFailure(message: "the TLS handshake with \(receiver) failed\(hint)")
     case CURLE_LOGIN_DENIED:
-      return .permanent("\(receiver) offers no login by PLAIN, LOGIN or CRAM-MD5")
+      return SendFailure(message: "\(receiver) offers no login by PLAIN, LOGIN or CRAM-MD5")
     default:
       let reason = unsafe String(cString: curl_easy_strerror(code))
       return SendFailure(message: "sending to \(receiver) failed: \(reason)")

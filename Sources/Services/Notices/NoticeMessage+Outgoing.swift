@@ -23,7 +23,7 @@ extension NoticeMessage {
       if !console.isEmpty { content.link = console + notice.consolePath }
       return content
     }
-    self.init(id: outgoing.id, cluster: "", notices: contents)
+    self.init(id: outgoing.id, notices: contents)
   }
 }
 

@@ -138,7 +138,7 @@ final class NoticeService {
     let console = node.readMachine { $0.noticeSettings.consoleUrl } ?? ""
     sample.link = console.isEmpty ? node.consoleURL : console
     let message = NoticeMessage(
-      id: "test-\(RecordID(UInt64.random(in: 1...UInt64.max)).text)", cluster: "", notices: [sample]
+      id: "test-\(RecordID(UInt64.random(in: 1...UInt64.max)).text)", notices: [sample]
     )
     runningTests += 1
     transfers.send(to: recipient) {
