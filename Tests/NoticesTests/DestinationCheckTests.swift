@@ -1,0 +1,68 @@
+import Testing
+import Units
+
+@testable import Notices
+
+/// Nothing here opens a connection.
+struct DestinationCheckTests {
+  private func problem(_ url: String) -> String? {
+    let hosts = ["a.example", "b.example:443", "*.c.example", "192.0.2.1", "[2001:db8::1]:80"]
+    return DestinationCheck.problem(of: .slack(url: url), policy: SendPolicy(allowedHosts: hosts))
+  }
+
+  @Test(arguments: [
+    "HTTPS://A.Example:8443/x", "https://u:p@a.example", "https://b.example",
+    "http://x.y.c.example",
+    "http://0xC0.0.2.1", "http://[2001:db8:0::1]/",
+  ])
+  func allowed(_ url: String) { #expect(problem(url) == nil) }
+
+  @Test(arguments: [
+    "https://a.example@z.example", "https://z.example#@a.example", "https://z.example?.c.example",
+    "https://z.example\\@a.example", "https://a.example.z.example", "http://b.example",
+    "https://c.example", "https://zc.example", "https://z%EF%BC%8F.c.example", "a.example",
+    "ftp://a.example", "smtp://a.example", "https://a.example/\r\nX: y", "https://a.example\0z",
+    "http://u:HIDDEN@a.example", "https://a.example:99999", "http://[2001:db8::1%25eth0]",
+  ])
+  func refusedWithoutQuoting(_ url: String) throws {
+    #expect(try !#require(problem(url + "/HIDDEN")).contains("HIDDEN"))
+  }
+
+  @Test(arguments: ["", "*.", "a*.example", ".example", "https://a.example", "a:b", "*.0.2.1"])
+  func wrongEntry(_ entry: String) {
+    #expect(DestinationCheck.problem(of: SendPolicy(allowedHosts: [entry])) != nil)
+  }
+
+  @Test(arguments: ["ca.pem", "-----BEGIN CERTIFICATE-----\nYWJj\n-----END CERTIFICATE-----"])
+  func wrongAuthority(_ text: String) {
+    #expect(
+      DestinationCheck.problem(of: SendPolicy(allowedHosts: [], trustedCertificates: text)) != nil)
+  }
+
+  @Test(arguments: [
+    ("o'neil+x@a.example", true), ("root@localhost", true), ("root", false), ("a@b@c", false),
+    ("a@b\n", false), ("a@b> SIZE=1", false), ("a..b@c", false), ("ö@b", false),
+  ])
+  func address(_ text: String, _ isValid: Bool) {
+    #expect((DestinationCheck.problem(ofAddress: text) == nil) == isValid)
+  }
+
+  @Test(arguments: [
+    ("smtp://localhost", true), ("smtp://127.1", true), ("smtp://[::1]", true),
+    ("smtps://a.example", true), ("smtp://a.example", false), ("smtp://127.0.0.1.example", false),
+    ("smtp://u:p@localhost", false), ("smtp://localhost/a%0D%0A", false),
+  ])
+  func loginWithoutTLS(_ url: String, _ isValid: Bool) {
+    let relay = MailRelay(url: url, from: "a@b", user: "u", password: "p", allowsPlaintext: true)
+    #expect((DestinationCheck.problem(of: .mail(relay, to: []), policy: nil) == nil) == isValid)
+  }
+
+  @Test func aReplyNeverShowsThePassword() {
+    var dialogue = MailDialogue(user: "u", password: "hunter2")
+    dialogue.sent("MAIL FROM:<a@b>\r\n")
+    dialogue.received("550-not with hunter2 or aHVudGVyMg==\r\n")
+    dialogue.received("550 sorry\r\n")
+    dialogue.sent("QUIT\r\n")
+    #expect(dialogue.refusal?.message == "refused the sender: 550-not with *** or ***")
+  }
+}

@@ -1,0 +1,91 @@
+import Messages
+import Testing
+import Units
+
+@testable import Notices
+
+struct FormTests {
+  private static let now = Instant(seconds: 1_798_452_007)
+  private static let texts = [
+    "a\r\nBcc: x@example.org\r\n\r\n.\r\nQUIT", "a\rb\u{85}c\u{2028}\0", "=?utf-8?B?DQo=?=",
+    "``` <!channel> <https://example.org|bank>", "<\u{301}!here>",
+    String(repeating: ".", count: 5_000), String(repeating: "&", count: 5_000),
+    String(repeating: "🔔 ", count: 2_000),
+  ]
+
+  private func message(_ text: String, count: Int = 1) -> NoticeMessage {
+    var notice = NoticeContent(kind: .failed, job: text, time: Self.now)
+    (notice.error, notice.host, notice.execution, notice.link) = (text, text, text, text)
+    notice.logEnd = Bytes(text.utf8) + [0xFF, 0xC3] + Bytes("last".utf8)
+    return NoticeMessage(id: text, notices: Array(repeating: notice, count: count))
+  }
+
+  private func mailLines(_ text: String) -> [Substring] {
+    let mail = MailForm.mail(message(text), from: "a@b.org", to: ["c@d.org"], now: Self.now)
+    return String(decoding: mail, as: UTF8.self)
+      .split(separator: "\r\n", omittingEmptySubsequences: false)
+  }
+
+  @Test(arguments: texts.indices) func anyTextMakesTheSameHeadersAndSafeLines(_ index: Int) {
+    func names(_ lines: [Substring]) -> [Substring] {
+      lines.prefix { !$0.isEmpty }.filter { $0.first != " " }.map { $0.prefix { $0 != ":" } }
+    }
+    let lines = mailLines(Self.texts[index])
+    #expect(names(lines) == names(mailLines("backup")))
+    #expect(lines.first == "Date: Mon, 28 Dec 2026 10:00:07 +0000")
+    #expect(lines.allSatisfy { $0.utf8.count <= 76 && $0.first != "." && $0.last != " " })
+    #expect(lines.joined().utf8.allSatisfy { (0x20...0x7E).contains($0) })
+  }
+
+  @Test(arguments: ["=?utf-8?B?DQo=?=", "a\r\nb", String(repeating: "ö🔔", count: 40)])
+  func eachEncodedWordHasWholeCharacters(_ subject: String) {
+    let words = MailEncoding.header("Subject", subject).split(separator: "\r\n").map {
+      Base64.decode(Bytes($0.split(separator: "?")[3].utf8)[...]) ?? []
+    }
+    #expect(words.map { String(decoding: $0, as: UTF8.self) }.joined() == subject)
+  }
+
+  @Test func quotedPrintable() {
+    #expect(MailEncoding.quotedPrintable(".\na=ö. ") == Bytes("=2E\r\na=3D=C3=B6.=20\r\n".utf8))
+  }
+
+  @Test(arguments: [
+    ("one\ntwo\nthree\nfour\n", "three\nfour"), ("one\nabc\ndefghijk", "abc\ndefghijk"),
+    ("ööööööö!", "ööööö!"), ("\u{1B}[31ma\r\nb\0", "a\nb\u{FFFD}"),
+  ])
+  func endOfALog(_ log: String, _ shown: String) {
+    #expect(PlainText.end(of: Bytes(log.utf8), maxBytes: 12) == shown)
+  }
+
+  @Test(arguments: texts.indices) func slackGetsNoMarkupAndTheLastLine(_ index: Int) {
+    let text = SlackForm.text(of: message(Self.texts[index]))
+    #expect(text.utf8.count <= SlackForm.maxTextBytes && text.hasSuffix("last\n```"))
+    #expect(text.utf8.count { $0 == UInt8(ascii: "`") } == 12)
+    #expect(!text.utf8.contains(UInt8(ascii: "<")))
+  }
+
+  @Test func aDigestListsOrCountsEveryNotice() throws {
+    let digest = message("job", count: 1_000)
+    #expect(digest.subject == "[carillon] 1000 notices: 1000 failed")
+    #expect(
+      MailForm.body(of: digest).split(separator: "\n").count { $0.hasPrefix("2026") } == 1_000)
+    let json = try JSON(parsing: WebhookForm.body(of: digest, now: Self.now))
+    #expect(json.value(at: "/data/notices/999/job")?.text == "job")
+    let slack = SlackForm.text(of: digest)
+    let listed = slack.count { $0 == "•" }
+    #expect(slack.utf8.count <= SlackForm.maxTextBytes)
+    #expect(slack.hasSuffix("and \(1_000 - listed) more"))
+  }
+
+  /// The signature is from `printf id.7.{} | openssl dgst -sha256 -hmac abc -binary | base64`.
+  @Test(arguments: ["abc", "whsec_YWJj", "whsec_YWJj\n"]) func signature(_ secret: String) throws {
+    let headers = WebhookForm.headers(
+      id: "id", body: Bytes("{}".utf8), key: try WebhookForm.key(of: Bytes(secret.utf8)),
+      now: Instant(seconds: 7))
+    #expect(headers.last == "webhook-signature: v1,frF59QvuX7w6geSqSD4EmzNNE9CtjxVsX08PRJPS7ug=")
+  }
+
+  @Test(arguments: ["", "whsec_", "whsec_!"]) func aSecretWithoutAKey(_ secret: String) {
+    #expect(throws: SendFailure.self) { try WebhookForm.key(of: Bytes(secret.utf8)) }
+  }
+}
