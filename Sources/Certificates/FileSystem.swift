@@ -33,10 +33,11 @@ package enum FileSystem {
       hint: "it should hold the certificates of this cluster only")
   }
 
-  static func exists(_ path: String) -> Bool { unsafe access(path, F_OK) == 0 }
+  package static func exists(_ path: String) -> Bool { unsafe access(path, F_OK) == 0 }
 
   /// `FILE cannot be read: permission denied`.
-  static func problem(_ path: String, _ what: String, _ number: Int32) -> CertificateProblem {
+  package static func problem(_ path: String, _ what: String, _ number: Int32) -> CertificateProblem
+  {
     var why = "error \(number)"
     if let text = unsafe strerror(number) { why = unsafe String(cString: text) }
     return CertificateProblem("\(path) \(what): \(why.prefix(1).lowercased())\(why.dropFirst())")
@@ -51,7 +52,9 @@ package enum FileSystem {
   }
 
   /// The names in a directory, sorted, without hidden ones.
-  static func names(in path: String) throws(CertificateProblem) -> [String] {
+  package static func names(in path: String, skipping prefix: String = ".")
+    throws(CertificateProblem) -> [String]
+  {
     guard let directory = unsafe opendir(path) else { throw problem(path, "cannot be read", errno) }
     defer { unsafe closedir(directory) }
     var names: [String] = []
@@ -61,7 +64,7 @@ package enum FileSystem {
           unsafe String(cString: $0)
         }
       }
-      if !name.hasPrefix(".") { names.append(name) }
+      if !name.hasPrefix(prefix) { names.append(name) }
     }
     return names.sorted()
   }
@@ -100,7 +103,7 @@ package enum FileSystem {
   }
 
   /// Makes new and changed names in a directory durable.
-  static func syncDirectory(_ path: String) throws(CertificateProblem) {
+  package static func syncDirectory(_ path: String) throws(CertificateProblem) {
     let descriptor = unsafe open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
     guard descriptor >= 0 else { throw problem(path, "cannot be read", errno) }
     defer { _ = close(descriptor) }

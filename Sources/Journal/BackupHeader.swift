@@ -49,6 +49,8 @@ public struct BackupHeader: Hashable, Sendable {
   /// The version of the state's records. A program that knows only lower versions cannot use them.
   public var machineVersion: UInt32
   public var totals: [Total]
+  /// With the id of a key, it names the total of the secrets that this key seals.
+  public static let secretKeyPrefix = "secrets."
   public var manifest: SnapshotManifest
 
   public static let formatVersion: UInt32 = 1

@@ -186,7 +186,7 @@ extension Node {
       cluster: cluster, node: id, nodeName: options.name, taken: Clock.now,
       stateTime: replicaBox?.read { $0.machine.time } ?? .epoch, software: options.version,
       machineVersion: machineVersion,
-      totals: replicaBox?.read { $0.machine.totals.backupTotals } ?? [], manifest: manifest)
+      totals: replicaBox?.read { $0.machine.backupTotals } ?? [], manifest: manifest)
   }
 
   func backupMade(_ id: CheckpointID) {
@@ -222,6 +222,15 @@ extension Node {
 
   private static func backupFailure(_ why: String) -> Failure {
     Failure(.unavailable, .notReady, "no backup was made: \(why)", retryAfter: .seconds(1))
+  }
+}
+
+extension StateMachine {
+  fileprivate var backupTotals: [BackupHeader.Total] {
+    let keys = secretKeys.map {
+      BackupHeader.Total("\(BackupHeader.secretKeyPrefix)\($0.id)", UInt64($0.count))
+    }
+    return (totals.backupTotals + keys).sorted { $0.name < $1.name }
   }
 }
 

@@ -37,6 +37,7 @@ public final class Node {
   public internal(set) var address: Address
   /// Where a browser finds this node's console; empty if it serves none. Set by whoever starts it.
   public var consoleURL = ""
+  var keyWatch = KeyWatch()
 
   // MARK: The loop: inputs step the replica, and its effects run at the end of the turn
 

@@ -25,6 +25,8 @@ public struct NodeOptions: Sendable {
   public var rejoins: Bool
   /// Certificates for clients and other nodes; nil for plain text.
   public var tls: NodeTLS?
+  /// The file with the keys that seal secrets.
+  public var keyFile: String?
   /// The versions that the node claims to support. Only tests change them.
   package var peerVersion = Handshake.version
   package var machineVersion = StateMachine.newestVersion

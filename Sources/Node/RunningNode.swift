@@ -201,6 +201,7 @@ extension Node {
       watchSpace()
       watchWorkers()
       watchCertificates()
+      watchKeyFile()
       return bound
     }.nonisolated()
   }

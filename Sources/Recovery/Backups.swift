@@ -58,6 +58,13 @@ public struct BackupReport: Hashable, Sendable {
   public var totals: [(name: String, count: UInt64)] {
     totalList.map { ($0.name, $0.count) }
   }
+  /// The ids of the keys without which its secrets cannot be opened.
+  public var secretKeys: [String] {
+    let prefix = BackupHeader.secretKeyPrefix
+    return totalList.filter { $0.name.hasPrefix(prefix) }.map {
+      String($0.name.dropFirst(prefix.count))
+    }
+  }
   public var files: [File]
   /// Empty if all checksums match.
   public var damages: [Damage]

@@ -208,6 +208,7 @@ extension ClusterService {
       guard let why = member.connectFailure else { continue }
       status.warnings.append("\(status.node) cannot connect to \(name(of: member.id)): \(why)")
     }
+    if let warning = node.keyWarning { status.warnings.append(warning) }
     if let warning = node.adminWarning { status.warnings.append(warning) }
     if node.hasPendingWork {
       for worker in node.idleWorkers {

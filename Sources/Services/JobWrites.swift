@@ -56,7 +56,8 @@ struct JobWrites {
     }
     return Converted(
       kind: .updateJob, body: body, warnings: all,
-      checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module"))
+      checksHandlers: mask.isEmpty || mask.contains("handler") || mask.contains("module")
+        || mask.contains("secrets"))
   }
 
   private static func apply(_ body: Bytes, _ checks: Checks) throws(Failure) -> Converted {
@@ -134,6 +135,10 @@ struct JobWrites {
   /// Reads one bundle after the other. The jobs are stored already, so nothing fails the call.
   private func check(_ jobs: [Job?], _ call: NodeCall, then done: @escaping ([Job?]) -> Void) {
     var jobs = jobs
+    for case let (place, job?) in jobs.enumerated() {
+      jobs[place]?.warnings += context.node.warnings(
+        aboutSecrets: job.secrets.map(\.name), module: job.module, isJob: true)
+    }
     var places: [ContentHash: [Int]] = [:]
     for case let (place, job?) in jobs.enumerated() where !job.isCommand {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {

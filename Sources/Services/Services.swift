@@ -20,6 +20,7 @@ public enum Services {
     EventTypeService(context: context).register(into: &router)
     ConsumerService(context: context).register(into: &router)
     NoticeService(context: context).register(into: &router)
+    SecretService(context: context).register(into: &router)
     ModuleService(context: context).register(into: &router)
     ClusterService(context: context).register(into: &router)
     SettingsService(context: context).register(into: &router)
@@ -58,6 +59,7 @@ public enum Services {
     Methods.OperationService.name, Methods.QueueService.name, Methods.ConsumerService.name,
     Methods.ScheduleService.name, Methods.SettingsService.name, Methods.WorkerService.name,
     Methods.AccessService.name, Methods.Health.name, Methods.ServerReflection.name,
+    Methods.SecretService.name,
     Methods.NoticeService.name,
   ].sorted()
 }

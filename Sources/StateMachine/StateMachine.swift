@@ -45,6 +45,7 @@ public struct StateMachine: Sendable {
   var coalesced = CoalescedEvents()
   var hookCalls = HookCalls()
   var consumers = ConsumerTable()
+  var secrets = SecretTable()
   var noticeState = NoticeState()
   var idempotency = IdempotencyWindow()
   var deadLetters = DeadLetterTable()

@@ -4,6 +4,7 @@ import GRPC
 import Gateway
 import Node
 import Sandbox
+import Sealing
 
 /// `clusterd check`: says whether a node would start.
 struct CheckCommand: AsyncParsableCommand {
@@ -61,6 +62,9 @@ struct CheckCommand: AsyncParsableCommand {
       for one in certificate.path {
         if let warning = one.warning(of: name, at: HostFiles.wallClock()) { Daemon.warn(warning) }
       }
+    }
+    if let path = settings.options.keyFile, let problem = KeyRing(reading: path).problem {
+      Daemon.warn("\(name) cannot open secrets: \(problem)")
     }
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }

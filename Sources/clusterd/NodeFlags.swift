@@ -22,6 +22,10 @@ struct NodeFlags: ParsableArguments {
   var data: String?
 
   @Option(
+    help: ArgumentHelp("The keys that seal secrets; the same on every node.", valueName: "file"))
+  var keyFile: String?
+
+  @Option(
     help: ArgumentHelp(
       "Members that an empty node asks to join the cluster, separated by commas.",
       valueName: "host:port,...")

@@ -4,6 +4,7 @@ import GRPC
 import Glibc
 import Node
 import Sandbox
+import Sealing
 
 /// Which certificates a node uses.
 extension NodeSettings {
@@ -48,7 +49,7 @@ extension NodeSettings {
     where !directories.contains(directory) {
       directories.append(directory)
     }
-    return directories
+    return directories + (options.keyFile.map { [KeyFile($0).privatePath] } ?? [])
   }
 
   static func readMinimum(

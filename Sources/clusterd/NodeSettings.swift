@@ -20,7 +20,7 @@ struct NodeSettings {
   static let keys =
     [
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
-      "allowPlaintext",
+      "allowPlaintext", "keyFile",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
       "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
@@ -58,6 +58,7 @@ struct NodeSettings {
     set("listen", flags.listen)
     set("advertise", flags.advertise)
     set("data", flags.data)
+    set("keyFile", flags.keyFile)
     for (key, value) in flags.worker.values { set(key, value) }
     set("tls.directory", flags.tlsDirectory)
     set("tls.certificate", flags.tlsCertificate)
@@ -103,6 +104,13 @@ struct NodeSettings {
     options.advertise = try reader.address("advertise")
     options.join = try reader.addresses("join")
     options.founds = founds
+    if let path = try reader.string("keyFile"), !path.isEmpty {
+      // Warnings name the path, and viewers read them.
+      guard !path.hasSuffix("=") || Base64.decode(Bytes(path.utf8)[...])?.count != 32 else {
+        throw reader.invalid("keyFile", "this is a key: put it into a file, and name that")
+      }
+      options.keyFile = Daemon.absolute(path)
+    }
     options.version = Version.text
     options.workerSlots = try reader.int("workers", 0...1_024) ?? 0
     workerQueues = try reader.strings("worker.queues")

@@ -84,6 +84,12 @@ extension CallOptions {
     timeout = span
   }
 
+  mutating func pass(signaturesIn headers: HTTPFields) {
+    let found = headers.compactMap { HookSignature(header: $0.name.canonicalName, value: $0.value) }
+    guard !found.isEmpty else { return }
+    metadata.add(HookSignature.metadataKey, HookSignature.metadata(found), isVolatile: true)
+  }
+
   private static func printable(
     _ name: HTTPField.Name, in headers: HTTPFields
   ) throws(Failure) -> String? {

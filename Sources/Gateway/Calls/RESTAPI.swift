@@ -56,7 +56,10 @@ final class RESTAPI: Sendable {
     }
     guard route.transfer != .unavailable else { throw RESTAPI.needsGRPC(route) }
     if route.transfer != .upload { try node.bodies.check(head, of: route) }
-    let options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
+    var options = try CallOptions(passing: head.headerFields, isRead: route.verb == .get)
+    if route.method == Methods.ModuleService.callHook {
+      options.pass(signaturesIn: head.headerFields)
+    }
     return .call(
       Call(resource: resource, route: route, target: target, values: values, options: options))
   }

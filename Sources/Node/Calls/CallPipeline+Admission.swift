@@ -25,6 +25,9 @@ extension CallPipeline {
       } catch {
         refusal = error
       }
+      if refusal != nil, claimsSignature(incoming, method) {
+        (principal, refusal) = (directory.anonymous, nil)
+      }
     }
     var callTrace: CallTrace?
     if method.isAPI, traces != nil || node.logger.logLevel <= .debug {
@@ -51,6 +54,13 @@ extension CallPipeline {
     else { return nil }
     return .unauthenticated(
       "access control is on, so plain text is accepted from loopback only: connect with TLS")
+  }
+
+  /// The sender of a signed hook has no credentials. It is let in without any right, and the handler
+  /// checks the signature.
+  private func claimsSignature(_ call: ServerCall, _ method: ServedMethod) -> Bool {
+    method.definition == Methods.ModuleService.callHook
+      && call.metadata[HookSignature.metadataKey] != nil
   }
 
   private func denial(of principal: Principal, _ method: ServedMethod) -> Failure? {
@@ -112,6 +122,9 @@ extension CallPipeline {
 
   private func identifyAgain(_ call: NodeCall) -> Failure? {
     if let refusal = transportRefusal(call.call, call.method) { return refusal }
+    if call.requester.principal === directory.anonymous, claimsSignature(call.call, call.method) {
+      return nil
+    }
     do {
       let principal = try directory.principal(
         call.requester.proof, calling: call.method.path, at: Clock.now)

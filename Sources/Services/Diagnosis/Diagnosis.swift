@@ -29,10 +29,16 @@ struct Diagnosis {
 
   private func diagnose(_ call: NodeCall) {
     var facts = ownFacts()
-    var missing = 2
+    var missing = 3
     func arrived() {
       missing -= 1
       if missing == 0 { answer(Findings(facts: facts).all.map { $0.encoded() }, call) }
+    }
+    // It does not wait for the key file, whose disk may hang.
+    facts.keyWarning = node.keyWarning
+    KeySurvey(node: node).gather(for: call) { keys in
+      facts.secretKeys = keys
+      arrived()
     }
     probe.measure { host in
       facts.host = host

@@ -1,4 +1,5 @@
 internal import Certificates
+internal import Messages
 internal import Node
 internal import StateMachine
 internal import Units
@@ -66,6 +67,8 @@ struct Facts {
   var workers: [Worker] = []
   /// Nil while the node belongs to no cluster.
   var keys: KeyUsage?
+  var secretKeys: SecretKeys?
+  var keyWarning: String?
   var notices = NoticeFigures()
   /// Those of the leader's status.
   var leaderWarnings: [String] = []

@@ -11,7 +11,8 @@ struct Findings {
     let cluster = facts.members.isEmpty ? facts.name : ""
     var found = [
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
-      keys?.of("", "keys"), SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
+      keys?.of("", "keys"), secretKeys?.of("", "secrets"),
+      SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
       notices?.of("", "notices"),
     ]
     for member in facts.members {
@@ -23,7 +24,7 @@ struct Findings {
     let name = facts.name
     found += [
       sync.of(name, "sync"), space?.of(name, "disk"), files?.of(name, "files"),
-      certificate.of(name, "certificate"), zones?.of(name, "zones"),
+      certificate.of(name, "certificate"), zones?.of(name, "zones"), keyFile?.of(name, "keyfile"),
     ]
     return found.compactMap { $0 }
   }

@@ -16,6 +16,7 @@ struct ModuleDeploys {
     let request = (try? ApplyModuleRequest(decoding: command.body)) ?? ApplyModuleRequest()
     let idle =
       ModuleDeploys.idleKeyWarnings(in: request.manifest)
+      + node.warnings(aboutSecretsIn: request.manifest)
       + (node.readMachine { $0.noticeWarnings(about: request) } ?? [])
     guard let hash = ContentHash(text: request.bundle) else {
       return submit(command, warnings: idle, call, completion)

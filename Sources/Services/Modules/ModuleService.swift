@@ -33,7 +33,7 @@ struct ModuleService {
     context.registerWrite(&router, Method.disableModule, .disableModule)
     context.registerWrite(&router, Method.deleteModule, .deleteModule)
     rollback(&router, Method.rollbackModule, deploys)
-    callHook(&router, Method.callHook)
+    HookService(context: context).register(into: &router)
     node.serve(into: &router, Method.validateManifest, .read) { call in
       do throws(Failure) {
         let request = try ValidateManifestRequest(decoding: call.request)
@@ -85,22 +85,6 @@ struct ModuleService {
         }
       } catch {
         call.fail(error, at: node.appliedPosition)
-      }
-    }
-  }
-
-  /// Only the state knows the route's event, and so the schema of the payload.
-  private func callHook(_ router: inout Router, _ method: Messages.Method) {
-    context.node.serve(into: &router, method, .write, checksLargeRequests: true) { call in
-      context.handle(call, method, .callHook) { command in
-        let request = (try? CallHookRequest(decoding: command.body)) ?? CallHookRequest()
-        let payloads = context.node.readMachine { $0.eventName(of: request) }.map {
-          Payloads(event: $0, Payload(bytes: request.payload, contentType: ""))
-        }
-        context.submit(command, call, payloads)
-      } _: { (body, _) throws(Failure) in
-        try Checks.json(CallHookRequest(decoding: body).payload, "", at: "payload")
-        return nil
       }
     }
   }

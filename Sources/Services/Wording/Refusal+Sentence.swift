@@ -12,6 +12,7 @@ extension Refusal {
     switch self {
     // Access control.
     case .denied(let denial): denial.sentence
+    case .secret(let refusal): refusal.sentence
     case .foreignSession: "this session belongs to another principal: open one of your own"
     case .lastAdmin:
       "this would leave no admin of the whole cluster with a token for another hour: make one first, "
@@ -253,6 +254,10 @@ extension Refusal {
       "\(quoted(name)) is no pattern: parts of a name or '*', and '**' at the end, as 'vm.**'"
     case .worker: "\(quoted(name)) cannot name a worker"
     case .principal: "\(quoted(name)) stands for callers without credentials: choose another name"
+    case .secret:
+      "\(quoted(name)) cannot name a secret: at most 128 of a-z, 0-9, '.', '_', '-' and '/', where each "
+        + "part begins with a letter or digit, as in db/password"
+    case .header: "\(quoted(name)) cannot name a header: write one like X-Hub-Signature-256"
     case .glob:
       "\(quoted(name)) is no pattern: letters, digits, '.', '_', '-', '/', and '*' for any text"
     case .address:
@@ -291,6 +296,7 @@ extension Refusal {
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "
           + "catch_up_window, chain_depth, chain_budget, retention, event_retention, audit_age, "
           + "consumers, events_must_be_declared, redaction_rules, no_default_masking, confine_roles"
+      case .secret: "value, description, modules, no_jobs, labels"
       case .eventType:
         "description, schema, retention, hard_cap_bytes, consumers_win, owner, labels"
       default: ""

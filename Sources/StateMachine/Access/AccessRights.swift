@@ -9,6 +9,8 @@ public struct AccessRights: Hashable, Sendable {
   public static let nothing = AccessRights()
   /// Of a node's own worker.
   static let node = AccessRights(grants: [AccessGrant(role: .worker)])
+  /// Only calls of hooks are made under such a principal, and each is checked against its route.
+  static let signer = AccessRights(grants: [AccessGrant(role: .publisher)])
 
   /// Whether it has the role over some records.
   public func has(_ role: Access.Role) -> Bool { grants.contains { $0.role.covers(role) } }
@@ -49,9 +51,12 @@ public enum BuiltInPrincipal {
   public static let anonymous = "anonymous"
   static let nodePrefix = "node:"
   static let ownerPrefix = "owner:"
+  static let signerPrefix = "signer:"
 
   /// A node's own worker.
   public static func node(_ name: String) -> String { nodePrefix + name }
   /// Whoever can write to a node's data directory.
   public static func owner(_ node: String) -> String { ownerPrefix + node }
+  /// Whoever has signed the call of a hook with this secret.
+  public static func signer(_ secret: String) -> String { signerPrefix + secret }
 }

@@ -32,6 +32,7 @@ public struct AccessTable: Sendable {
   public func grantedRights(of principal: String) -> AccessRights {
     if let rights = accounts[principal]?.rights { return rights }
     if principal.hasPrefix(BuiltInPrincipal.nodePrefix) { return .node }
+    if principal.hasPrefix(BuiltInPrincipal.signerPrefix) { return .signer }
     return principal.hasPrefix(BuiltInPrincipal.ownerPrefix) ? .all : .nothing
   }
 

@@ -125,6 +125,14 @@ extension StateMachine {
     case .discardNotices: return .cluster(try read(DiscardNoticesRequest.self).recipient)
     case .sealNotices, .settleNotices: return .cluster()
 
+    case .createSecret: return .cluster(try read(CreateSecretRequest.self).secret?.name ?? "")
+    case .updateSecret: return .cluster(try read(UpdateSecretRequest.self).secret?.name ?? "")
+    case .deleteSecret: return .cluster(secretName(try read(DeleteSecretRequest.self).secret))
+    case .resealSecrets:
+      return .cluster(try command.decode(ResealCommand.init(decoding:)).key.description)
+    // It needs its own session, and writes an audit event for each secret.
+    case .resolveSecrets: return CommandScope([], subject: nil)
+
     case .putBundleChunk:
       // A bundle does nothing until a module names it.
       let chunk = try command.decode(BundleChunkCommand.init)

@@ -9,14 +9,17 @@ struct EntryAudit: Sendable {
 
   var isEmpty: Bool { counts.isEmpty }
 
+  /// Every other command of the entry must find a place for its event.
+  func hasRoom(for count: Int) -> Bool {
+    counts.count + count + CommandBatch.mostCommands <= UInt16.max
+  }
+
   mutating func add(_ record: AuditRecord) { counts[record, default: 0] &+= record.count }
 }
 
 extension StateMachine {
   mutating func recordAudit(_ command: AuditCommand) throws(Refusal) -> CommandOutcome {
-    // Every other command of the entry must find a place for its event.
-    let needed = entry.audit.counts.count + command.records.count + CommandBatch.mostCommands
-    guard needed <= UInt16.max else { throw .entryFull }
+    guard entry.audit.hasRoom(for: command.records.count) else { throw .entryFull }
     for record in command.records { entry.audit.add(record) }
     return .success([])
   }

@@ -70,6 +70,17 @@ extension CommandKind {
     case .acknowledge: Spec("Acknowledge", .operator, AcknowledgeResponse.rules, .floods)
     case .reject: Spec("Reject", .operator, RejectResponse.rules, .floods)
 
+    case .createSecret:
+      Spec("CreateSecret", .admin, Secret.rules, [.grows, .clusterWide, .changesAccess])
+    case .updateSecret: Spec("UpdateSecret", .admin, Secret.rules, [.clusterWide, .changesAccess])
+    case .deleteSecret:
+      Spec("DeleteSecret", .admin, DeleteSecretResponse.rules, [.clusterWide, .changesAccess])
+    case .resolveSecrets:
+      Spec("ResolveSecrets", .worker, ResolveSecretsResponse.rules, [.floods, .changesAccess])
+    case .resealSecrets:
+      Spec(
+        "RotateSecretKey", .admin, RotateSecretKeyResponse.rules, [.clusterWide, .changesAccess])
+
     case .updateNoticeSettings:
       Spec("UpdateNoticeSettings", .admin, NoticeSettings.rules, .clusterWide)
     case .createNoticeChannel:

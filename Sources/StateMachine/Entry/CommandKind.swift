@@ -147,6 +147,14 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `BacklogCommand`, by the leader.
   case countBacklog = 239
 
+  // Secrets. `Services` seals the value of a creation or an update.
+  case createSecret = 240
+  case updateSecret = 241
+  case deleteSecret = 242
+  case resolveSecrets = 243
+  /// `ResealCommand`, by Services.
+  case resealSecrets = 244
+
   // Notices.
   case updateNoticeSettings = 250
   case createNoticeChannel = 251

@@ -10,6 +10,11 @@ extension StateMachine {
     return Instant(seconds: Int64(known.seconds)) > time - .microseconds(life.microseconds / 2)
   }
 
+  /// Whether the key is stored for this very request.
+  public func knows(_ key: CommandHeader.Idempotency) -> Bool {
+    idempotency.find(key.scope)?.body == key.body
+  }
+
   private var keyWindow: Timeout { .milliseconds(Int64(settings.idempotencyWindow)) }
 
   /// The most expired keys that one entry removes from a lane. That is more than an entry usually

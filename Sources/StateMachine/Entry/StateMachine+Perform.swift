@@ -104,6 +104,12 @@ extension StateMachine {
     case .sealNotices: sealNotices(try command.decode(SealNoticesCommand.init(_:)), &output)
     case .settleNotices: settleNotices(try command.decode(SettleNoticesCommand.init(_:)), &output)
 
+    case .createSecret: try createSecret(command.request(), command, &output)
+    case .updateSecret: try updateSecret(command.request(), &output)
+    case .deleteSecret: try deleteSecret(command.request(), &output)
+    case .resolveSecrets: try resolveSecrets(command.request(), command, &output)
+    case .resealSecrets: try reseal(command.decode(ResealCommand.init(decoding:)), &output)
+
     case .putBundleChunk: try putBundleChunk(command.decode(BundleChunkCommand.init), &output)
     case .applyModule: try applyModule(command.request(), command, &output)
     case .enableModule: try enableModule(command.request(), command, &output)

@@ -13,7 +13,12 @@ struct ModuleRoute: Sendable, Hashable {
   var dedupPointers: [String] = []
   /// Zero if every call publishes.
   var dedupWindow = Timeout.zero
+  /// The name of the secret that signs its calls; empty if they need `role` instead.
+  var secret = ""
+  var signatureHeader = ""
 
+  /// Set in the stored role if the secret follows.
+  private static let signedBit: UInt64 = 0x100
   private static let roles: [Access.Role] = [.publisher, .operator, .admin]
 
   static let keys = [
@@ -25,6 +30,11 @@ struct ModuleRoute: Sendable, Hashable {
       "key", .text(most: IndexedLabelReading.longestPointer), "none",
       "where the body has the event's key, as a JSON pointer: `/vm/id`"),
     ManifestKey("dedup", .object(.dedup), "none", "which calls are repeats"),
+    ManifestKey(
+      "secret", .text(most: Names.most), "none", "signs each call, which then needs no role"),
+    ManifestKey(
+      "signatureHeader", .text(most: HookSignature.maxHeaderBytes),
+      "`\(HookSignature.defaultHeader)`", "the header that has the signature"),
   ]
   static let dedupKeys = [
     ManifestKey("by", .pointers(max: 8), "the whole body", "the values that a repeat has too"),
@@ -45,16 +55,32 @@ struct ModuleRoute: Sendable, Hashable {
       }
       role = named
     }
+    try readSignature(item)
     guard let dedup = try item.object("dedup") else { return }
     dedupPointers = try dedup.pointers("by")
     dedupWindow = try dedup.span("window", min: .milliseconds(1)) ?? .seconds(300)
   }
 
+  private mutating func readSignature(_ item: ManifestObject) throws(Refusal) {
+    let header = try item.text("signatureHeader")
+    guard let name = try item.string("secret") else {
+      if header != nil { throw .required(item.field("secret")) }
+      return
+    }
+    if let refusal = Names.refuse(secret: name, item.field("secret")) { throw refusal }
+    guard role == .publisher else { throw .exclusive(item.field("role"), other: "secret") }
+    (secret, signatureHeader) = (name, header ?? HookSignature.defaultHeader)
+    guard HookSignature.isHeader(signatureHeader) else {
+      throw .badName(item.field("signatureHeader"), kind: .header, name: signatureHeader)
+    }
+  }
+
   func write(to record: inout RecordWriter) {
     for text in [name, event, description, keyPointer] { record.text(text) }
-    record.number(Int(role.rawValue))
+    record.number(UInt64(role.rawValue) | (secret.isEmpty ? 0 : ModuleRoute.signedBit))
     record.texts(dedupPointers)
     record.span(dedupWindow)
+    for text in [secret, signatureHeader] where !secret.isEmpty { record.text(text) }
   }
 
   init(from record: inout RecordReader) {
@@ -62,9 +88,13 @@ struct ModuleRoute: Sendable, Hashable {
     event = record.text()
     description = record.text()
     keyPointer = record.text()
-    role = Access.Role(rawValue: Int32(truncatingIfNeeded: record.number()))
+    let number = record.number()
+    role = Access.Role(rawValue: Int32(truncatingIfNeeded: number & ~ModuleRoute.signedBit))
     dedupPointers = record.texts()
     dedupWindow = record.span()
+    if number & ModuleRoute.signedBit != 0 {
+      (secret, signatureHeader) = (record.text(), record.text())
+    }
   }
 
   /// Compares bytes, because which texts Swift takes as equal depends on its version of Unicode.
@@ -73,7 +103,8 @@ struct ModuleRoute: Sendable, Hashable {
   var message: Module.Route {
     Module.Route(
       route: name, event: event, role: role, description: description, keyPointer: keyPointer,
-      dedupPointers: dedupPointers, dedupWindow: dedupWindow == .zero ? nil : dedupWindow)
+      dedupPointers: dedupPointers, dedupWindow: dedupWindow == .zero ? nil : dedupWindow,
+      secret: secret, signatureHeader: signatureHeader)
   }
 
   // MARK: Reading a body

@@ -7,6 +7,7 @@ extension StateMachine {
     _ request: CallHookRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let (module, route) = try openRoute(request)
+    try checkSigner(command.principal, of: request, route, module: module.name)
     try Bounds.check(text: request.key, "key", ReportRules.longestEventKey)
     var new = NewEvent(name: route.event, payload: request.payload)
     new.key = request.key.isEmpty ? route.key(in: request.payload) : request.key
@@ -35,6 +36,30 @@ extension StateMachine {
     return answer(output) {
       PublishEventsResponse(items: [publishedItem(id, offset: offset)]).encoded()
     }
+  }
+
+  /// `Services` has checked the signature, and names its secret in the principal. A deploy may have
+  /// changed the route since.
+  private func checkSigner(
+    _ principal: String, of request: CallHookRequest, _ route: ModuleRoute, module: String
+  ) throws(Refusal) {
+    guard !route.secret.isEmpty || principal.hasPrefix(BuiltInPrincipal.signerPrefix) else {
+      return
+    }
+    guard principal == BuiltInPrincipal.signer(route.secret) else {
+      throw .secret(SecretRefusal(.unsigned))
+    }
+    if let refusal = refusal(ofSecret: route.secret, module: module, isJob: false) { throw refusal }
+    // The signature does not cover it, so it would let a replayed call pass for a new one.
+    guard request.key.isEmpty else { throw .exclusive("key", other: "a signature") }
+  }
+
+  /// The route of a call and its module's name; nil unless its calls are signed.
+  public func signedRoute(of request: CallHookRequest) -> (module: String, route: Module.Route)? {
+    guard let module = modules.place(nameOrID: request.module).map({ modules.modules[$0] }),
+      let route = module.routes.first(where: { $0.name == request.route }), !route.secret.isEmpty
+    else { return nil }
+    return (module.name, route.message)
   }
 
   /// The event that a call would publish, for the check of its schema; nil if apply refuses the call.

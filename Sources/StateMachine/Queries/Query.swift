@@ -41,6 +41,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// An `EventSeekRequest`; answers an offset for each of its times.
   case eventOffsets
   case getEventType, listEventTypes
+  case getSecret, listSecrets
   case getConsumer, listConsumers, listDeadEvents
   /// A `FetchRequest` that names the consumer by id; answers a `DeliveryPlan`, or nothing if there is
   /// nothing to propose.
@@ -71,7 +72,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
     switch self {
     case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
-      .listConsumers, .listNotices:
+      .listConsumers, .listSecrets, .listNotices:
       true
     default: false
     }

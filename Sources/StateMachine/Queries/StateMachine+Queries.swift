@@ -95,6 +95,8 @@ extension StateMachine {
     case .listDeadEvents:
       return try listDeadEvents(ListDeadLettersRequest(decoding: query.body), visibility)
     case .deliveryPlan: return planDelivery(try FetchRequest(decoding: query.body))
+    case .getSecret: return getSecret(try GetSecretRequest(decoding: query.body))
+    case .listSecrets: return try listSecrets(ListSecretsRequest(decoding: query.body))
     case .getNoticeSettings: return .answer(noticeState.settings.encoded())
     case .getNoticeChannel:
       return getNoticeChannel(try GetNoticeChannelRequest(decoding: query.body), query.principal)

@@ -16,6 +16,8 @@ public import Units
 /// 15 token                    TokenRecord
 /// 17 hash of a label's key    from which execution on the label is indexed
 /// 18 freeze                   FreezeState
+/// 19 secret                   SecretState
+/// 1A                          the id of the key that seals new values
 /// 1C                          NoticeSettings
 /// 1D channel                  ChannelState
 /// 1E job                      JobWatch; under job 0, what WatchTable has handled
@@ -86,6 +88,8 @@ public enum Keys {
     case token = 0x15
     case indexedLabel = 0x17
     case freeze = 0x18
+    case secret = 0x19
+    case secretKey = 0x1A
     case noticeSettings = 0x1C
     case noticeChannel = 0x1D
     case jobWatch = 0x1E

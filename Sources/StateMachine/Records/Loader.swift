@@ -124,6 +124,8 @@ extension StateMachine {
       case .bundle:
         guard let hash = key.content(), let bundle = BundleState(hash, value) else { return false }
         machine.modules.bundles.append(bundle)
+      case .secret: return machine.secrets.resources.load(key, value)
+      case .secretKey: return machine.secrets.loadActiveKey(value)
       case .eventType: return machine.eventTypes.load(key, value)
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:

@@ -79,7 +79,7 @@ extension StateMachine {
     for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
       lines.append("label \(key) \(since)")
     }
-    lines += ledger.memoryLines
+    lines += ledger.memoryLines + secrets.memoryLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines

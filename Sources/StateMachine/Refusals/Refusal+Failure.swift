@@ -49,6 +49,7 @@ extension Refusal {
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
     case .signIn: (.failedPrecondition, .fieldInvalid)
+    case .secret(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)
@@ -152,6 +153,7 @@ extension Refusal {
   var retryAfter: Timeout? {
     switch self {
     case .entryFull: .milliseconds(10)
+    case .secret(let refusal) where refusal.rule == .keyChanged: .milliseconds(50)
     case .queueFull: .seconds(1)
     case .eventTypeFull(_, _, isFinal: false): .seconds(10)
     case .quota(.session, _), .delayedEventsFull(_, _, false), .hookCallsFull: .seconds(10)
@@ -184,6 +186,7 @@ extension Refusal.ResourceKind {
     case .freeze: "freeze"
     case .eventType: "event type"
     case .consumer: "consumer"
+    case .secret: "secret"
     case .route: "route"
     case .delayedEvent: "delayed event"
     case .noticeChannel: "channel"

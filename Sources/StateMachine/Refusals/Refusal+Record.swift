@@ -300,6 +300,9 @@ extension Refusal {
       record.signed(Int64(count))
       record.signed(Int64(bytes))
       record.flag(isFinal)
+    case .secret(let refusal):
+      record.number(155)
+      refusal.write(to: &record)
     case .hookCallsFull(let count):
       record.number(143)
       record.signed(Int64(count))
@@ -470,6 +473,7 @@ extension Refusal {
         count: record.integer(), bytes: record.integer(), isFinal: record.flag())
     case 143: self = .hookCallsFull(count: record.integer())
     case 150: self = .badLaunch(record.text(), rule: record.value(), text: record.text())
+    case 155: self = .secret(SecretRefusal(from: &record))
     default: return nil
     }
   }

@@ -160,6 +160,7 @@ public enum Refusal: Error, Hashable, Sendable {
   /// A publisher is narrowed by something that published events do not have.
   case publisherScope(String)
   case signIn(SignInRule)
+  indirect case secret(SecretRefusal)
 
   /// What stands against a sign-in, or against a change of one.
   public enum SignInRule: UInt8, Hashable, Sendable, CaseIterable {
@@ -188,6 +189,8 @@ public enum Refusal: Error, Hashable, Sendable {
     case glob = 6
     /// Of a certificate.
     case subject = 7
+    case secret = 8
+    case header = 9
     /// For mail.
     case address = 20
     /// A mail address, or the name of a channel.
@@ -232,6 +235,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case consumer = 19
     case route = 20
     case delayedEvent = 21
+    case secret = 22
     case noticeChannel = 25
   }
 }

@@ -1,0 +1,65 @@
+import GRPC
+import Logging
+import NIOCore
+import NIOPosix
+public import Sealing
+import Units
+
+struct KeyWatch {
+  var ring = KeyRing(reading: nil)
+  var isReading = false
+  /// Who waits for a read that has not begun.
+  var waiting: [() -> Void] = []
+}
+
+/// The file with the keys of secrets, which may change while the node runs. Nothing but secrets depends on it.
+extension Node {
+  /// At most two seconds old.
+  public var keyRing: KeyRing { keyWatch.ring }
+
+  /// The first read is on the loop, so that no call finds the node without its keys.
+  func watchKeyFile() {
+    guard let path = options.keyFile else { return }
+    use(KeyRing(reading: path))
+    pollKeyFile()
+  }
+
+  /// Calls `next` when `keyRing` has what the file holds at present. One read runs at a time.
+  public func rereadKeyFile(then next: @escaping () -> Void) {
+    keyWatch.waiting.append(next)
+    readKeyFile()
+  }
+
+  private func pollKeyFile() {
+    guard end == nil else { return }
+    turn.eventLoop.assumeIsolated().scheduleTask(in: .seconds(2)) { [weak self] in
+      guard let self, end == nil else { return }
+      rereadKeyFile { [weak self] in self?.pollKeyFile() }
+    }
+  }
+
+  private func readKeyFile() {
+    guard !keyWatch.isReading, !keyWatch.waiting.isEmpty else { return }
+    let (path, waiting) = (options.keyFile, keyWatch.waiting)
+    (keyWatch.isReading, keyWatch.waiting) = (true, [])
+    pool.runIfActive(eventLoop: turn.eventLoop) { KeyRing(reading: path) }
+      .assumeIsolated().whenComplete { [weak self] result in
+        guard let self else { return }
+        keyWatch.isReading = false
+        if case .success(let ring) = result { use(ring) }
+        for next in waiting { next() }
+        readKeyFile()
+      }
+  }
+
+  private func use(_ ring: KeyRing) {
+    guard ring.ids != keyRing.ids || ring.problem != keyRing.problem else { return }
+    keyWatch.ring = ring
+    if let problem = ring.problem {
+      logger.warning("secrets cannot be used at this node", metadata: ["why": "\(problem)"])
+    } else {
+      let ids = ring.ids.map(\.description).joined(separator: ",")
+      logger.info("key file read", metadata: ["ids": "\(ids)"])
+    }
+  }
+}

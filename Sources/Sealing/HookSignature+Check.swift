@@ -1,0 +1,15 @@
+import Crypto
+public import Units
+
+extension HookSignature {
+  public init(header: String, of body: Bytes, secret: Bytes) {
+    let code = HMAC<Crypto.SHA256>.authenticationCode(for: body, using: SymmetricKey(data: secret))
+    self.init(header: header, code: Bytes(code))
+  }
+
+  /// Compares in constant time.
+  public func isValid(for body: Bytes, secret: Bytes) -> Bool {
+    HMAC<Crypto.SHA256>.isValidAuthenticationCode(
+      code, authenticating: body, using: SymmetricKey(data: secret))
+  }
+}

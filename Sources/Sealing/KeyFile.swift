@@ -1,0 +1,95 @@
+import Certificates
+import Glibc
+public import Units
+
+/// A file with one key on each line: 32 bytes in base64. Empty lines and `#` comments are skipped.
+public struct KeyFile: Sendable {
+  static let maxKeys = 16
+
+  private let path: String
+
+  public init(_ path: String) { self.path = path }
+
+  /// At least one key.
+  public func read() throws(KeyProblem) -> [SecretKey] {
+    let keys = try lines().compactMap(\.key)
+    guard (1...KeyFile.maxKeys).contains(keys.count) else {
+      throw problem("has \(keys.count) keys, and needs 1 to \(KeyFile.maxKeys)")
+    }
+    return keys
+  }
+
+  /// Appends a random key, and creates the file if it is missing. The file is not replaced, because a
+  /// running handler would see a new one that is hidden only by its own name.
+  public func addKey() throws(KeyProblem) -> KeyID {
+    let old = FileSystem.exists(path) ? try lines() : []
+    guard old.compactMap(\.key).count < KeyFile.maxKeys else {
+      throw problem("has \(KeyFile.maxKeys) keys, as many as it may: remove an old one")
+    }
+    let bytes = (0..<SecretKey.size).map { _ in UInt8.random(in: 0...255) }
+    let newline = [UInt8(ascii: "\n")]
+    let line = (old.last?.isEmpty == false ? newline : []) + Base64.encode(bytes) + newline
+    let directory = FileSystem.parent(of: path)
+    do throws(CertificateProblem) {
+      try FileSystem.makeDirectory(directory)
+      let file = unsafe open(path, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o600)
+      guard file >= 0 else { throw FileSystem.problem(path, "cannot be written", errno) }
+      defer { _ = close(file) }
+      let end = lseek(file, 0, SEEK_END)
+      errno = ENOSPC
+      guard unsafe write(file, line, line.count) == line.count, fsync(file) == 0 else {
+        let problem = FileSystem.problem(path, "cannot be written", errno)
+        // Half a line would make the other keys unusable.
+        _ = ftruncate(file, end)
+        throw problem
+      }
+      try FileSystem.syncDirectory(directory)
+    } catch {
+      throw KeyProblem(error.sentence)
+    }
+    return SecretKey(bytes).id
+  }
+
+  /// What to hide from handlers: the file's directory if it holds nothing else, since that also covers
+  /// a file that is replaced or made later. Kubernetes keeps its copies under names with two dots.
+  public var privatePath: String {
+    let directory = FileSystem.parent(of: path)
+    let names = try? FileSystem.names(in: directory, skipping: "..")
+    return names?.allSatisfy { $0 == "." || path.hasSuffix("/" + $0) } == true ? directory : path
+  }
+
+  private func lines() throws(KeyProblem) -> [(key: SecretKey?, isEmpty: Bool)] {
+    var lines: [(key: SecretKey?, isEmpty: Bool)] = []
+    for line in try contents().split(
+      separator: UInt8(ascii: "\n"), omittingEmptySubsequences: false)
+    {
+      let text = line.prefix { $0 != UInt8(ascii: "#") }.filter { !" \t\r".utf8.contains($0) }
+      if text.isEmpty {
+        lines.append((nil, line.isEmpty))
+      } else if let bytes = Base64.decode(text[...]), bytes.count == SecretKey.size {
+        lines.append((SecretKey(bytes), false))
+      } else {
+        throw problem("has no key on line \(lines.count + 1): a key is 32 bytes in base64")
+      }
+    }
+    return lines
+  }
+
+  private func contents() throws(KeyProblem) -> Bytes {
+    var status = stat()
+    if unsafe stat(path, &status) == 0 {
+      // Reading a pipe would block.
+      guard status.st_mode & S_IFMT == S_IFREG else { throw problem("is not a regular file") }
+      guard status.st_mode & 0o006 == 0 else {
+        let mode = String(status.st_mode & 0o777, radix: 8)
+        throw problem(
+          "is open to other users (mode \(mode)), so it is not used: run chmod o-rw on it")
+      }
+    }
+    do { return try FileSystem.read(path) } catch {
+      throw KeyProblem("the key file \(error.sentence)")
+    }
+  }
+
+  private func problem(_ what: String) -> KeyProblem { KeyProblem("the key file \(path) \(what)") }
+}

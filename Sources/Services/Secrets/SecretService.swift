@@ -1,0 +1,142 @@
+internal import GRPC
+internal import Masking
+internal import Messages
+internal import Node
+internal import Sealing
+internal import StateMachine
+internal import Units
+
+/// Secrets. A value is sealed before it becomes a command, and opened after its use is committed.
+struct SecretService {
+  let context: ServiceContext
+
+  private typealias Method = Methods.SecretService
+  private var node: Node { context.node }
+
+  func register(into router: inout Router) {
+    context.registerRead(&router, Method.getSecret, .getSecret)
+    context.registerRead(&router, Method.listSecrets, .listSecrets)
+    serve(&router, Method.createSecret, .write) { call throws(Failure) in
+      try write(call, Method.createSecret, .createSecret, \CreateSecretRequest.secret)
+    }
+    serve(&router, Method.updateSecret, .write) { call throws(Failure) in
+      try write(call, Method.updateSecret, .updateSecret, \UpdateSecretRequest.secret)
+    }
+    serve(&router, Method.deleteSecret, .write, delete)
+    serve(&router, Method.getSecretKeys, .read, keys)
+    serve(&router, Method.rotateSecretKey, .leader) { call throws(Failure) in
+      try context.checkVersion(of: call.request, Method.rotateSecretKey)
+      try KeyRotation(RotateSecretKeyRequest(decoding: call.request), call, node).start()
+    }
+    node.serve(into: &router, Method.resolveSecrets, .leader) { call in
+      do throws(Failure) { try resolve(call) } catch { call.fail(error, at: node.appliedPosition) }
+    }
+  }
+
+  /// An admin who has just changed the key file need not wait for the node to notice.
+  private func serve(
+    _ router: inout Router, _ method: Messages.Method, _ kind: MethodKind,
+    _ handler: @escaping (NodeCall) throws(Failure) -> Void
+  ) {
+    node.serve(into: &router, method, kind) { call in
+      node.rereadKeyFile {
+        do throws(Failure) { try handler(call) } catch {
+          call.fail(error, at: node.appliedPosition)
+        }
+      }
+    }
+  }
+
+  /// The request is always encoded again, since its bytes may have a value that a later one overrides.
+  private func write<Request: WireMessage>(
+    _ call: NodeCall, _ method: Messages.Method, _ kind: CommandKind,
+    _ field: WritableKeyPath<Request, Secret?>
+  ) throws(Failure) {
+    try context.checkVersion(of: call.request, method)
+    var request = try Request(decoding: call.request)
+    let secret = request[keyPath: field] ?? Secret()
+    guard secret.value.count <= SealedValue.maxValueBytes else {
+      throw Refusal.tooLarge(
+        "secret.value", bytes: UInt64(secret.value.count), most: UInt64(SealedValue.maxValueBytes)
+      ).clientFailure
+    }
+    let plain = request.encoded()
+    var hashes = [Hash128(of: plain)]
+    if !secret.value.isEmpty {
+      let key = try node.sealingKey(node.readMachine { $0.activeSecretKey })
+      request[keyPath: field]?.value = key.seal(secret.value, named: secret.name).encoded()
+      // The first call may have come before a rotation.
+      hashes = ([key] + node.keyRing.keys).map { $0.fingerprint(of: plain) }
+    }
+    let headers = try hashes.map { hash throws(Failure) in
+      try context.header(kind, call, method, versionCheck: .init(refusal: nil, hash: hash))
+    }
+    let repeated = headers.first { header in
+      header.idempotency.flatMap { key in node.readMachine { $0.knows(key) } } == true
+    }
+    node.submit(Command(repeated ?? headers[0], body: request.encoded()), for: call) { answer in
+      call.finish(answer.with(AnswerWarnings(warnings(about: secret), in: \Secret.warnings)))
+    }
+  }
+
+  private func warnings(about secret: Secret) -> [String] {
+    var warnings: [String] = []
+    if (1..<Masker.minSecretBytes).contains(secret.value.count) {
+      warnings.append("a value of fewer than \(Masker.minSecretBytes) bytes is not masked in logs")
+    }
+    let users = node.readMachine {
+      $0.sealedSecret(named: secret.name) == nil ? nil : $0.users(ofSecret: secret.name)
+    }
+    if let refused = users?.filter(\.isRefused).map(\.user), !refused.isEmpty {
+      warnings.append("these name it, and may not use it: \(Findings.list(refused))")
+    }
+    return warnings
+  }
+
+  private func delete(_ call: NodeCall) throws(Failure) {
+    let name = try DeleteSecretRequest(decoding: call.request).secret
+    let users = node.readMachine { $0.users(ofSecret: name).map(\.user) } ?? []
+    let warnings =
+      users.isEmpty ? [] : ["these name it, and fail without it: \(Findings.list(users))"]
+    context.submit(
+      Command(try context.header(.deleteSecret, call, Method.deleteSecret), body: call.request),
+      call,
+      warnings: AnswerWarnings(warnings, in: \DeleteSecretResponse.warnings))
+  }
+
+  private func keys(_ call: NodeCall) throws(Failure) {
+    let survey = KeySurvey(node: node)
+    if try GetSecretKeysRequest(decoding: call.request).local {
+      return call.respond(survey.own.encoded(), at: node.appliedPosition)
+    }
+    node.query(Query(.barrier, []), try context.freshness(call), for: call) { answer in
+      guard case .success = answer.result else { return call.finish(answer) }
+      survey.gather(for: call) { call.respond($0.encoded(), at: answer.position) }
+    }
+  }
+
+  /// The command has no idempotency key: a stored answer would outlive the lease, and pass the audit.
+  private func resolve(_ call: NodeCall) throws(Failure) {
+    try context.checkVersion(of: call.request, Method.resolveSecrets)
+    let request = try ResolveSecretsRequest(decoding: call.request)
+    try context.checkOwner(of: ServiceContext.session(request.session), call)
+    let command = Command(context.header(.resolveSecrets, of: call), body: call.request)
+    node.submit(command, for: call) { answer in
+      guard case .success(let sealed) = answer.result else { return call.finish(answer) }
+      if let values = try? open(sealed) { return call.respond(values, at: answer.position) }
+      // The last read may have met the file while it was being written.
+      node.rereadKeyFile {
+        call.finish(
+          NodeAnswer(Result { () throws(Failure) in try open(sealed) }, at: answer.position))
+      }
+    }
+  }
+
+  private func open(_ answer: Bytes) throws(Failure) -> Bytes {
+    var response = try ResolveSecretsResponse(decoding: answer)
+    for (index, sealed) in response.values.enumerated() {
+      response.values[index].value = try node.open(SealedValue(sealed.value), named: sealed.name)
+    }
+    return response.encoded()
+  }
+}

@@ -1,0 +1,75 @@
+import Messages
+public import Units
+
+extension StateMachine {
+  private static let maxUsersOfSecret = 100
+
+  public var activeSecretKey: KeyID? { secrets.activeKey }
+
+  /// The keys that every node needs, sorted, with the number of values that each seals.
+  public var secretKeys: [(id: KeyID, count: Int)] {
+    var counts = secrets.activeKey.map { [$0: 0] } ?? [:]
+    for secret in secrets.resources.all { counts[secret.value.key, default: 0] += 1 }
+    return counts.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
+  }
+
+  public func sealedSecret(named name: String) -> SealedValue? { secrets[name]?.value }
+
+  /// What names a secret, in words, and whether it gets it.
+  public func users(ofSecret text: String) -> [(user: String, isRefused: Bool)] {
+    let name = secretName(text)
+    var users: [(user: String, isRefused: Bool)] = []
+    if noticeState.settings.smtpPasswordSecret == name { users.append(("notice settings", false)) }
+    for channel in noticeState.channels.all
+    where channel.message.urlSecret == name || channel.message.signingSecret == name {
+      users.append(("channel \(channel.name)", false))
+    }
+    for module in modules.modules {
+      for route in module.routes where route.secret == name {
+        let refusal = refusal(ofSecret: name, module: module.name, isJob: false)
+        users.append(("hook \(module.name)/\(route.name)", refusal != nil))
+      }
+    }
+    for slot in jobs.order where users.count < StateMachine.maxUsersOfSecret {
+      let version = jobs[job: slot].current
+      guard jobs[version: version].definition.policy.secrets.contains(where: { $0.name == name }),
+        !jobs[job: slot].isHidden
+      else { continue }
+      let refusal = refusal(
+        ofSecret: name, module: jobs[version: version].definition.module, isJob: true)
+      users.append(("job \(jobs[job: slot].name)", refusal != nil))
+    }
+    return Array(users.prefix(StateMachine.maxUsersOfSecret))
+  }
+
+  func getSecret(_ request: GetSecretRequest) -> QueryStep {
+    do {
+      var secret = secrets.resources[try secrets.resources.find(request.secret, field: "secret")]
+        .message
+      secret.users = users(ofSecret: secret.name).map {
+        $0.user + ($0.isRefused ? " (refused)" : "")
+      }
+      return .answer(secret.encoded())
+    } catch {
+      return .refused(error)
+    }
+  }
+
+  func listSecrets(_ request: ListSecretsRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      of: "secrets", request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: ["name", "key", "creator", "labels."])
+    func value(_ secret: SecretState, _ field: String) -> Filter.Value {
+      switch field {
+      case "name": .text(secret.name)
+      case "key": .text(secret.value.key.description)
+      case "creator": .text(secret.definition.creator)
+      default: label(field, secret.definition.labels)
+      }
+    }
+    let selected = page.select(
+      secrets.resources.all, key: { $0.id.rawValue }, { $0.message }, value)
+    return .answer(
+      ListSecretsResponse(secrets: selected.messages, nextPageToken: selected.token).encoded())
+  }
+}

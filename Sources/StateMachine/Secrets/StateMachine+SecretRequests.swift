@@ -1,0 +1,102 @@
+import Messages
+import Units
+
+/// In these requests `Services` has replaced the value by a `SealedValue`.
+extension StateMachine {
+  private static let maxModulesOfSecret = 64
+
+  mutating func createSecret(
+    _ request: CreateSecretRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.secret else { throw .required("secret") }
+    if let refusal = Names.refuse(secret: given.name, "secret.name") { throw refusal }
+    var secret = SecretState(
+      Secret(
+        name: given.name, version: 1, createTime: time, updateTime: time, creator: command.principal
+      ),
+      value: try sealedValue(of: given))
+    try merge(given, into: &secret, mask: [])
+    try secrets.resources.checkNew(secret.name, maxCount: SecretTable.maxCount)
+    if !request.validateOnly {
+      secret.id = entry.nextID()
+      secrets.resources.insert(secret, &output)
+      secrets.setActiveKey(secret.value.key, &output)
+    }
+    return answer(output) { secret.message.encoded() }
+  }
+
+  mutating func updateSecret(
+    _ request: UpdateSecretRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.secret else { throw .required("secret") }
+    let index = try secrets.resources.find(
+      given.name, field: "secret.name", expecting: request.expectedVersion)
+    var secret = secrets.resources[index]
+    // The value was sealed for the name as it is given, so an id cannot stand for it.
+    guard secret.name.utf8.elementsEqual(given.name.utf8) else {
+      throw .notFound(.secret, name: given.name)
+    }
+    try merge(given, into: &secret, mask: request.updateMask)
+    if secret.encoded() != secrets.resources[index].encoded(), !request.validateOnly {
+      secret.definition.version += 1
+      secret.definition.updateTime = time
+      secrets.resources[index] = secret
+      secrets.resources.write(index, &output)
+    }
+    return answer(output) { secret.message.encoded() }
+  }
+
+  mutating func deleteSecret(
+    _ request: DeleteSecretRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try secrets.resources.find(
+      request.secret, field: "secret", expecting: request.expectedVersion)
+    if !request.validateOnly { secrets.resources.remove(at: index, &output) }
+    if secrets.resources.all.isEmpty { secrets.setActiveKey(nil, &output) }
+    return .success([])
+  }
+
+  /// An empty mask names the fields that are set.
+  private func merge(_ given: Secret, into secret: inout SecretState, mask: [String])
+    throws(Refusal)
+  {
+    let isSet: KeyValuePairs = [
+      "value": !given.value.isEmpty, "description": !given.description.isEmpty,
+      "modules": !given.modules.isEmpty, "no_jobs": given.noJobs, "labels": !given.labels.isEmpty,
+    ]
+    for path in mask.isEmpty ? isSet.filter(\.value).map(\.key) : mask {
+      switch path {
+      case "value": secret.value = try sealedValue(of: given)
+      case "description": secret.definition.description = given.description
+      case "modules": secret.definition.modules = given.modules
+      case "no_jobs": secret.definition.noJobs = given.noJobs
+      case "labels": secret.definition.labels = given.labels
+      default: throw .notUpdatable(.secret, path: path)
+      }
+    }
+    let merged = secret.definition
+    try Bounds.check(text: merged.description, "secret.description")
+    try Bounds.check(labels: merged.labels, "secret.labels")
+    guard merged.modules.count <= StateMachine.maxModulesOfSecret else {
+      throw .tooMany(
+        "secret.modules", count: merged.modules.count, most: StateMachine.maxModulesOfSecret)
+    }
+    for module in merged.modules {
+      if let refusal = Names.refuse(module, "secret.modules") { throw refusal }
+    }
+  }
+
+  /// Once a rotation has begun no value arrives under the old key, so that the rotation ends.
+  private func sealedValue(of given: Secret) throws(Refusal) -> SealedValue {
+    guard let value = SealedValue(given.value) else { throw .required("secret.value") }
+    guard secrets.activeKey ?? value.key == value.key else {
+      throw .secret(SecretRefusal(.keyChanged))
+    }
+    return value
+  }
+
+  /// For the audit event of a request that may give an id.
+  func secretName(_ text: String) -> String {
+    secrets.resources.index(nameOrID: text).map { secrets.resources[$0].name } ?? text
+  }
+}

@@ -1,0 +1,66 @@
+import Messages
+import Units
+
+/// Who gets a secret.
+extension StateMachine {
+  /// Why a job or a hook of a module does not get the secret; nil if it does.
+  public func refusal(ofSecret name: String, module: String, isJob: Bool) -> Refusal? {
+    guard let secret = secrets[name]?.definition else { return .notFound(.secret, name: name) }
+    if isJob, secret.noJobs { return .secret(SecretRefusal(.noJobs, name)) }
+    if secret.modules.isEmpty || secret.modules.contains(module) { return nil }
+    return .secret(SecretRefusal(.foreignModule, name, module: module))
+  }
+
+  /// Answers with the sealed values, which `Services` opens. It is a command so that the audit events
+  /// are committed first, and so that a deposed leader gives nothing.
+  mutating func resolveSecrets(
+    _ request: ResolveSecretsRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let id = try sessionID(command, request.session)
+    let place: Int = try session(id)
+    let execution = try Bounds.id(request.execution, "execution")
+    guard let slot = lease(execution, RecordID(request.token), id) else {
+      throw .secret(SecretRefusal(.leaseNotHeld))
+    }
+    let job = jobs[version: executions[slot].version].definition
+    let indexes = try secretIndexes(request.names, for: job)
+    guard entry.audit.hasRoom(for: indexes.count) else { throw .entryFull }
+    var response = ResolveSecretsResponse()
+    for index in indexes {
+      let secret = secrets.resources[index]
+      var audit = AuditRecord(
+        principal: command.principal, origin: command.origin, method: "ResolveSecrets",
+        subject: secret.name)
+      audit.note =
+        "version=\(secret.version) job=\(job.name) execution=\(execution.text) "
+        + "worker=\(sessions[place].name)"
+      entry.audit.add(audit)
+      // The record has the value, which is too large to write at every use.
+      if time - (secret.definition.resolveTime ?? .epoch) >= .seconds(60) {
+        secrets.resources[index].definition.resolveTime = time
+        secrets.resources.write(index, &output)
+      }
+      response.values.append(
+        .init(name: secret.name, value: secret.value.encoded(), version: secret.version))
+    }
+    return answer(output) { response.encoded() }
+  }
+
+  private func secretIndexes(_ names: [String], for job: JobDefinition) throws(Refusal) -> [Int] {
+    guard names.count <= LaunchCheck.maxSecrets else {
+      throw .tooMany("names", count: names.count, most: LaunchCheck.maxSecrets)
+    }
+    let declared = job.policy.secrets.map(\.name)
+    var indexes: [Int] = []
+    for name in names.isEmpty ? declared : names {
+      guard declared.contains(name) else {
+        throw .secret(SecretRefusal(.notOfJob, name.prefix(bytes: Names.most)))
+      }
+      if let refusal = refusal(ofSecret: name, module: job.module, isJob: true) { throw refusal }
+      if let index = secrets.resources.index(named: name), !indexes.contains(index) {
+        indexes.append(index)
+      }
+    }
+    return indexes
+  }
+}

@@ -1,0 +1,52 @@
+/// An HMAC-SHA256 of a hook's body, and the HTTP header that it came in. Only the leader knows which header
+/// a route wants, so a gateway passes on all that look like one, as `header:value` with commas between.
+public struct HookSignature: Hashable, Sendable {
+  public static let metadataKey = "hook-signature"
+  /// GitHub's.
+  public static let defaultHeader = "X-Hub-Signature-256"
+  public static let maxHeaderBytes = 64
+  private static let maxCount = 8
+
+  /// In lower case.
+  public let header: String
+  public let code: Bytes
+
+  public init(header: String, code: Bytes) {
+    self.header = header.lowercased()
+    self.code = code
+  }
+
+  /// - Parameter value: 32 bytes in hexadecimal or base64, with or without `sha256=` before them.
+  public init?(header: String, value: String) {
+    let text = Bytes(value.utf8.dropFirst(value.hasPrefix("sha256=") ? 7 : 0).prefix(65))
+    let digits = text.compactMap { Character(Unicode.Scalar($0)).hexDigitValue }
+    let code: Bytes? =
+      text.count == 64 && digits.count == 64
+      ? (0..<32).map { (i: Int) in UInt8(digits[2 * i] << 4 | digits[2 * i + 1]) }
+      : Base64.decode(text[...])
+    guard let code, code.count == 32, HookSignature.isHeader(header) else { return nil }
+    self.init(header: header, code: code)
+  }
+
+  /// The signature that the metadata has for a header.
+  public init?(header: String, in metadata: String) {
+    let start = header.lowercased() + ":"
+    let items = metadata.split(separator: ",", maxSplits: HookSignature.maxCount)
+    guard let item = items.first(where: { $0.lowercased().hasPrefix(start) }) else { return nil }
+    self.init(header: header, value: String(item.dropFirst(start.count)))
+  }
+
+  public static func metadata(_ signatures: [HookSignature]) -> String {
+    signatures.prefix(maxCount)
+      .map { "\($0.header):\(String(decoding: Base64.encode($0.code), as: UTF8.self))" }
+      .joined(separator: ",")
+  }
+
+  public static func isHeader(_ name: String) -> Bool {
+    (1...maxHeaderBytes).contains(name.utf8.count)
+      && name.utf8.allSatisfy {
+        (UInt8(ascii: "a")...UInt8(ascii: "z")).contains($0 | 0x20)
+          || "0123456789-_".utf8.contains($0)
+      }
+  }
+}
