@@ -19,7 +19,8 @@ struct NoticeRoute: Sendable {
     policy = SendPolicy(settings)
     if channel.addresses.isEmpty {
       let url = try NoticeRoute.line(ofSecret: channel.urlSecret, node) ?? channel.url
-      let key = channel.signingSecret.isEmpty ? nil : try node.openSecret(channel.signingSecret)
+      let key =
+        channel.signingSecret.isEmpty ? nil : try node.openSecret(named: channel.signingSecret)
       destination = channel.format == .slack ? .slack(url: url) : .webhook(url: url, secret: key)
     } else {
       let relay = MailRelay(
@@ -35,7 +36,7 @@ struct NoticeRoute: Sendable {
   /// Without the line break with which a file or `echo` ends.
   private static func line(ofSecret name: String, _ node: Node) throws(Failure) -> String? {
     guard !name.isEmpty else { return nil }
-    var value = try node.openSecret(name)
+    var value = try node.openSecret(named: name)
     while value.last == UInt8(ascii: "\n") || value.last == UInt8(ascii: "\r") {
       value.removeLast()
     }

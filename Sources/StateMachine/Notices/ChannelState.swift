@@ -63,8 +63,8 @@ struct ChannelState: StoredResource {
       list: message.addresses, "channel.addresses", maxCount: NotifyCheck.maxRecipients,
       NotifyCheck.refuse(address:_:))
     try Bounds.check(text: message.url, "channel.url")
-    try Bounds.check(text: message.urlSecret, "channel.url_secret", Names.most)
-    try Bounds.check(text: message.signingSecret, "channel.signing_secret", Names.most)
+    try NotifyCheck.check(secret: message.urlSecret, "channel.url_secret")
+    try NotifyCheck.check(secret: message.signingSecret, "channel.signing_secret")
     guard (0...2).contains(message.format.rawValue) else {
       throw .unknownValue("channel.format", value: message.format.rawValue)
     }

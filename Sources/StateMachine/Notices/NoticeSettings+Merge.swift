@@ -41,7 +41,7 @@ extension NoticeSettings {
   private func checkMail() throws(Refusal) {
     try Bounds.check(text: smtpUrl, "settings.smtp_url", 512)
     try Bounds.check(text: smtpUser, "settings.smtp_user", 256)
-    try Bounds.check(text: smtpPasswordSecret, "settings.smtp_password_secret", Names.most)
+    try NotifyCheck.check(secret: smtpPasswordSecret, "settings.smtp_password_secret")
     if sender.isEmpty {
       guard smtpUrl.isEmpty else { throw .required("settings.sender") }
     } else if let refusal = NotifyCheck.refuse(address: sender, "settings.sender") {

@@ -45,6 +45,11 @@ enum NotifyCheck {
     throw .outOfRange(field, value: span.milliseconds, least: 1_000, most: max.milliseconds)
   }
 
+  /// An empty name stands for no secret.
+  static func check(secret name: String, _ field: String) throws(Refusal) {
+    if !name.isEmpty, let refusal = Names.refuse(secret: name, field) { throw refusal }
+  }
+
   static func refuse(address: String, _ field: String) -> Refusal? {
     isAddress(address) ? nil : .badName(field, kind: .address, name: address.prefix(bytes: 256))
   }
