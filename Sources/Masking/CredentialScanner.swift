@@ -22,6 +22,8 @@ struct CredentialScanner: Sendable {
   private static let token = Bytes("token".utf8)
   private static let authorization = Bytes("authorization".utf8)
   private static let flag = Bytes("--password".utf8)
+  /// Of the words that a value may follow after a space.
+  private static let lastLetters = (UInt8.min...UInt8.max).map { $0.lowercased.isOne(of: "rcnd") }
 
   var position = 0
   /// The value that `position` is in.
@@ -38,12 +40,13 @@ struct CredentialScanner: Sendable {
   }
 
   private mutating func search(_ text: inout MarkedText) throws(Undecided) {
-    let (bytes, count) = (text.bytes, text.bytes.count)
+    let (bytes, count, lastLetters) = (text.bytes, text.bytes.count, Self.lastLetters)
     var index = position
+    var previous = index > 0 ? bytes[index - 1] : 0
     defer { position = index }
     while index < count {
       let byte = bytes[index]
-      if byte == .equals || byte == .colon || byte == .space {
+      if byte == .space ? lastLetters[Int(previous)] : byte == .equals || byte == .colon {
         if byte == .colon, let range = try passwordOfURL(at: index, text) { text.hide(range) }
         let found = try byte == .space ? argument(at: index, text) : assignment(at: index, text)
         if let found {
@@ -51,6 +54,7 @@ struct CredentialScanner: Sendable {
           return
         }
       }
+      previous = byte
       index += 1
     }
   }
@@ -79,7 +83,6 @@ struct CredentialScanner: Sendable {
     start: Int, value: Value
   )? {
     let bytes = text.bytes
-    guard space > 0 else { return nil }
     let word: Bytes
     switch Unicode.Scalar(bytes[space - 1].lowercased) {
     case "r": word = Self.bearer
@@ -100,6 +103,7 @@ struct CredentialScanner: Sendable {
   private func assignment(at sign: Int, _ text: MarkedText) throws(Undecided) -> (
     start: Int, value: Value
   )? {
+    guard sign > 0, !text.bytes[sign - 1].isDigit else { return nil }
     let bytes = text.bytes
     let gap = bytes.start(before: sign, limit: 32, while: \.isBlank)
     let end = bytes.start(before: gap, limit: 2) { $0.isQuote || $0 == .backslash }

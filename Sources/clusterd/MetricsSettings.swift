@@ -42,7 +42,7 @@ struct MetricsSettings {
     }
     let lines = bytes.split { $0 == 0x0A || $0 == 0x0D }
     guard bytes.count <= 4_096, !lines.isEmpty,
-      lines.allSatisfy({ $0.count >= 16 && $0.allSatisfy((0x21...0x7E).contains) })
+      lines.allSatisfy({ $0.count >= 16 && $0.allSatisfy { byte in byte > 0x20 && byte < 0x7F } })
     else {
       throw reader.invalid(
         key,

@@ -15,7 +15,7 @@ struct Sample {
 }
 
 extension Masker {
-  init(_ secrets: String...) { self.init(secrets: secrets.map { Bytes($0.utf8) }) }
+  init(values: [String]) { self.init(secrets: values.map { Bytes($0.utf8) }) }
 
   /// Also checks the accounts on which a worker's flow control rests.
   func mask(_ text: String, inChunksOf size: () -> Int) -> String {

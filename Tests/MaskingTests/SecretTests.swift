@@ -22,7 +22,7 @@ import Units
   }
 
   private static let masker = Masker(
-    "s3 c/r\"é'&t\n", "abcde", "defgh", "first line\ntwo\nlast line", "password", "xyz")
+    values: ["s3 c/r\"é'&t\n", "abcde", "defgh", "first line\ntwo\nlast line", "password", "xyz"])
 
   @Test func endedLinesDoNotWaitAndACutHidesTheBeginningOfAValue() {
     var stream = MaskedStream(Self.masker)
@@ -83,7 +83,7 @@ import Units
     (#"{"password":"Bearer abcdefghij"}"#, #"{"password":"Bearer abcdefghij"}"#),
   ])
   func jsonStaysValid(text: String, expected: String) throws {
-    let masker = Masker("hunter2", "123456", "nested", #"{"id": 7, "password": "inner"}"#)
+    let masker = Masker(values: ["hunter2", "123456", "nested", #"{"id": 7, "password": "inner"}"#])
     let shown = masker.secrets.mask(json: Bytes(text.utf8))
     #expect(String(decoding: shown, as: UTF8.self) == expected)
     _ = try JSON(parsing: shown)

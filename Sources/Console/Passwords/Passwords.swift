@@ -21,7 +21,8 @@ struct Passwords: Sendable {
   static func hiding(inVariables text: String) -> String {
     text.split(separator: "\n", omittingEmptySubsequences: false).map { line in
       guard let sign = line.firstIndex(of: "=") else { return hiding(inText: String(line)) }
-      return line[...sign] + hiding(String(line[sign...].dropFirst()), named: String(line[..<sign]))
+      let (name, value) = (String(line[..<sign]), String(line[line.index(after: sign)...]))
+      return "\(name)=\(hiding(value, named: name))"
     }.joined(separator: "\n")
   }
 

@@ -133,9 +133,28 @@ struct Pattern: Sendable {
     return search
   }
 
+  /// For each ASCII character, whether a match may begin with it.
+  func beginnings() -> [Bool] {
+    var (open, seen, first) = ([Int32(0)], Set<Int32>(), Set<Int32>())
+    while let place = open.popLast() {
+      guard seen.insert(place).inserted else { continue }
+      switch states[Int(place)] {
+      case .character(let set): first.insert(set)
+      case .assertion, .lookaround: open.append(place + 1)
+      case .fork(let target): open += [target, place + 1]
+      case .jump(let target): open.append(target)
+      case .match: break
+      }
+    }
+    return (UInt8(0)..<128).map { byte in
+      first.contains { sets[Int($0)].contains(Unicode.Scalar(byte)) }
+    }
+  }
+
   /// The union of all matches, in order. Of the paths that reach a state, the one that began first goes
   /// on, since its match covers those of the others.
-  func ranges(in text: [Unicode.Scalar], _ budget: inout WorkBudget) throws(WorkBudget.Exceeded)
+  func ranges(in text: [Unicode.Scalar], beginnings: [Bool], _ budget: inout WorkBudget)
+    throws(WorkBudget.Exceeded)
     -> [Range<Int>]
   {
     var search = try prepare(text, &budget)
@@ -144,6 +163,7 @@ struct Pattern: Sendable {
     var advanced = open
     for position in 0...text.count {
       let scalar = position < text.count ? text[position] : nil
+      if advanced.isEmpty, let scalar, scalar.isASCII, !beginnings[Int(scalar.value)] { continue }
       var work = 0
       open.append((0, position))
       while let path = advanced.popLast() { open.append(path) }

@@ -5,6 +5,7 @@ public struct TextPattern: Sendable {
   }
 
   private let pattern: Pattern
+  private let beginnings: [Bool]
   /// Every text with a match has these bytes, which are much cheaper to look for.
   private let literal: [UInt8]
 
@@ -22,6 +23,7 @@ public struct TextPattern: Sendable {
           + "write + in place of a large count")
     }
     self.pattern = pattern
+    beginnings = pattern.beginnings()
   }
 
   public var matchesEmptyText: Bool {
@@ -47,7 +49,7 @@ public struct TextPattern: Sendable {
         scalars.append("\u{FFFD}")
         offset += length
       case .emptyInput:
-        return try pattern.ranges(in: scalars, &budget).map {
+        return try pattern.ranges(in: scalars, beginnings: beginnings, &budget).map {
           offsets[$0.lowerBound]..<offsets[$0.upperBound]
         }
       }

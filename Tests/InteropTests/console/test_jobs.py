@@ -74,6 +74,26 @@ class Jobs(ConsoleTest):
             {"name": "db7", "cores": 8, "image": "debian-13", "backup": True, "disks": [20, 500]},
         )
 
+    def test_passwords_are_hidden_and_survive_an_edit(self):
+        schema = {"properties": {"pin": {"type": "string", "format": "password"}}}
+        config = {"db_password": "hunter2", "n": 1}
+        self.site.job("vault", "done.sh", payloadSchema=schema, config=config)
+        done = self.site.enqueue("vault", "COMPLETED", payload={"pin": "hunter2", "n": 1})
+        for path in ("/jobs/vault", f"/executions/{done}", f"/executions/{done}/requeue"):
+            self.open(path)
+            self.assertNotIn("hunter2", self.page.content())
+        self.fill({"Payload": '{"pin": "***", "n": 2}'})
+        self.press("Requeue")
+        requeued = self.site.get(f"/executions/{self.last_name}")
+        self.assertEqual(requeued["payload"], {"pin": "hunter2", "n": 2})
+
+        self.open("/jobs/vault/edit")
+        self.assertNotIn("hunter2", self.page.content())
+        self.unfold("Labels, configuration and schema")
+        self.fill({"Configuration": '{"db_password": "***", "n": 2}'})
+        self.press("Save")
+        self.assertEqual(self.site.get("/jobs/vault")["config"], config | {"n": 2})
+
     def test_run_with_json(self):
         self.open("/jobs/create-vm")
         self.press("Run…", "Write the payload as JSON instead")
