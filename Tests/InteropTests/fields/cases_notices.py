@@ -110,4 +110,8 @@ method(
     reads=True,
 )
 method("DiscardNotices", waiting, {"recipient": Acts()})
-method("TestNotice", lambda w: {}, {"recipient": Tested("TESTNOTICE")})
+method(
+    "TestNotice",
+    lambda w: {},
+    {"recipient": Tested("InteropTests/notices/test_sending.py:test_a_slow_test_is_sent_once")},
+)
