@@ -57,6 +57,8 @@ struct FrameWriter {
     updateLength()
   }
 
+  mutating func flag(_ flag: Bool) { integer(UInt8(flag ? 1 : 0)) }
+
   mutating func text(_ text: String) { bytes(Bytes(text.utf8)) }
 
   mutating func texts(_ texts: [String]) {
@@ -85,6 +87,8 @@ struct FrameReader {
     guard let bytes = reader.take(Int(try integer(UInt32.self))) else { throw FrameError() }
     return Bytes(bytes)
   }
+
+  mutating func flag() throws(FrameError) -> Bool { try integer(UInt8.self) != 0 }
 
   mutating func text() throws(FrameError) -> String {
     guard let text = String(validating: try bytes(), as: UTF8.self) else { throw FrameError() }

@@ -10,8 +10,7 @@ public struct HandlerStart: Hashable, Sendable {
   public var environment: [String]
   /// An existing directory to run in.
   public var directory: String
-  /// The part of the worker's directory that it may change, with `directory` in it; nil if that is
-  /// `directory` itself. Where handlers see all files of their user, they may change all of them.
+  /// The part of the worker's directory that it may change; nil if that is `directory`.
   public var scratch: String?
   /// What the handler reads on its standard input.
   public var payload: Bytes
@@ -22,6 +21,26 @@ public struct HandlerStart: Hashable, Sendable {
   public var grace: Timeout
   /// How long it goes on after the end of the supervisor's lease.
   public var beyondLease = Timeout.zero
+  /// Directories that it sees even within a hidden one, and cannot change, such as its bundle.
+  public var readable: [String] = []
+  /// Nil leaves it the host.
+  public var sandbox: SandboxPolicy?
+  /// Whom it runs as, and who gets `scratch`; nil is the worker's user. Only root can name another.
+  public var user: HostUser?
+  /// What it reads on the descriptors of `extraDescriptors`.
+  public var descriptors: [Int32: Bytes] = [:]
+  /// Files in memory, by their paths relative to `secretsDirectory(in:)`.
+  public var secretFiles: [String: Bytes] = [:]
+  /// Whether the attempt lasts until its last process has ended. The exit code stays the handler's.
+  public var waitsForBackground = false
+  /// A command gets cron's umask. Outside a sandbox it may run setuid programs where the supervisor
+  /// can still kill them, and as root it may look into other processes.
+  public var isCommand = false
+
+  public static let extraDescriptors: ClosedRange<Int32> = 5...9
+
+  /// Where a handler finds its `secretFiles`. The supervisor creates it.
+  public static func secretsDirectory(in scratch: String) -> String { scratch + "/secrets" }
 
   public init(
     attempt: UInt64, arguments: [String], environment: [String], directory: String,
@@ -40,12 +59,28 @@ public struct HandlerStart: Hashable, Sendable {
   }
 }
 
+/// What a handler in a sandbox has of its host, beside the right to read.
+public struct SandboxPolicy: Hashable, Sendable {
+  /// Absolute paths without links: a link could change after the worker has checked where it leads.
+  public var writablePaths: [String]
+  public var hasNetwork: Bool
+
+  public init(writablePaths: [String] = [], hasNetwork: Bool = false) {
+    self.writablePaths = writablePaths
+    self.hasNetwork = hasNetwork
+  }
+}
+
 /// The limits of one attempt. Zero means no limit.
 public struct HandlerLimits: Hashable, Sendable {
   /// CPU time of each process, in whole seconds.
   public var cpuSeconds: UInt64 = 0
   /// Memory of the whole attempt: by a control group if one can be used, and otherwise by sampling.
   public var memory: ByteCount = .zero
+  /// Thousandths of one core for the whole attempt: by a control group, and otherwise by pauses.
+  public var cpuPermille: UInt64 = 0
+  /// The disk space that the attempt may add to its scratch directory, by sampling.
+  public var scratch: ByteCount = .zero
   /// Open descriptors of each process.
   public var openFiles: UInt64 = 1_024
   /// The largest file that it may write.
@@ -100,4 +135,6 @@ public enum HandlerEndReason: UInt8, CaseIterable, Hashable, Sendable {
   case output
   /// The attempt exceeded its limit of processes, if only sampling enforces it.
   case processes
+  /// The attempt exceeded its scratch space.
+  case scratch
 }

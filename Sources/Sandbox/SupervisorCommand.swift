@@ -31,11 +31,13 @@ public enum SupervisorCommand: Hashable, Sendable {
         limits.cpuSeconds, limits.memory.rawValue, limits.openFiles, limits.fileSize.rawValue,
         limits.processes, limits.output.rawValue, limits.unconsumedOutput.rawValue,
         limits.endsAtOutputLimit ? 1 : 0, limits.result.rawValue, limits.events.rawValue,
+        limits.cpuPermille, limits.scratch.rawValue,
       ] { writer.integer(value) }
       writer.integer(limits.finishing.microseconds)
       writer.integer(start.deadline.nanoseconds)
       writer.integer(start.grace.microseconds)
       writer.integer(start.beyondLease.microseconds)
+      start.writeAccess(to: &writer)
     case .lease(let until):
       writer.begin(2)
       writer.integer(until.nanoseconds)
@@ -96,6 +98,8 @@ extension HandlerStart {
     limits.endsAtOutputLimit = try reader.integer(UInt64.self) != 0
     limits.result = ByteCount(try reader.integer(UInt64.self))
     limits.events = ByteCount(try reader.integer(UInt64.self))
+    limits.cpuPermille = try reader.integer(UInt64.self)
+    limits.scratch = ByteCount(try reader.integer(UInt64.self))
     limits.finishing = Timeout(microseconds: try reader.integer(Int64.self))
     self.init(
       attempt: attempt, arguments: arguments, environment: environment, directory: directory,
@@ -103,5 +107,59 @@ extension HandlerStart {
       deadline: Monotonic(nanoseconds: try reader.integer(UInt64.self)),
       grace: Timeout(microseconds: try reader.integer(Int64.self)))
     beyondLease = Timeout(microseconds: try reader.integer(Int64.self))
+    try readAccess(from: &reader)
+  }
+
+  fileprivate func writeAccess(to writer: inout FrameWriter) {
+    writer.texts(readable)
+    writer.flag(waitsForBackground)
+    writer.flag(isCommand)
+    writer.flag(sandbox != nil)
+    if let sandbox {
+      writer.texts(sandbox.writablePaths)
+      writer.flag(sandbox.hasNetwork)
+    }
+    writer.flag(user != nil)
+    if let user {
+      writer.text(user.name)
+      for number in [user.id, user.group] { writer.integer(number) }
+      for text in [user.home, user.shell] { writer.text(text) }
+      for number in [UInt32(user.groups.count)] + user.groups { writer.integer(number) }
+    }
+    writer.integer(UInt32(descriptors.count))
+    for (number, bytes) in descriptors {
+      writer.integer(number)
+      writer.bytes(bytes)
+    }
+    writer.integer(UInt32(secretFiles.count))
+    for (name, bytes) in secretFiles {
+      writer.text(name)
+      writer.bytes(bytes)
+    }
+  }
+
+  private mutating func readAccess(from reader: inout FrameReader) throws(FrameError) {
+    readable = try reader.texts()
+    waitsForBackground = try reader.flag()
+    isCommand = try reader.flag()
+    if try reader.flag() {
+      sandbox = try SandboxPolicy(writablePaths: reader.texts(), hasNetwork: reader.flag())
+    }
+    if try reader.flag() {
+      user = try HostUser(
+        name: reader.text(), id: reader.integer(UInt32.self), group: reader.integer(UInt32.self),
+        home: reader.text(), shell: reader.text())
+      for _ in 0..<(try reader.integer(UInt32.self)) {
+        user?.groups.append(try reader.integer(UInt32.self))
+      }
+    }
+    for _ in 0..<(try reader.integer(UInt32.self)) {
+      let number = try reader.integer(Int32.self)
+      descriptors[number] = try reader.bytes()
+    }
+    for _ in 0..<(try reader.integer(UInt32.self)) {
+      let name = try reader.text()
+      secretFiles[name] = try reader.bytes()
+    }
   }
 }

@@ -8,14 +8,17 @@ public enum SupervisorMain {
   /// What follows the directory among the arguments, in any order.
   struct Options: Equatable {
     private static let noControlGroups = "no-control-groups"
+    private static let noIsolation = "no-isolation"
     private static let hide = "hide"
 
     var controlGroups = true
+    var isolates = true
     /// Absolute paths.
     var hidden: [String] = []
 
     var arguments: [String] {
-      (controlGroups ? [] : [Options.noControlGroups]) + hidden.flatMap { [Options.hide, $0] }
+      (controlGroups ? [] : [Options.noControlGroups]) + (isolates ? [] : [Options.noIsolation])
+        + hidden.flatMap { [Options.hide, $0] }
     }
   }
 
@@ -46,6 +49,7 @@ extension SupervisorMain.Options {
     while let argument = rest.popFirst() {
       switch argument {
       case Self.noControlGroups: controlGroups = false
+      case Self.noIsolation: isolates = false
       case Self.hide:
         guard let directory = rest.popFirst(), directory.hasPrefix("/") else { return nil }
         hidden.append(directory)

@@ -25,11 +25,13 @@ public final class SupervisorProcess {
   /// create groups. After this call, a write to a broken pipe is an error in the whole calling
   /// process, not a signal.
   ///
-  /// - Parameter hiding: directories that handlers do not see, as absolute paths. `directory` stays
-  ///   visible even within one of them. The first report says if this host cannot hide them.
+  /// - Parameters:
+  ///   - hiding: directories and files that handlers do not see, beside `directory`, as absolute
+  ///     paths. The first report says if this host cannot hide them.
+  ///   - isolates: false hides nothing from handlers outside a sandbox.
   public init(
     program: String = "/proc/self/exe", directory: String, controlGroups: Bool = true,
-    hiding: [String] = []
+    hiding: [String] = [], isolates: Bool = true
   ) throws(Failure) {
     if let path = hiding.first(where: { !$0.hasPrefix("/") }) {
       throw Failure(description: "'\(path)' cannot be hidden from handlers: write its whole path")
@@ -54,7 +56,9 @@ public final class SupervisorProcess {
         pid = try Kernel.spawn(
           Kernel.Spawn(
             arguments: [program, SupervisorMain.argument, directory]
-              + SupervisorMain.Options(controlGroups: controlGroups, hidden: hiding).arguments,
+              + SupervisorMain.Options(
+                controlGroups: controlGroups, isolates: isolates, hidden: hiding
+              ).arguments,
             environment: environment,
             directory: "/", descriptors: [commandPipe.read, reportPipe.write, 2, -1, -1])
         ).pid

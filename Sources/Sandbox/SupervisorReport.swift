@@ -4,8 +4,8 @@ public import Units
 /// The reports from a supervisor to its worker, framed like `SupervisorCommand`.
 public enum SupervisorReport: Hashable, Sendable {
   /// The first report: which limits are enforced by which means, and which this host cannot
-  /// enforce.
-  case ready(enforced: [String], unenforced: [String])
+  /// enforce. `features` are those that depend on the host: the sandbox and the limits.
+  case ready(enforced: [String], unenforced: [String], features: Set<WorkerFeature> = [])
   case started(attempt: UInt64, pid: Int32)
   /// The attempt was not started; one sentence says why.
   case refused(attempt: UInt64, message: String)
@@ -18,14 +18,18 @@ public enum SupervisorReport: Hashable, Sendable {
   public static let hiddenFiles = "the node's files hidden"
   /// How `ready` begins to name the memory limit, in one list or the other.
   public static let memoryLimit = "memory of the attempt"
+  /// The same for the CPU share and the sandbox.
+  public static let cpuShare = "CPU share of the attempt"
+  public static let sandbox = "sandbox"
 
   public var encoded: Bytes {
     var writer = FrameWriter()
     switch self {
-    case .ready(let enforced, let unenforced):
+    case .ready(let enforced, let unenforced, let features):
       writer.begin(1)
       writer.texts(enforced)
       writer.texts(unenforced)
+      writer.texts(features.map(\.rawValue).sorted())
     case .started(let attempt, let pid):
       writer.begin(2)
       writer.integer(attempt)
@@ -61,7 +65,10 @@ public enum SupervisorReport: Hashable, Sendable {
   public init(frame: ArraySlice<UInt8>) throws(FrameError) {
     var reader = FrameReader(frame)
     switch try reader.integer(UInt8.self) {
-    case 1: self = .ready(enforced: try reader.texts(), unenforced: try reader.texts())
+    case 1:
+      self = .ready(
+        enforced: try reader.texts(), unenforced: try reader.texts(),
+        features: Set(try reader.texts().compactMap(WorkerFeature.init)))
     case 2:
       self = .started(
         attempt: try reader.integer(UInt64.self), pid: try reader.integer(Int32.self))

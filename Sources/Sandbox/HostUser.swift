@@ -1,0 +1,54 @@
+import Glibc
+
+/// An account of this host.
+public struct HostUser: Hashable, Sendable {
+  public var name: String
+  public var id: UInt32
+  public var group: UInt32
+  /// All its groups.
+  public var groups: [UInt32]
+  public var home: String
+  public var shell: String
+
+  public init(
+    name: String, id: UInt32, group: UInt32, groups: [UInt32] = [], home: String = "/",
+    shell: String = "/bin/sh"
+  ) {
+    self.name = name
+    self.id = id
+    self.group = group
+    self.groups = groups
+    self.home = home
+    self.shell = shell
+  }
+
+  /// Nil if there is none. It may wait for a directory service.
+  public static func named(_ name: String) -> HostUser? {
+    name.utf8.contains(0) ? nil : find(name)
+  }
+
+  /// The user of this process; nil if it has no account, as in some containers.
+  public static var current: HostUser? { find(nil) }
+
+  private static func find(_ name: String?) -> HostUser? {
+    // The entry's texts point into this buffer, and are copied before it is freed.
+    let size = 65_536
+    let buffer = UnsafeMutablePointer<CChar>.allocate(capacity: size)
+    defer { unsafe buffer.deallocate() }
+    var entry = unsafe passwd()
+    var found: UnsafeMutablePointer<passwd>?
+    if let name {
+      _ = unsafe getpwnam_r(name, &entry, buffer, size, &found)
+    } else {
+      _ = unsafe getpwuid_r(geteuid(), &entry, buffer, size, &found)
+    }
+    guard unsafe found != nil else { return nil }
+    var count = NGROUPS_MAX
+    var groups = [gid_t](repeating: 0, count: Int(count))
+    _ = unsafe getgrouplist(entry.pw_name, entry.pw_gid, &groups, &count)
+    return unsafe HostUser(
+      name: String(cString: entry.pw_name), id: entry.pw_uid, group: entry.pw_gid,
+      groups: Array(groups.prefix(Int(count))), home: String(cString: entry.pw_dir),
+      shell: String(cString: entry.pw_shell))
+  }
+}
