@@ -21,6 +21,7 @@ struct Clusterctl: AsyncParsableCommand {
       WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
+      SecretCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
       DoctorCommand.self, LogLevelCommand.self, ZonesCommand.self,
       VersionCommand.self, CompletionCommand.self, ReferenceCommand.self,

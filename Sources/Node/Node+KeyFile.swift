@@ -12,7 +12,7 @@ struct KeyWatch {
   var waiting: [() -> Void] = []
 }
 
-/// The file with the keys of secrets, which may change while the node runs. Nothing but secrets depends on it.
+/// The file with the keys of secrets, which may change while the node runs.
 extension Node {
   /// At most two seconds old.
   public var keyRing: KeyRing { keyWatch.ring }

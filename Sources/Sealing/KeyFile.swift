@@ -10,6 +10,12 @@ public struct KeyFile: Sendable {
 
   public init(_ path: String) { self.path = path }
 
+  /// Where `carillon-start` makes one; nil if there is none.
+  public static func path(besideConfiguration file: String) -> String? {
+    let path = FileSystem.parent(of: file) + "/keys/secret.key"
+    return FileSystem.exists(path) || errno == EACCES ? path : nil
+  }
+
   /// At least one key.
   public func read() throws(KeyProblem) -> [SecretKey] {
     let keys = try lines().compactMap(\.key)

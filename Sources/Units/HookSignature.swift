@@ -1,5 +1,5 @@
-/// An HMAC-SHA256 of a hook's body, and the HTTP header that it came in. Only the leader knows which header
-/// a route wants, so a gateway passes on all that look like one, as `header:value` with commas between.
+/// An HMAC-SHA256 of a hook's body, with its HTTP header. Only the leader knows which header a route
+/// wants, so a gateway passes on all that look like one, as `header:value` with commas between.
 public struct HookSignature: Hashable, Sendable {
   public static let metadataKey = "hook-signature"
   /// GitHub's.

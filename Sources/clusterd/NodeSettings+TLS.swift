@@ -42,6 +42,8 @@ extension NodeSettings {
   /// The files of the node's key and of its console's.
   var keyFiles: [String] { [options.tls?.files.key, console?.files?.key].compactMap { $0 } }
 
+  var hasKeys: Bool { !keyFiles.isEmpty || options.keyFile != nil }
+
   /// What only the node itself may read: its data, and the directories of its keys.
   var privateDirectories: [String] {
     var directories = [Daemon.absolute(options.dataDirectory)]

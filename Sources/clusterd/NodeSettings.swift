@@ -1,6 +1,7 @@
 import Configuration
 import GRPC
 import Node
+import Sealing
 import Units
 import Worker
 
@@ -46,6 +47,9 @@ struct NodeSettings {
       file: file)
     var settings = try NodeSettings(reader, founds: flags.found)
     settings.options.rejoins = flags.rejoin
+    if settings.options.keyFile == nil, let config = flags.config {
+      settings.options.keyFile = KeyFile.path(besideConfiguration: Daemon.absolute(config))
+    }
     return settings
   }
 

@@ -74,7 +74,7 @@ enum NodeProcess {
     } catch { Daemon.fail(error) }
     // Handlers run as the same user. One could allow core dumps of this process, end it by a signal
     // and find the key in the dump.
-    if !settings.keyFiles.isEmpty, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
+    if settings.hasKeys, settings.options.workerSlots > 0 { carillon_forbid_dumps() }
     await Daemon.run(settings.log, label: "clusterd") { logger in
       var (settings, logger) = (settings, logger)
       logger[metadataKey: "node"] = "\(settings.options.name)"

@@ -58,6 +58,7 @@ extension Link {
   static let cluster = Link("cluster")
   static let access = Link("cluster", "access")
   static let audit = Link("cluster", "audit")
+  static let secrets = Link("cluster", "secrets")
   static let signIn = Link("sign-in")
 
   static func execution(_ id: String) -> Link { executions / id }

@@ -112,6 +112,13 @@ enum Routes {
     ("cluster/access/grant", .form(AccessForms.grant)),
     ("cluster/access/tokens/*/revoke", .form(AccessForms.revoke)),
     ("cluster/access/bindings/*/remove", .form(AccessForms.unbind)),
+    ("cluster/secrets", .page(SecretPages.list)),
+    ("cluster/secrets/-/new", .form(SecretPages.create)),
+    ("cluster/secrets/-/rotate", .form(SecretPages.rotate)),
+    ("cluster/secrets/*", .page(SecretPages.one)),
+    ("cluster/secrets/*/set", .form(SecretPages.set)),
+    ("cluster/secrets/*/edit", .form(ResourceForms<Secret>.edit)),
+    ("cluster/secrets/*/delete", .form(ResourceForms<Secret>.delete)),
     ("cluster/audit", .page(AccessPages.audit)),
   ]
 

@@ -86,7 +86,7 @@ struct SnapshotSave: ClusterCommand {
           + "(\(ProgressLine.rate(report.size, elapsed))), \(report.files.count) files, every checksum "
           + "read back and right",
         "\(BackupText.position(report)), taken at \(report.nodeName); cluster \(report.cluster)",
-      ]
+      ] + BackupText.keyLines(report)
     }
   }
 }
@@ -182,6 +182,7 @@ struct SnapshotRestore: AsyncParsableCommand {
         "start it:   clusterd --name \(name) --listen \(address) --data \(data)",
         "the others: clusterd --name … --listen … --data EMPTY --join \(address)",
       ]
+        + BackupText.keyLines(outcome.report)
         + (runs
           ? [] : ["it is held: nothing fires and nothing is granted until clusterctl release"])
     }
@@ -262,6 +263,12 @@ enum BackupText {
     "entry \(NumberText.grouped(report.index.rawValue)) of term \(report.term)"
   }
 
+  static func keyLines(_ report: BackupReport) -> [String] {
+    report.secretKeys.map {
+      "its secrets need the key \($0) in each node's --key-file; no backup has it"
+    }
+  }
+
   static func lines(_ report: BackupReport, wide: Bool) -> [String] {
     var lines = [
       "BACKUP    \(report.path), \(ByteCount(report.size)), \(report.files.count) files",
@@ -276,6 +283,7 @@ enum BackupText {
       "HOLDS     "
         + report.totals.map { "\($0.name) \(NumberText.grouped($0.count))" }.joined(separator: "  "),
     ]
+    lines += keyLines(report).map { "KEYS      \($0)" }
     if wide || !report.damages.isEmpty {
       var table = Table([
         .init("FILE"), .init("SIZE", .right), .init("CRC32C"), .init("CHECKSUM"),
@@ -326,6 +334,7 @@ enum BackupText {
               Member("voter", .bool($0.isVoter)),
             ])
           })),
+      Member("secretKeys", .array(report.secretKeys.map { .string($0) })),
       Member("totals", .object(report.totals.map { Member($0.name, number($0.count)) })),
       Member(
         "files",

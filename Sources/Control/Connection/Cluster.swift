@@ -50,9 +50,10 @@ struct Cluster {
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func write<Request: WireMessage, Response: WireMessage>(
     _ method: Messages.Method, _ request: Request, as type: Response.Type = Response.self,
-    key: String? = nil
+    key: String? = nil, metadata: [String: String] = [:]
   ) async throws -> Response {
     var options = CallOptions()
+    for (name, value) in metadata { options.metadata.add(name, value, isVolatile: true) }
     options.timeout = timeout
     if let key { options.idempotencyKey = key } else { options.useOneTimeKey() }
     return try await call(method, request, options)

@@ -49,12 +49,13 @@ extension Node {
     guard let root = try? JSON(parsing: manifest), let parts = root["capabilities"] else {
       return []
     }
+    func items(of list: JSON?) -> [JSON] { if case .array(let items)? = list { items } else { [] } }
     let lists: [JSON?] = [
       parts["jobs"]?["handlers"], parts["events"]?["listeners"], parts["routes"],
     ]
-    return lists.flatMap { $0?.elements ?? [] }.flatMap { item -> [String] in
+    return lists.flatMap(items).flatMap { item -> [String] in
       let signing = item["secret"]?.text
-      let names = item["secrets"]?.elements?.compactMap { $0["name"]?.text ?? $0.text } ?? []
+      let names = items(of: item["secrets"]).compactMap { $0["name"]?.text ?? $0.text }
       let user = (item["name"] ?? item["handler"])?.text ?? ""
       return warnings(
         aboutSecrets: signing.map { [$0] } ?? names, module: root["name"]?.text ?? "",

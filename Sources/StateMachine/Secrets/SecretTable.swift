@@ -76,8 +76,8 @@ struct SecretTable: Sendable {
 }
 
 extension Names {
-  /// Plain names with `/` between them. No part is empty or begins with a dot, so as a path the name stays
-  /// in its directory.
+  /// Plain names with `/` between them. No part is empty or begins with a dot, so as a path the name
+  /// stays in its directory.
   static func refuse(secret name: String, _ field: String) -> Refusal? {
     let parts = name.utf8.split(separator: UInt8(ascii: "/"), omittingEmptySubsequences: false)
     let isValid =

@@ -8,7 +8,8 @@ enum ClusterPage {
   static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
     let views: [(HTML, Link)] =
       [("Members", .cluster)]
-      + (visit.overCluster.may(.admin) ? [("Access", .access), ("Audit", .audit)] : [])
+      + (visit.overCluster.may(.admin)
+        ? [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)] : [])
     return .heading("Cluster", about: about, actions: actions)
       + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
   }

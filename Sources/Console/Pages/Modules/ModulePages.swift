@@ -135,7 +135,8 @@ enum ModulePages {
         route.route,
         [
           .text(route.route), .link(route.event, Link.events.with("name", route.event)),
-          .text(route.role.word.lowercased()),
+          .text(
+            route.secret.isEmpty ? route.role.word.lowercased() : "signed with \(route.secret)"),
           .line(.code("POST /api/v1/modules/\(module.name)/hooks/\(route.route)"), .muted(about)),
         ])
     }

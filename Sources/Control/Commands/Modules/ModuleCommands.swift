@@ -44,7 +44,9 @@ enum ModuleText {
       route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
     let parts = [
       "POST /api/v1/modules/\(module)/hooks/\(route.route)", "publishes \(route.event)",
-      "role \(ChoiceText.name(route.role))",
+      route.secret.isEmpty
+        ? "role \(ChoiceText.name(route.role))"
+        : "signed with \(route.secret) in \(route.signatureHeader)",
       route.keyPointer.isEmpty ? "" : "key \(route.keyPointer)",
       route.dedupWindow.map { "once in \(SpanText.exact($0)) for equal \(equal)" } ?? "",
       route.description,

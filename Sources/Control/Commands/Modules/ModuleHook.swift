@@ -1,5 +1,6 @@
 internal import ArgumentParser
 internal import Messages
+internal import Sealing
 internal import Units
 
 struct ModuleHook: ClusterCommand {
@@ -22,14 +23,30 @@ struct ModuleHook: ClusterCommand {
   var key = ""
   @Option(help: .init("A repeat with this key publishes nothing more.", valueName: "key"))
   var idempotencyKey: String?
+  @Option(
+    help: .init("Sign the call with the value in this file.", valueName: "file"),
+    completion: .file())
+  var signWith: String?
+  @Option(help: .init("The route's header for the signature.", valueName: "name"))
+  var signatureHeader = HookSignature.defaultHeader
   @Flag(help: "Check the call, and publish nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
     let request = CallHookRequest(
       module: module, route: route, payload: try Payload.read(payload == "-" ? "@-" : payload),
       key: key, validateOnly: dryRun)
+    var metadata: [String: String] = [:]
+    if let signWith {
+      guard HookSignature.isHeader(signatureHeader) else {
+        throw Problem("--signature-header is not the name of a header", status: .usage)
+      }
+      let signature = HookSignature(
+        header: signatureHeader, of: request.payload, secret: try SecretInput.read(signWith))
+      metadata[HookSignature.metadataKey] = HookSignature.metadata([signature])
+    }
     let answer: PublishEventsResponse = try await cluster.write(
-      Methods.ModuleService.callHook, request, key: dryRun ? nil : idempotencyKey)
+      Methods.ModuleService.callHook, request, key: dryRun ? nil : idempotencyKey,
+      metadata: metadata)
     Printer(format: cluster.output).object(answer, name: answer.items.first?.id ?? "") {
       dryRun
         ? ["the event of \(module)/\(route) would be published"]

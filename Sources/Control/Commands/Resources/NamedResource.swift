@@ -9,6 +9,8 @@ protocol NamedResource: WireMessage {
   var version: UInt64 { get }
   /// What `get` prints.
   var lines: [String] { get }
+  /// What to know before agreeing to a deletion.
+  var deletionWarnings: [String] { get }
 
   static var help: ResourceHelp { get }
   static func table(_ records: [Self], wide: Bool) -> Table
@@ -39,6 +41,8 @@ struct ResourceHelp {
 }
 
 extension NamedResource {
+  var deletionWarnings: [String] { [] }
+
   static var completion: CompletionKind {
     .custom { words, _, prefix in
       await Completion.names(words, prefix) {

@@ -102,6 +102,7 @@ struct ResourceDelete<Resource: NamedResource>: ClusterCommand {
 
   func run(on cluster: Cluster) async throws {
     let (stored, help) = (try await Resource.get(name, on: cluster), Resource.help)
+    if !dryRun, !confirmation.yes { Terminal.warn(stored.deletionWarnings) }
     if !dryRun { try confirmation.ask("delete \(help.noun) \(stored.name): \(help.deletion)") }
     try await stored.delete(isDryRun: dryRun, on: cluster)
     stored.report(dryRun ? "would be deleted" : "deleted", on: cluster)

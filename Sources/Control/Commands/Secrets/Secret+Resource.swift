@@ -1,0 +1,83 @@
+internal import Messages
+internal import Units
+
+extension Secret: NamedResource {
+  typealias Flags = SecretOptions
+
+  static let help = ResourceHelp(
+    noun: "secret", details: "who may use it and its last use",
+    deletion: "its value is lost, and what names it fails", exampleName: "db/password",
+    exampleFilter: "labels.team = billing",
+    exampleUpdates: ["--module billing --module reports", "--no-jobs --dry-run"])
+
+  /// Who may use it.
+  var audience: String {
+    guard !modules.isEmpty else { return noJobs ? "no job" : "every job" }
+    return "the \(noJobs ? "hooks" : "jobs") of \(modules.joined(separator: ", "))"
+  }
+
+  var lines: [String] {
+    ["\(name)   version \(version)   id \(id)"]
+      + FieldLine.all([
+        "about": description, "for": audience,
+        "named by": users.isEmpty ? "nothing" : users.joined(separator: ", "),
+        "changed": Secret.text(updateTime), "last use": Secret.text(resolveTime), "key": key,
+        "labels": labels.map { "\($0.key)=\($0.value)" }.joined(separator: ", "),
+      ])
+  }
+
+  private static func text(_ time: Instant?) -> String {
+    time.map { Instant(seconds: $0.seconds).description } ?? "–"
+  }
+
+  static func table(_ secrets: [Secret], wide: Bool) -> Table {
+    var table = Table(
+      [
+        .init("SECRET"), .init("VERSION", .right), .init("FOR"), .init("CHANGED"),
+        .init("LAST USE"), .init("ABOUT"),
+      ],
+      width: wide ? nil : Terminal.width)
+    for secret in secrets {
+      table.add([
+        secret.name, "\(secret.version)", secret.audience, text(secret.updateTime),
+        text(secret.resolveTime), secret.description,
+      ])
+    }
+    return table
+  }
+
+  static func get(_ name: String, on cluster: Cluster) async throws -> Secret {
+    try await cluster.read(Methods.SecretService.getSecret, GetSecretRequest(secret: name))
+  }
+
+  static func page(_ size: UInt32, _ token: String, filter: String, on cluster: Cluster)
+    async throws -> (items: [Secret], next: String)
+  {
+    let page: ListSecretsResponse = try await cluster.read(
+      Methods.SecretService.listSecrets,
+      ListSecretsRequest(pageSize: size, pageToken: token, filter: filter))
+    return (page.secrets, page.nextPageToken)
+  }
+
+  func update(_ mask: [String], version: UInt64, isDryRun: Bool, on cluster: Cluster) async throws
+    -> Secret
+  {
+    let changed: Secret = try await cluster.write(
+      Methods.SecretService.updateSecret,
+      UpdateSecretRequest(
+        secret: self, updateMask: mask, expectedVersion: version, validateOnly: isDryRun))
+    Terminal.warn(changed.warnings)
+    return changed
+  }
+
+  func delete(isDryRun: Bool, on cluster: Cluster) async throws {
+    let answer: DeleteSecretResponse = try await cluster.write(
+      Methods.SecretService.deleteSecret,
+      DeleteSecretRequest(secret: name, expectedVersion: version, validateOnly: isDryRun))
+    Terminal.warn(answer.warnings)
+  }
+
+  var deletionWarnings: [String] {
+    users.isEmpty ? [] : ["\(name) is named by \(users.joined(separator: ", "))"]
+  }
+}
