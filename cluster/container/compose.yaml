@@ -30,11 +30,13 @@ x-environment: &environment
   CARILLON_CONSOLE_HOSTS: localhost
   CARILLON_WORKERS: "4"
   CARILLON_TLS_DIRECTORY: /etc/carillon/tls
+  CARILLON_KEY_FILE: /etc/carillon/tls/secret.key
   # For clusterctl in the container.
   CARILLON_TLS_AUTHORITY: /etc/carillon/tls/authority.pem
 
 services:
-  # Makes what is missing, renews what ends soon, and gives each node its own key and no other.
+  # Makes what is missing, renews what ends soon, and gives each node its own TLS key and no other.
+  # The key of secrets is the same for all.
   certificates:
     image: carillon:local
     build: .
@@ -45,8 +47,9 @@ services:
       - |
         clusterctl cert init /pki --node n1=n1 --node n2=n2 --node n3=n3
         clusterctl cert renew /pki
+        [ -s /pki/secret.key ] || clusterctl secret key new /pki/secret.key
         for node in n1 n2 n3; do
-          install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /tls/$$node/
+          install -o carillon -g carillon -m 0400 /pki/$$node/*.pem /pki/secret.key /tls/$$node/
         done
     network_mode: none
     healthcheck:

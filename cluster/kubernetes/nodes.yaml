@@ -82,6 +82,8 @@ spec:
               value: /etc/carillon/tls/$(CARILLON_NAME).certificate.pem
             - name: CARILLON_TLS_KEY
               value: /etc/carillon/tls/$(CARILLON_NAME).key.pem
+            - name: CARILLON_KEY_FILE
+              value: /etc/carillon/tls/secret.key
           ports:
             - {name: grpc, containerPort: 7600}
             - {name: console, containerPort: 7680}
