@@ -69,6 +69,7 @@ struct CheckCommand: AsyncParsableCommand {
     if settingsOnly { return "the settings of \(name) are valid" }
     if let warning = try check.checkOwner() { Daemon.warn(warning) }
     try check.checkData()
+    if settings.options.workerSlots > 0 { try settings.worker.checkHost() }
     let holder = check.holder
     if let holder, beforeStart { throw holder }
     var isFree = true

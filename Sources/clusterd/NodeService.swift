@@ -115,7 +115,7 @@ struct NodeService: Service {
     options.queues = settings.workerQueues
     settings.worker.attach(to: &options)
     tracing.attach(to: &options)
-    options.hidden = settings.privateDirectories
+    options.hidden += settings.privateDirectories
     if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
     options.hidesKeys = !settings.keyFiles.isEmpty
     var client = ClientOptions()
@@ -131,6 +131,7 @@ struct NodeService: Service {
         options, addresses: [node.address], client: client, logger: logger)
     } catch {
       await node.stop()
+      if error is WorkerOptions.Conflict { throw error }
       if error is SupervisorProcess.Failure { throw NodeEnd(.io, "the worker \(error)") }
       throw NodeEnd(.io, "the worker's directory \(options.directory) cannot be used: \(error)")
     }

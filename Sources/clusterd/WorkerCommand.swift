@@ -129,9 +129,13 @@ struct WorkerCommand: AsyncParsableCommand {
       options.handlers = handlers.map { absolute($0) }
       try WorkerSettings(worker, labels: label).attach(to: &options)
       let (client, files) = try connection(savingIn: options.directory)
-      options.hidden = [tokenFile, files?.key].compactMap { $0.flatMap(HostFiles.resolved) }.filter(
-        HostFiles.isFile)
-      options.hidesKeys = false
+      let keys = [tokenFile, files?.key, WorkerCommand.variable("CARILLON_KEY_FILE")].compactMap(
+        \.self)
+      // A token may also come through a descriptor, which is another one in a handler.
+      options.hidden += keys.map(absolute).filter { path in
+        HostFiles.isFile(path)
+          && !["/dev/stdin", "/dev/fd/", "/proc/"].contains { path.hasPrefix($0) }
+      }
       var watch: CertificateWatch?
       if case .tls(let credentials, _, _) = client.security, let files {
         watch = CertificateWatch(files: files, credentials: credentials, logger: logger)
@@ -154,6 +158,7 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   private func checkCluster() async throws {
+    try WorkerSettings(worker, labels: label).checkHost()
     let options = try PrivateDirectory.with { try connection(savingIn: $0).0 }
     let client = try await Client.connect(
       to: addresses, options: options, on: MultiThreadedEventLoopGroup.singleton.any())

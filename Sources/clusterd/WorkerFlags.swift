@@ -28,7 +28,8 @@ struct WorkerFlags: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "With 'sandbox' every job runs in one (default: host).", valueName: "host|sandbox"))
+      "With 'sandbox' every job runs in one; 'none' hides no files (default: host).",
+      valueName: "none|host|sandbox"))
   var workerIsolation: String?
 
   @Option(
@@ -36,6 +37,11 @@ struct WorkerFlags: ParsableArguments {
       "Where the writable paths of sandboxes may lie (default: anywhere, but nowhere with "
         + "--worker-isolation sandbox).", valueName: "directory,..."))
   var workerWritable: String?
+
+  @Option(
+    help: ArgumentHelp("Further files and directories that jobs do not see.", valueName: "path,...")
+  )
+  var workerHide: String?
 
   @Option(
     help: ArgumentHelp(
@@ -53,7 +59,7 @@ struct WorkerFlags: ParsableArguments {
       ("worker.path", workerPath), ("worker.labels", workerLabels), ("worker.users", workerUsers),
       ("worker.commands", workerCommands), ("worker.isolation", workerIsolation),
       ("worker.writable", workerWritable), ("worker.environment", workerEnvironment),
-      ("worker.bootId", workerBootId),
+      ("worker.bootId", workerBootId), ("worker.hide", workerHide),
     ]
   }
 }

@@ -7,13 +7,14 @@ import Worker
 struct WorkerSettings {
   static let keys = [
     "worker.path", "worker.labels", "worker.users", "worker.commands", "worker.isolation",
-    "worker.writable", "worker.environment", "worker.bootId",
+    "worker.writable", "worker.environment", "worker.bootId", "worker.hide",
   ]
 
   private var path = WorkerOptions.defaultPath
   private var labels: [Label] = []
   private var environment: [Label] = []
   private var rules = WorkerRules()
+  private var hidden: [String] = []
   private var bootID: String?
 
   /// Those of a worker by itself, from flags and environment.
@@ -43,10 +44,11 @@ struct WorkerSettings {
     rules.runsCommands = try reader.bool("worker.commands") ?? true
     // An empty value is refused, since an unset variable must not turn the sandbox off.
     let isolation = try reader.string("worker.isolation") ?? "host"
-    guard ["host", "sandbox"].contains(isolation) else {
-      throw reader.invalid("worker.isolation", "'\(isolation)' is not one of host, sandbox")
+    guard let level = WorkerRules.Isolation(rawValue: isolation) else {
+      throw reader.invalid("worker.isolation", "'\(isolation)' is not one of host, sandbox, none")
     }
-    rules.demandsSandbox = isolation == "sandbox"
+    rules.isolation = level
+    hidden = try list("worker.hide") { try WorkerRules.roots($0) }
     bootID = try text("worker.bootId")
     guard bootID?.utf8.count ?? 0 <= 64 else {
       throw reader.invalid("worker.bootId", "it has at most 64 bytes")
@@ -61,5 +63,11 @@ struct WorkerSettings {
   func attach(to options: inout WorkerOptions) {
     (options.path, options.labels, options.environment) = (path, labels, environment)
     (options.rules, options.bootID) = (rules, bootID)
+    options.hidden += hidden
+  }
+
+  /// For the commands that only check. A worker does this when it starts.
+  func checkHost() throws {
+    if rules.isolation == .sandbox { try PrivateDirectory.with { try rules.checkHost(in: $0) } }
   }
 }

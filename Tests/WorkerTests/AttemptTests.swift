@@ -331,8 +331,10 @@ import Units
 
   @Test func refusesStrictLimitsThatTheHostCannotEnforce() {
     var worker = SimulatedWorker.connected()
-    worker.lease(5) { $0.isStrict = true }
+    worker.lease(5) { ($0.isStrict, $0.limits) = (true, [.cpu]) }
     #expect(worker.started.isEmpty)
     #expect(worker.endReports.first?.failure?.reason == "ISOLATION")
+    worker.lease(6) { $0.isStrict = true }
+    #expect(worker.started.count == 1)
   }
 }

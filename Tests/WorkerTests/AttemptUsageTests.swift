@@ -38,9 +38,8 @@ import Units
     let host = [SupervisorReport.memoryLimit + " (sampled)", "network"]
     var grant = Grant(execution: "E", token: 5, number: 1)
     #expect(AttemptUsage(exit, of: grant, unenforcedByHost: host).unenforced == ["network"])
-    grant.memoryLimit = .mebibytes(1)
-    grant.unsupportedLimits = ["cpu_permille"]
+    grant.limits = [.memory]
     #expect(
-      AttemptUsage(exit, of: grant, unenforcedByHost: host).unenforced == ["cpu_permille"] + host)
+      AttemptUsage(exit, of: grant, unenforcedByHost: host).unenforced == host)
   }
 }

@@ -2,9 +2,10 @@ import Functions
 import Messages
 import NIOCore
 import NIOPosix
+import Sandbox
 import Units
 
-/// Keeps the cluster's view of this host's runtimes up to date. Only used on the event loop.
+/// Keeps the cluster's view of what this worker can run up to date. Only used on the event loop.
 ///
 /// Each welcome and each answer to a beat has that view, unless the cluster is too old to take one.
 /// So a runtime that is installed later, an upgrade of the cluster and a lost message all mend
@@ -12,14 +13,50 @@ import Units
 final class CapabilityWatch {
   /// Nil while the pool has it.
   private var probe: RuntimeProbe?
+  private var own = Capabilities()
+  /// What the cluster has, or was sent last.
   private var latest: Capabilities?
+  private let runsCommands: Bool
   private let eventLoop: any EventLoop
+  private var onProbed: (() -> Void)?
   /// Called with the host's capabilities if the cluster knows others.
   var onDifference: ((Capabilities) -> Void)?
 
-  init(path: String, eventLoop: any EventLoop) {
-    probe = RuntimeProbe(path: path)
+  /// Blocks on the host's list of users.
+  init(_ options: WorkerOptions, eventLoop: any EventLoop) {
+    probe = RuntimeProbe(path: options.path)
+    runsCommands = options.rules.runsCommands
     self.eventLoop = eventLoop
+    own.users = (HostUser.current.map { [$0.name] } ?? []) + options.rules.users
+    (own.bootID, own.bootTime) =
+      options.bootID.map { ($0, HostFiles.wallClock()) } ?? CapabilityWatch.boot()
+  }
+
+  private static func boot() -> (String, Instant?) {
+    func lines(_ path: String) -> [Substring] {
+      String(decoding: HostFiles.contents(path, limit: 1 << 20) ?? [], as: UTF8.self).split(
+        separator: "\n")
+    }
+    let seconds = lines("/proc/stat").first { $0.hasPrefix("btime ") }.flatMap {
+      Int64($0.dropFirst(6))
+    }
+    return (
+      String(lines("/proc/sys/kernel/random/boot_id").first ?? ""),
+      seconds.map { Instant(seconds: $0) }
+    )
+  }
+
+  /// Takes the features of a new supervisor. Calls `completion` when the runtimes are known too, or after
+  /// a second.
+  func prepare(_ ofHost: Set<WorkerFeature>, completion: @escaping () -> Void) {
+    var features = ofHost.union([.launch, .secrets, .masking])
+    if runsCommands { features.insert(.commands) }
+    own.features = WorkerFeature.allCases.filter(features.contains).map(\.rawValue)
+    onProbed = completion
+    eventLoop.assumeIsolated().scheduleTask(in: .seconds(1)) { [weak self] in
+      self?.onProbed.take()?()
+    }
+    findRuntimes()
   }
 
   func received(_ response: WorkResponse) {
@@ -28,17 +65,28 @@ final class CapabilityWatch {
     case .beat(let beat): latest = beat.capabilities
     default: return
     }
-    guard latest != nil, let last = probe else { return }
-    probe = nil
+    if latest != nil { findRuntimes() }
+  }
+
+  func announceIfDifferent() {
+    guard let known = latest, known != own else { return }
+    latest = own
+    onDifference?(own)
+  }
+
+  private func findRuntimes() {
+    guard let last = probe.take() else { return }
     // Not on the worker's own thread, where attempts would wait for a program that hangs.
     NIOThreadPool.singleton.runIfActive(eventLoop: eventLoop) {
       var probe = last
       let runtimes = probe.runtimes()
-      return (probe, Capabilities(runtimes: runtimes.map(\.rawValue)))
-    }.assumeIsolated().whenSuccess { [weak self] (probe, found) in
+      return (probe, runtimes.map(\.rawValue))
+    }.assumeIsolated().whenSuccess { [weak self] (probe, runtimes) in
       guard let self else { return }
       self.probe = probe
-      if let latest, latest != found { onDifference?(found) }
+      own.runtimes = runtimes
+      onProbed.take()?()
+      announceIfDifferent()
     }
   }
 

@@ -148,11 +148,13 @@ final class Compilations {
     // esbuild starts a thread for each core, and reads many files at once.
     (limits.processes, limits.openFiles) = (2_048, 0)
     limits.finishing = .zero
-    return HandlerStart(
+    var start = HandlerStart(
       attempt: number,
       arguments: try Launcher.compile(request.file, in: request.bundle, into: folder),
       environment: ["PATH=\(path)", "HOME=\(folder)", "TMPDIR=\(folder)"], directory: folder,
       limits: limits, deadline: BootClock.now + timeout, grace: .zero)
+    (start.scratch, start.readable) = (folder, [request.bundle])
+    return start
   }
 
   private static func refusal(_ compilation: Compilation, _ exit: HandlerExit)

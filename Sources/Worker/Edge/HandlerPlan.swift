@@ -9,10 +9,13 @@ struct HandlerPlan: Sendable {
   var grant: Grant
   /// The unpacked bundle; nil if the handler belongs to no module.
   var bundle: String?
-  var handlers: String?
-  var path: String
+  var options: WorkerOptions
   var deadline: Monotonic
   var shortPaths = ShortPaths()
+  /// Whether this host hides what `options` names.
+  var hidesFiles = false
+  /// The values of the lease's secrets, by name.
+  var secrets: [String: Bytes] = [:]
 
   /// The handler's current directory within that of its attempt.
   static let work = "work"
@@ -32,17 +35,14 @@ struct HandlerPlan: Sendable {
       return .compile(
         function, Compilations.Request(file: function.file, bundle: bundle, directory: directory))
     }
-    return .start(try prepare(program, in: scratch.make(grant.token)), warning: program.warning)
+    let (start, warning) = try prepare(program, in: scratch.make(grant.token))
+    return .start(start, warning: warning)
   }
 
   /// Blocks on the disk.
   func program() throws(HandlerProgram.Refusal) -> HandlerProgram {
-    guard lease.secrets.isEmpty else {
-      throw HandlerProgram.Refusal(
-        description: "the job wants secrets (\(lease.secrets[0].name)), and this worker cannot "
-          + "resolve any yet")
-    }
-    guard let root = bundle ?? handlers else {
+    if isCommand { return try commandProgram() }
+    guard let root = bundle ?? options.handlers else {
       throw HandlerProgram.Refusal(
         description: "the handler '\(name)' belongs to no module, and this worker was given no "
           + "directory of handlers")
@@ -57,48 +57,79 @@ struct HandlerPlan: Sendable {
   /// - Parameter compiled: the folder with a TypeScript function's JavaScript, if there is one.
   func prepare(
     _ program: HandlerProgram, compiled: String? = nil, in scratch: String
-  ) throws -> HandlerStart {
-    let arguments =
-      switch program {
-      case .command(let arguments, _): arguments
-      case .function(let function):
-        try Launcher.call(
-          function, in: bundle ?? handlers ?? "", compiled: compiled, from: scratch + "/launcher")
-      }
-    let payload = scratch + "/payload"
-    let config = scratch + "/config"
-    let work = "\(scratch)/\(HandlerPlan.work)"
-    try HostFiles.write(lease.payload, to: payload, mode: 0o600)
-    try HostFiles.write(lease.config, to: config, mode: 0o600)
-    try HostFiles.makeDirectories(work)
-    let environment = environment(
-      payload: payload, config: config, work: work,
-      temporary: shortPaths.path(to: HandlerPlan.work, in: scratch))
+  ) throws -> (start: HandlerStart, warning: String?) {
     var start = HandlerStart(
-      attempt: grant.token, arguments: arguments, environment: environment, directory: work,
-      scratch: scratch, payload: lease.payload, limits: limits, deadline: deadline,
-      grace: grant.killGrace)
+      attempt: grant.token, arguments: try arguments(of: program, compiled, in: scratch),
+      environment: [],
+      directory: "\(scratch)/\(HandlerPlan.work)", scratch: scratch,
+      payload: launch.input.isEmpty ? lease.payload : Bytes(launch.input.utf8), limits: limits,
+      deadline: deadline, grace: grant.killGrace)
     start.beyondLease = grant.withoutContact
-    return start
+    start.user = try options.rules.user(of: launch)
+    start.sandbox = try options.rules.sandbox(of: lease)
+    (start.isCommand, start.waitsForBackground) = (isCommand, launch.waitForBackground)
+    start.readable = [bundle, compiled].compactMap(\.self)
+    if bundle == nil, !isCommand, let handlers = options.handlers,
+      start.sandbox != nil || handlers.isPath(within: options.directory)
+    {
+      start.readable.append(handlers)
+    }
+    try HostFiles.write(lease.payload, to: scratch + "/payload", mode: 0o600)
+    try HostFiles.write(lease.config, to: scratch + "/config", mode: 0o600)
+    try HostFiles.makeDirectories(start.directory)
+
+    var variables = defaultVariables(of: start, in: scratch)
+    for one in options.environment + launch.environment { variables[one.key] = one.value }
+    variables.merge(attemptVariables(in: scratch)) { $1 }
+    let place = try directory(home: variables["HOME"] ?? "/")
+    if let place { start.directory = place.path }
+    let isFunction = if case .function = program { true } else { false }
+    try deliverSecrets(to: &start, &variables, in: scratch, allAsFiles: isFunction)
+    start.environment = variables.map { "\($0)=\($1)" }.sorted()
+    return (start, program.warning ?? place?.warning)
+  }
+
+  private func arguments(of program: HandlerProgram, _ compiled: String?, in scratch: String) throws
+    -> [String]
+  {
+    switch program {
+    case .command(let arguments, _): return arguments
+    case .script(let interpreter, let text):
+      try HostFiles.write(text, to: scratch + "/script", mode: 0o700)
+      return interpreter + [scratch + "/script"]
+    case .function(let function):
+      return try Launcher.call(
+        function, in: bundle ?? options.handlers ?? "", compiled: compiled,
+        from: scratch + "/launcher")
+    }
   }
 
   // MARK: Environment
 
-  private func environment(
-    payload: String, config: String, work: String, temporary: String
-  ) -> [String] {
-    var list: [String] = []
-    func set(_ name: String, _ value: String) {
-      if !value.isEmpty { list.append("\(name)=\(value)") }
-    }
-    func set(_ name: String, _ time: Instant?) { if let time { set(name, time.description) } }
-    set("PATH", path)
-    set("HOME", work)
-    set("TMPDIR", temporary)
-    set("LANG", "C.UTF-8")
-    set("TZ", "UTC")
+  /// Those that the worker's settings and the job may replace.
+  private func defaultVariables(of start: HandlerStart, in scratch: String) -> [String: String] {
     // Python buffers what it prints into a pipe: a killed handler would have no log.
-    set("PYTHONUNBUFFERED", "1")
+    var variables = ["PATH": options.path, "LANG": "C.UTF-8", "PYTHONUNBUFFERED": "1"]
+    let user = isCommand || !launch.user.isEmpty ? start.user ?? HostUser.current : nil
+    (variables["USER"], variables["LOGNAME"]) = (user?.name, user?.name)
+    if isCommand {
+      (variables["HOME"], variables["SHELL"]) = (user?.home ?? "/", shell)
+    } else {
+      (variables["HOME"], variables["TZ"]) = (start.directory, "UTC")
+    }
+    // A command keeps the host's /tmp, where its lock files have to meet those of its next run.
+    if start.sandbox != nil {
+      variables["TMPDIR"] = "/tmp"
+    } else if !isCommand || start.limits.scratch != .zero {
+      variables["TMPDIR"] = shortPaths.path(to: HandlerPlan.work, in: scratch)
+    }
+    return variables
+  }
+
+  private func attemptVariables(in scratch: String) -> [String: String] {
+    var variables: [String: String] = [:]
+    func set(_ name: String, _ value: String) { if !value.isEmpty { variables[name] = value } }
+    func set(_ name: String, _ time: Instant?) { if let time { set(name, time.description) } }
     set("CARILLON_EXECUTION", lease.execution)
     set("CARILLON_TOKEN", String(lease.token))
     set("CARILLON_ATTEMPT", String(lease.attempt))
@@ -109,9 +140,9 @@ struct HandlerPlan: Sendable {
     set("CARILLON_QUEUE", lease.queue)
     set("CARILLON_ORIGIN", lease.origin.protoName ?? "")
     set("CARILLON_BUNDLE", bundle ?? "")
-    set("CARILLON_PAYLOAD", payload)
+    set("CARILLON_PAYLOAD", scratch + "/payload")
     set("CARILLON_CONTENT_TYPE", lease.contentType)
-    set("CARILLON_CONFIG", config)
+    set("CARILLON_CONFIG", scratch + "/config")
     set("CARILLON_RESULT_FD", "3")
     set("CARILLON_EVENTS_FD", "4")
     set("CARILLON_DEADLINE", lease.deadlineTime)
@@ -134,7 +165,7 @@ struct HandlerPlan: Sendable {
     set("CARILLON_CORRELATION", lease.correlation)
     set("TRACEPARENT", lease.trace?.traceparent ?? "")
     set("TRACESTATE", lease.trace?.tracestate ?? "")
-    return list
+    return variables
   }
 
   /// The payload of a listener is the event that started it.
@@ -149,7 +180,10 @@ struct HandlerPlan: Sendable {
     // Without contact nothing is consumed, and a handler that has written this much is blocked.
     limits.unconsumedOutput = grant.withoutContact > .zero ? .mebibytes(4) : .kibibytes(64)
     limits.endsAtOutputLimit = lease.logs?.overflow == .fail
+    if isCommand { (limits.fileSize, limits.processes, limits.openFiles) = (.zero, 0, 0) }
     guard let wanted = lease.resources else { return limits }
+    limits.cpuPermille = UInt64(wanted.cpuPermille)
+    limits.scratch = ByteCount(wanted.scratchBytes)
     limits.memory = ByteCount(wanted.memoryBytes)
     // Rounded up: a limit below a second is one second.
     if let time = wanted.cpuTime {

@@ -7,6 +7,8 @@ enum HandlerProgram: Hashable, Sendable {
   /// A program or a script, and the warning if it would do nothing.
   case command([String], warning: String?)
   case function(HandlerFunction)
+  /// The command of a job, if it begins with `#!`.
+  case script(interpreter: [String], text: Bytes)
 
   /// Why a handler cannot be started, in one sentence.
   struct Refusal: Error, CustomStringConvertible {

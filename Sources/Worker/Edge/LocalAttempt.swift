@@ -1,6 +1,7 @@
+import Masking
 public import Messages
 import Sandbox
-import Units
+public import Units
 
 /// Runs one attempt as a worker would, from a folder and without a cluster: with the same supervisor,
 /// environment and limits, and the same judgement of its end.
@@ -19,17 +20,25 @@ public struct LocalAttempt {
     case failed(Fail)
   }
 
-  private let plan: HandlerPlan
+  private var plan: HandlerPlan
   private var attempt: WorkerState.Attempt
   private var unenforced: [String] = []
 
-  /// - Parameter folder: the module's files, as an absolute path.
-  public init(_ lease: Lease, folder: String, path: String) {
+  /// - Parameters:
+  ///   - folder: the module's files, as an absolute path.
+  ///   - secrets: the values of the lease's secrets, by name.
+  public init(_ lease: Lease, folder: String, path: String, secrets: [String: Bytes] = [:]) {
+    var options = WorkerOptions(name: "local", directory: "")
+    options.path = path
+    options.rules.users = ["*"]
     let (grant, now) = (Grant(lease), BootClock.now)
     let deadline = now + grant.timeout
-    plan = HandlerPlan(lease: lease, grant: grant, bundle: folder, path: path, deadline: deadline)
+    plan = HandlerPlan(
+      lease: lease, grant: grant, bundle: folder, options: options, deadline: deadline,
+      secrets: secrets)
     attempt = WorkerState.Attempt(
       grant: grant, phase: .running, start: now, deadline: deadline, lastActivity: now)
+    attempt.mask(secrets: Array(secrets.values), policy: lease.masking)
   }
 
   /// Blocks until the attempt has ended.
@@ -38,19 +47,24 @@ public struct LocalAttempt {
   /// - Throws: if the handler cannot be started.
   public mutating func run(isCancelled: () -> Bool, show: (Update) -> Void) throws -> End {
     let program = try plan.program()
-    if let warning = program.warning {
-      attempt.log.addSystemLine(
-        "warning: \(warning)", at: HostFiles.wallClock(), now: BootClock.now)
+    let user = plan.launch.user
+    if !user.isEmpty, user != HostUser.current?.name,
+      !HostFiles.isRoot || HostUser.named(user) == nil
+    {
+      warn("this trial runs as your user; a worker runs the job as \(user)")
+      plan.lease.launch?.user = ""
     }
     let exit = try PrivateDirectory.with { directory in
+      let scratch = try ScratchSpace(root: directory + "/scratch").make(plan.grant.token)
       // A control group would have to be delegated to the user's terminal.
       let supervisor = try SupervisorProcess(directory: directory, controlGroups: false)
       defer {
         supervisor.close()
         supervisor.wait()
-        plan.shortPaths.remove(directory)
+        plan.shortPaths.remove(scratch)
       }
-      var start = try plan.prepare(program, in: directory)
+      var (start, warning) = try plan.prepare(program, in: scratch)
+      if let warning { warn(warning) }
       start.limits.unconsumedOutput = .zero
       try supervisor.send(.lease(until: start.deadline + start.grace + .seconds(60)))
       try supervisor.send(.start(start))
@@ -61,6 +75,9 @@ public struct LocalAttempt {
       execution: plan.lease.execution, token: plan.grant.token, failure: failure,
       result: attempt.handlerReport.result,
       events: failure == nil ? attempt.handlerReport.events : [])
+    if let failure {
+      report.failure?.error = attempt.handlerReport.masker.secrets.mask(failure.error)
+    }
     report.usage = AttemptUsage(exit, of: plan.grant, unenforcedByHost: unenforced)
     (report.usage.logBytes, report.usage.logDropped) = (attempt.log.kept, attempt.log.dropped)
     switch report.message {
@@ -68,6 +85,10 @@ public struct LocalAttempt {
     case .fail(let fail): return .failed(fail)
     default: preconditionFailure("the report of an end is Complete or Fail")
     }
+  }
+
+  private mutating func warn(_ text: String) {
+    attempt.log.addSystemLine("warning: \(text)", at: HostFiles.wallClock(), now: BootClock.now)
   }
 
   private mutating func follow(
@@ -88,7 +109,7 @@ public struct LocalAttempt {
       case .refused(_, let message): throw HandlerProgram.Refusal(description: message)
       case nil where HostFiles.reap(child: supervisor.pid):
         throw HandlerProgram.Refusal(description: "the handler's supervisor was killed")
-      case .ready(_, let unenforced): self.unenforced = unenforced
+      case .ready(_, let unenforced, _): self.unenforced = unenforced
       case .started, nil: break
       }
     }

@@ -18,8 +18,10 @@ final class SupervisorLink {
   }
 
   /// Starts a supervisor. - Throws: what kept it from starting.
-  func start(program: String, directory: String, hiding hidden: [String]) throws {
-    let process = try SupervisorProcess(program: program, directory: directory, hiding: hidden)
+  func start(_ options: WorkerOptions) throws {
+    let process = try SupervisorProcess(
+      program: options.supervisor, directory: options.directory, hiding: options.hidden,
+      isolates: options.rules.isolation != .off)
     let pid = process.pid
     let pipes = process.releaseDescriptors()
     let handler = NIOLoopBound(ReportHandler(self, pid: pid), eventLoop: eventLoop)

@@ -142,10 +142,13 @@ extension Grant {
     withoutContact = max(.zero, lease.withoutContact ?? .zero)
     progressTimeout = lease.progressTimeout ?? .zero
     if let logs = lease.logs, logs.limitBytes > 0 { logLimit = ByteCount(logs.limitBytes) }
-    guard let limits = lease.resources else { return }
+    let isCommand = lease.launch?.command.isEmpty == false
+    let limits = lease.resources ?? ResourceLimits()
     isStrict = limits.strict
     memoryLimit = ByteCount(limits.memoryBytes)
-    if limits.scratchBytes > 0 { unsupportedLimits.append("scratch_bytes") }
-    if limits.cpuPermille > 0 { unsupportedLimits.append("cpu_permille") }
+    if limits.memoryBytes > 0 { self.limits.append(.memory) }
+    if limits.processes > 0 || !isCommand { self.limits.append(.processes) }
+    if limits.cpuPermille > 0 { self.limits.append(.cpu) }
+    if limits.scratchBytes > 0 { self.limits.append(.scratch) }
   }
 }

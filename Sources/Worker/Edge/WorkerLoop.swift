@@ -21,6 +21,7 @@ public final class WorkerLoop {
   private let shortPaths: ShortPaths
   private let compilations: Compilations
   private let capabilities: CapabilityWatch
+  private let secrets: SecretRequests
   private var scratch: ScratchSpace?
   private var state: WorkerState
   private var hello: Hello
@@ -59,7 +60,9 @@ public final class WorkerLoop {
     shortPaths = ShortPaths(hidden: options.hidden)
     compilations = Compilations(
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
-    capabilities = CapabilityWatch(path: options.path, eventLoop: eventLoop)
+    capabilities = CapabilityWatch(options, eventLoop: eventLoop)
+    secrets = SecretRequests(channel, eventLoop: eventLoop)
+    try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
     var settings = WorkerState.Settings()
     settings.capacity = max(1, options.capacity)
@@ -68,7 +71,7 @@ public final class WorkerLoop {
       name: options.name, version: options.version, queues: options.queues,
       // Without a directory of its own it can run only the handlers of bundles.
       handlers: options.handlers == nil ? [HandlerName(name: "*")] : [],
-      capacity: UInt32(settings.capacity), labels: options.labels.map { Label($0.key, $0.value) },
+      capacity: UInt32(settings.capacity), labels: options.labels,
       ttl: options.ttl, anyHandler: options.handlers != nil, host: HostFiles.hostName,
       process: UInt32(HostFiles.processID))
     server.onMessage = { [weak self] in self?.received($0) }
@@ -86,10 +89,7 @@ public final class WorkerLoop {
   }
 
   /// Starts the supervisor; the session follows when it is ready.
-  public func start() throws {
-    try supervisor.start(
-      program: options.supervisor, directory: options.directory, hiding: options.hidden)
-  }
+  public func start() throws { try supervisor.start(options) }
 
   /// Takes no new work, and ends after `span` what still runs. Then calls `onFinish`.
   public func drain(within span: Timeout) { feed(.drain(until: BootClock.now + span)) }
@@ -97,6 +97,7 @@ public final class WorkerLoop {
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {
     timer?.cancel()
+    _ = secrets.abandon()
     cache.close()
     if let scratch {
       let directories = state.attempts.map { scratch.directory(of: $0.grant.token) }
@@ -116,8 +117,8 @@ public final class WorkerLoop {
       leases[lease.token] = lease
     }
     let input = message.input(now: BootClock.now, wall: HostFiles.wallClock())
-    if let input { feed(input) }
     capabilities.received(message)
+    if let input { feed(input) }
     if case .welcome = message.message { cache.sweep() }
   }
 
@@ -131,30 +132,41 @@ public final class WorkerLoop {
   private func supervisorEnded() {
     supervisorGeneration += 1
     // The state ends these attempts like all others that the supervisor had.
-    for token in compilations.abandon() { preparing[token] = nil }
+    for token in compilations.abandon() + secrets.abandon() { preparing[token] = nil }
     feed(.supervisorEnded)
   }
 
   private func reported(_ report: SupervisorReport) {
     if compilations.receive(report) { return }
-    guard case .ready(let enforced, let unenforced) = report else { return feed(.report(report)) }
+    guard case .ready(let enforced, let unenforced, let features) = report else {
+      return feed(.report(report))
+    }
     hello.isolation = enforced
-    for text in WorkerLoop.warnings(about: unenforced, isRoot: HostFiles.isRoot) {
+    for text in unenforced where WorkerLoop.isOptional(text) {
+      logger.info("not enforced on this host: \(text)")
+    }
+    for text in WorkerLoop.warnings(about: unenforced, hidesKeys: options.hidesKeys) {
       logger.warning("\(text)")
     }
     supervisorGeneration += 1
-    clearScratch(report, supervisorGeneration)
+    capabilities.prepare(features) { [weak self, generation = supervisorGeneration] in
+      if generation == self?.supervisorGeneration { self?.clearScratch(report, generation) }
+    }
+  }
+
+  /// Whether only jobs that ask for it lack anything.
+  private static func isOptional(_ unenforced: String) -> Bool {
+    [SupervisorReport.sandbox, SupervisorReport.cpuShare].contains { unenforced.hasPrefix($0) }
   }
 
   /// What the log says about limits that this host cannot enforce.
-  static func warnings(about unenforced: [String], isRoot: Bool) -> [String] {
-    let warnings = unenforced.map { "not enforced on this host: \($0)" }
-    guard unenforced.contains(where: { $0.hasPrefix(SupervisorReport.hiddenFiles) }) else {
+  static func warnings(about unenforced: [String], hidesKeys: Bool) -> [String] {
+    let warnings = unenforced.filter { !isOptional($0) }.map { "not enforced on this host: \($0)" }
+    guard hidesKeys, unenforced.contains(where: { $0.hasPrefix(SupervisorReport.hiddenFiles) })
+    else {
       return warnings
     }
-    let remedy =
-      isRoot
-      ? "run clusterd as a user of its own" : "run them in a 'clusterd worker' of another user"
+    let remedy = "run them in a 'clusterd worker' of another user"
     return warnings + ["handlers can read this node's key: \(remedy)"]
   }
 
@@ -228,6 +240,8 @@ public final class WorkerLoop {
     case .disconnect: server.abandon()
     case .prefer(let address): server.prefer(address)
     case .send(let message):
+      // The cluster has to know what the worker can run before it grants anything.
+      if case .credit = message.body { capabilities.announceIfDifferent() }
       server.send(message.request(hello))
     case .fetch(let bundle): cache.fetch(bundle)
     case .start(let grant, let deadline): start(grant, deadline)
@@ -250,6 +264,7 @@ public final class WorkerLoop {
   private func command(_ command: SupervisorCommand) {
     if case .terminate(let token, _) = command, preparing[token] != nil {
       preparing[token] = true
+      secrets.stopWaiting(token)
       return compilations.stopWaiting(token)
     }
     supervisor.send(command)
@@ -273,12 +288,28 @@ public final class WorkerLoop {
       return feed(
         .report(.refused(attempt: grant.token, message: "there is no scratch directory")))
     }
-    let plan = HandlerPlan(
+    var plan = HandlerPlan(
       lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
-      handlers: options.handlers, path: options.path, deadline: deadline, shortPaths: shortPaths)
+      options: options, deadline: deadline, shortPaths: shortPaths)
+    plan.hidesFiles = hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
     preparing[grant.token] = false
-    let (token, store) = (grant.token, bundles)
+    secrets.resolve(lease, session: state.session, until: deadline) { [weak self] result in
+      switch result {
+      case .success(let values):
+        if !values.isEmpty || lease.masking != nil {
+          self?.feed(
+            .masking(token: grant.token, secrets: Array(values.values), policy: lease.masking))
+        }
+        plan.secrets = values
+        self?.prepare(plan, scratch)
+      case .failure(let refusal): self?.prepared(grant.token, .failure(refusal))
+      }
+    }
+  }
+
+  private func prepare(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    let (token, store) = (plan.grant.token, bundles)
     pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(scratch, store) }
       .assumeIsolated()
       .whenComplete { [weak self] result in
@@ -302,6 +333,7 @@ public final class WorkerLoop {
       guard let self else { return }
       pool.runIfActive(eventLoop: eventLoop) {
         try plan.prepare(.function(function), compiled: compiled.get(), in: scratch.make(token))
+          .start
       }.assumeIsolated().whenComplete { [weak self] result in self?.prepared(token, result) }
     }
     if preparing[token] != false { compilations.stopWaiting(token) }

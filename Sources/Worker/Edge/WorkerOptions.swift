@@ -1,3 +1,4 @@
+public import Messages
 import Sandbox
 public import Telemetry
 public import Units
@@ -11,17 +12,23 @@ public struct WorkerOptions: Sendable {
   public var queues: [String] = []
   /// The most attempts at once.
   public var capacity = 4
-  public var labels: [(key: String, value: String)] = []
+  public var labels: [Label] = []
+  public var rules = WorkerRules()
+  /// Replaces the kernel's. The worker's start then counts as the time of the boot.
+  public var bootID: String?
   /// How long a worker may be silent before the cluster gives its leases to others.
   public var ttl = Timeout.seconds(10)
   /// An absolute path that only this worker uses, for bundles and scratch directories.
   public var directory: String
   /// The directory of handlers that belong to no module; nil if there are none.
   public var handlers: String?
-  /// Directories that handlers must not see, such as that of the node's key, as absolute paths.
-  /// `directory` stays visible within them.
+  /// Directories and files that handlers must not see beside `directory`, as absolute paths.
   public var hidden: [String] = []
-  /// The `PATH` of handlers. Nothing else of the worker's environment reaches them.
+  /// Whether a node's key is among them.
+  public var hidesKeys = false
+  /// Variables for all jobs. Nothing else of the worker's environment reaches them.
+  public var environment: [Label] = []
+  /// The `PATH` of handlers.
   public var path = WorkerOptions.defaultPath
   /// The binary that is started as the supervisor. It must call `SupervisorMain.run` first.
   public var supervisor = "/proc/self/exe"
@@ -46,14 +53,36 @@ public struct WorkerOptions: Sendable {
   }
 
   /// Options with which no handler could start.
-  struct Conflict: Error, CustomStringConvertible {
-    let description: String
+  public struct Conflict: Error, CustomStringConvertible {
+    public let description: String
+  }
+
+  /// Reads texts of the form `key=value`, within the bounds of the cluster. Of one key the last counts.
+  public static func labels(_ texts: [String]) throws(Conflict) -> [Label] {
+    var labels: [Label] = []
+    for text in texts {
+      let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
+      guard parts.count == 2 else {
+        throw Conflict(description: "the label '\(text)' has no value: write key=value")
+      }
+      guard (1...63).contains(parts[0].utf8.count), parts[1].utf8.count <= 256 else {
+        throw Conflict(
+          description: "the label '\(text)' needs a key of 1 to 63 bytes and a value of at most 256"
+        )
+      }
+      labels.removeAll { $0.key == parts[0] }
+      labels.append(Label(String(parts[0]), String(parts[1])))
+    }
+    guard labels.count <= 64 else {
+      throw Conflict(description: "\(labels.count) labels are given, and at most 64 may be")
+    }
+    return labels
   }
 
   /// - Throws: `Conflict`, if the handlers lie in a directory that is hidden from them, or if what
   ///   the worker writes lies elsewhere, where a handler could replace it.
   func check() throws(Conflict) {
-    for name in ["bundles", "bundles/incoming", "scratch"] where !hidden.isEmpty {
+    for name in ["bundles", "bundles/incoming", "scratch"] where hidesKeys {
       let path = "\(directory)/\(name)"
       guard HostFiles.isLink(path) else { continue }
       throw Conflict(
@@ -61,12 +90,10 @@ public struct WorkerOptions: Sendable {
           + "a directory, on which another disk may be mounted")
     }
     guard let handlers else { return }
-    for directory in hidden {
-      let folder = directory.hasSuffix("/") ? directory : directory + "/"
-      guard (handlers + "/").hasPrefix(folder) else { continue }
+    for directory in hidden where handlers.isPath(within: directory) {
       throw Conflict(
         description: "the handlers in \(handlers) cannot run, because \(directory) is hidden from "
-          + "them: keep the key in a directory of its own")
+          + "them: keep them elsewhere")
     }
   }
 

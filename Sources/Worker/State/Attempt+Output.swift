@@ -105,6 +105,10 @@ extension WorkerState.Attempt {
           + "\(grant.memoryLimit) (\"memoryBytes\" under the job's \"resources\")"
       return fail(.memory, error, "")
     case .cpu: return fail(.failed, "it took more processor time than allowed", "CPU_LIMIT")
+    case .scratch:
+      let error =
+        "it took more scratch space than allowed (\"scratchBytes\" under the job's \"resources\")"
+      return fail(.failed, error, "SCRATCH_LIMIT")
     case .output: return fail(.failed, "it wrote more output than allowed", "OUTPUT_LIMIT")
     case .processes: return fail(.failed, "it had more processes than allowed", "PROCESS_LIMIT")
     }

@@ -15,11 +15,13 @@ struct AttemptUsage: Hashable, Sendable {
 
 extension AttemptUsage {
   init(_ ended: HandlerExit, of grant: Grant, unenforcedByHost: [String]) {
-    let ofHost = unenforcedByHost.filter {
-      grant.memoryLimit != .zero || !$0.hasPrefix(SupervisorReport.memoryLimit)
-    }
+    // An attempt that needs a sandbox does not start without one.
+    var unneeded = [SupervisorReport.sandbox]
+    if !grant.limits.contains(.memory) { unneeded.append(SupervisorReport.memoryLimit) }
+    if !grant.limits.contains(.cpu) { unneeded.append(SupervisorReport.cpuShare) }
+    if !grant.limits.contains(.processes) { unneeded.append("processes of the attempt") }
     self.init(
       wall: ended.wall, cpu: ended.cpu, peakMemory: ended.peakMemory,
-      unenforced: grant.unsupportedLimits + ofHost)
+      unenforced: unenforcedByHost.filter { text in !unneeded.contains { text.hasPrefix($0) } })
   }
 }

@@ -21,8 +21,8 @@ struct Grant: Hashable, Sendable {
   var memoryLimit = ByteCount.zero
   /// Refuse to run if this host cannot enforce every limit.
   var isStrict = false
-  /// Requested limits that no worker enforces yet, by their names in the API.
-  var unsupportedLimits: [String] = []
+  /// Those of its limits that not every host enforces.
+  var limits: [WorkerFeature] = []
 }
 
 /// How an attempt ended, in the terms of the API.

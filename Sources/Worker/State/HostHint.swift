@@ -7,8 +7,8 @@ enum HostHint {
     "files of a handler are limited, to 1 GiB where \"fileBytes\" under the job's \"resources\" says "
     + "nothing else"
   static let privileges =
-    "handlers cannot gain privileges, so sudo and su do not work: run a worker as the user that the job "
-    + "needs"
+    "sudo and su cannot gain privileges in every job: give the job a \"user\", which a worker allows "
+    + "with --worker-users"
   static let owners =
     "where a node's files are hidden from handlers, root's files seem to belong to nobody, and ssh "
     + "refuses them: give this one to the worker's user, or name another one with 'ssh -F'"

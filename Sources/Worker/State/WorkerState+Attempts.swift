@@ -15,17 +15,18 @@ extension WorkerState {
         grant: grant, phase: phase, start: now, deadline: now + grant.timeout, lastActivity: now))
     let place = attempts.count - 1
     if drainUntil != nil { return interrupt(place, now, &actions) }
-    guard let unenforced else {
+    guard unenforced != nil else {
       return conclude(
         place, .notStarted("the supervisor is not ready"), now,
         &actions)
     }
-    if grant.isStrict, let first = (grant.unsupportedLimits + unenforced).first {
+    if grant.isStrict, let first = grant.limits.first(where: { !hostFeatures.contains($0) }) {
       return conclude(
         place,
         EndReport.Failure(
           outcome: .failed,
-          error: "this host cannot enforce what the module demands: \(first)", reason: "ISOLATION"),
+          error: "this host cannot enforce a limit that the job demands: \(first.rawValue)",
+          reason: "ISOLATION"),
         now, &actions)
     }
     if grant.bundle.isEmpty {
@@ -40,12 +41,6 @@ extension WorkerState {
   ) {
     attempts[place].phase = .running
     attempts[place].lastActivity = now
-    let unsupportedLimits = attempts[place].grant.unsupportedLimits
-    if !unsupportedLimits.isEmpty {
-      attempts[place].log.addSystemLine(
-        "not enforced by this worker: \(unsupportedLimits.joined(separator: ", "))", at: wall,
-        now: now)
-    }
     actions.append(.start(attempts[place].grant, deadline: attempts[place].deadline))
   }
 
@@ -149,7 +144,9 @@ extension WorkerState {
     _ actions: inout [WorkerAction]
   ) {
     switch report {
-    case .ready(_, let unenforced): supervisorReady(unenforced, now, &actions)
+    case .ready(_, let unenforced, let features):
+      hostFeatures = features
+      supervisorReady(unenforced, now, &actions)
     case .started(let token, _):
       guard let place = place(token) else { return }
       attempts[place].lastActivity = now

@@ -148,6 +148,7 @@ struct WorkerState: Sendable {
   var leaseUntil = Monotonic.zero
   /// What this host cannot enforce; nil while no supervisor is ready.
   var unenforced: [String]?
+  var hostFeatures: Set<WorkerFeature> = []
   /// The wall-clock time of the current step.
   private(set) var wall = Instant.epoch
 

@@ -41,6 +41,9 @@ final class FakeCluster: Sendable {
     var answered: UInt64 = 0
     var bundles: [String: Bytes] = [:]
     var downloads = 0
+    /// Nil while the cluster has no leader.
+    var secrets: [String: Bytes]?
+    var secretRequests = 0
     var bundleLimits = BundleLedger.Limits()
     var isFinished = false
     var address = Address(host: "127.0.0.1", port: 0)
@@ -108,6 +111,18 @@ final class FakeCluster: Sendable {
       send(
         .results(WorkResponse.Results(results: [WorkResponse.Result(sequence: request.sequence)])))
       return isNew
+    }
+
+    func resolveSecrets(_ request: Bytes, _ call: ServerCall) {
+      secretRequests += 1
+      guard let secrets else { return call.fail(Status(.unavailable, "there is no leader")) }
+      var response = ResolveSecretsResponse()
+      for name in (try? ResolveSecretsRequest(decoding: request))?.names ?? [] {
+        guard let value = secrets[name] else { return call.fail(Status(.notFound, "it is absent")) }
+        response.values.append(.init(name: name, value: value))
+      }
+      call.send(response.encoded())
+      call.finish()
     }
 
     func download(_ request: Bytes, _ call: ServerCall) {
@@ -182,6 +197,9 @@ final class FakeCluster: Sendable {
         else { return call.fail(Status(.notFound, "there is no such bundle")) }
         call.send(Messages.Bundle(hash: hash).encoded())
         call.finish()
+      }
+      router.serverStream(Methods.SecretService.resolveSecrets.path) { [weak state] in
+        state?.resolveSecrets($0, $1)
       }
       let server = Server(turn: Turn(eventLoop: self.loop), router: router)
       state.server = server

@@ -29,17 +29,14 @@ import Units
   }
 
   @Test func logSaysHowToProtectTheKey() {
-    let gap = SupervisorReport.hiddenFiles + " (handlers run as root)"
+    let gaps = [SupervisorReport.sandbox, SupervisorReport.hiddenFiles + " (no namespaces)"]
     #expect(
-      WorkerLoop.warnings(about: ["network", gap], isRoot: true) == [
-        "not enforced on this host: network",
-        "not enforced on this host: the node's files hidden (handlers run as root)",
-        "handlers can read this node's key: run clusterd as a user of its own",
+      WorkerLoop.warnings(about: gaps, hidesKeys: true) == [
+        "not enforced on this host: the node's files hidden (no namespaces)",
+        "handlers can read this node's key: run them in a 'clusterd worker' of another user",
       ])
-    #expect(
-      WorkerLoop.warnings(about: [gap], isRoot: false).last
-        == "handlers can read this node's key: run them in a 'clusterd worker' of another user")
-    #expect(WorkerLoop.warnings(about: ["network"], isRoot: true).count == 1)
+    #expect(WorkerLoop.warnings(about: gaps, hidesKeys: false).count == 1)
+    #expect(WorkerLoop.warnings(about: ["network"], hidesKeys: true).count == 1)
   }
 
   /// An earlier handler may have left it there.
@@ -66,14 +63,14 @@ import Units
     var options = WorkerOptions(name: "w1", directory: temporary.path + "/worker")
     let path = "\(options.directory)/\(name)"
     try HostFiles.makeDirectories(path)
-    options.hidden = ["/etc/carillon"]
+    options.hidesKeys = true
     try options.check()
     try FileManager.default.removeItem(atPath: path)
     try FileManager.default.createSymbolicLink(atPath: path, withDestinationPath: "/tmp")
     let conflict = #expect(throws: WorkerOptions.Conflict.self) { try options.check() }
     #expect(conflict?.description.hasPrefix("\(path) is a link") == true)
-    // Where nothing is hidden, another disk may be linked there.
-    options.hidden = []
+    // Where no key is hidden, another disk may be linked there.
+    options.hidesKeys = false
     try options.check()
   }
 

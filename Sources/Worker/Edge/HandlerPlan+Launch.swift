@@ -1,0 +1,114 @@
+import Messages
+import Sandbox
+import Units
+
+/// What `Lease.launch` and `Lease.secrets` ask for (`docs/commands.md`).
+extension HandlerPlan {
+  var launch: Launch { lease.launch ?? Launch() }
+  var isCommand: Bool { !launch.command.isEmpty }
+  var shell: String { launch.shell.isEmpty ? "/bin/sh" : launch.shell }
+
+  /// Blocks on the disk.
+  func commandProgram() throws(HandlerProgram.Refusal) -> HandlerProgram {
+    guard options.rules.runsCommands else {
+      throw .init(description: "this worker runs no commands: see its --worker-commands")
+    }
+    let text = Bytes(launch.command.utf8)
+    guard text.starts(with: "#!".utf8) else {
+      try check(program: shell, as: "shell")
+      return .command([shell, "-c", launch.command], warning: nil)
+    }
+    if let problem = ScriptStart.problem(of: Bytes(text.prefix(ScriptStart.length))) {
+      throw .init(description: "the script \(problem.what); \(problem.hint)")
+    }
+    // Split as execve(2) does. The file itself is not executed, since its disk may forbid that.
+    func isBlank(_ byte: UInt8) -> Bool { byte == 0x20 || byte == 0x09 }
+    var line = text.dropFirst(2).prefix { $0 != 0x0A }.drop(while: isBlank)
+    while let last = line.last, isBlank(last) { line.removeLast() }
+    let words = line.split(maxSplits: 1, whereSeparator: isBlank).map {
+      String(decoding: $0.drop(while: isBlank), as: UTF8.self)
+    }
+    try check(program: words.first ?? "''", as: "script's interpreter")
+    return .script(interpreter: words, text: text)
+  }
+
+  private func check(program: String, as role: String) throws(HandlerProgram.Refusal) {
+    guard program.hasPrefix("/") else {
+      throw .init(description: "the \(role) \(program) is no absolute path")
+    }
+    guard HostFiles.isFile(program), HostFiles.isExecutable(program) else {
+      throw .init(description: "the \(role) \(program) is no program on \(HostFiles.hostName)")
+    }
+  }
+
+  /// Where the process starts; nil for its attempt's directory. Blocks on the disk.
+  func directory(home: String) throws(HandlerProgram.Refusal) -> (path: String, warning: String?)? {
+    if !launch.directory.isEmpty {
+      guard let problem = problem(ofDirectory: launch.directory) else {
+        return (launch.directory, nil)
+      }
+      throw .init(description: "the directory \(problem)")
+    }
+    guard isCommand else { return nil }
+    guard let problem = problem(ofDirectory: home) else { return (home, nil) }
+    // In the attempt's directory, a backup with a relative path would be written and then deleted.
+    return ("/", "the home directory \(problem), so the command starts in /")
+  }
+
+  private func problem(ofDirectory path: String) -> String? {
+    let host = HostFiles.hostName
+    guard path.hasPrefix("/"), let resolved = HostFiles.resolved(path) else {
+      return "\(path) does not exist on \(host), or is out of the worker's reach"
+    }
+    guard HostFiles.isDirectory(resolved) else { return "\(path) is a file on \(host)" }
+    let hidden =
+      hidesFiles ? (options.hidden + [options.directory]).compactMap(HostFiles.resolved) : []
+    return hidden.contains(where: resolved.isPath(within:))
+      ? "\(path) is hidden from jobs on \(host)" : nil
+  }
+
+  /// - Parameter allAsFiles: for a function, whose context reads them there.
+  func deliverSecrets(
+    to start: inout HandlerStart, _ variables: inout [String: String], in scratch: String,
+    allAsFiles: Bool
+  ) throws(HandlerProgram.Refusal) {
+    let folder = HandlerStart.secretsDirectory(in: scratch)
+    for secret in lease.secrets {
+      let name = secret.name
+      guard let value = secrets[name] else {
+        throw .init(description: "the cluster sent no value of the secret '\(name)'")
+      }
+      if allAsFiles { start.secretFiles[name] = value }
+      switch secret.delivery {
+      case .environment(let variable):
+        guard !value.contains(0), let text = String(validating: value, as: UTF8.self) else {
+          throw .init(
+            description:
+              "the secret '\(name)' is no text, so it cannot be the variable \(variable): take it as a file"
+          )
+        }
+        variables[variable] = text
+      case .descriptor(let number):
+        guard HandlerStart.extraDescriptors.contains(Int32(clamping: number)) else {
+          throw .init(
+            description:
+              "the secret '\(name)' cannot be on descriptor \(number): 5 to 9 are possible")
+        }
+        start.descriptors[Int32(number)] = value
+      case .file(let variable):
+        start.secretFiles[name] = value
+        variables[variable] = "\(folder)/\(name)"
+      case nil: start.secretFiles[name] = value
+      }
+    }
+    let names = start.secretFiles.keys.sorted()
+    for name in names {
+      guard let other = names.first(where: { $0.hasPrefix(name + "/") }) else { continue }
+      throw .init(
+        description: "the secrets '\(name)' and '\(other)' cannot both be files: rename one")
+    }
+    if names.isEmpty { return }
+    variables["CARILLON_SECRETS"] = folder
+    variables["CARILLON_SECRET_NAMES"] = names.joined(separator: " ")
+  }
+}

@@ -1,0 +1,129 @@
+import Messages
+import Sandbox
+import Units
+
+/// What the owner of a host lets jobs do there. The cluster is told, and grants accordingly, but the
+/// worker checks each lease itself.
+public struct WorkerRules: Sendable {
+  /// The least isolation of a job.
+  public enum Isolation: String, Sendable, CaseIterable {
+    /// Nothing is hidden from it.
+    case off = "none"
+    case host
+    case sandbox
+  }
+
+  /// The users that jobs may name beside the worker's own; `*` is anybody.
+  public var users: [String] = []
+  public var runsCommands = true
+  public var isolation = Isolation.host
+  /// Where writable paths may lie, without links. Empty is anywhere, unless the sandbox is demanded.
+  public var writableRoots: [String] = []
+
+  private static let maxUsers = 255
+
+  public init() {}
+
+  // MARK: Settings
+
+  /// Checks that this process can become them.
+  public static func users(_ names: [String]) throws(WorkerOptions.Conflict) -> [String] {
+    guard names.count <= maxUsers else {
+      throw .init(
+        description: "\(names.count) users are named: at most \(maxUsers), or '*' for all")
+    }
+    let others = Set(names).filter { $0 != HostUser.current?.name }.sorted()
+    for name in others where name != "*" && HostUser.named(name) == nil {
+      throw .init(description: "this host has no user '\(name)'")
+    }
+    if let name = others.first, !HostFiles.isRoot {
+      throw .init(
+        description: "only root can become '\(name)': start the worker as root, or as that user")
+    }
+    return others
+  }
+
+  public static func roots(_ paths: [String]) throws(WorkerOptions.Conflict) -> [String] {
+    var roots: [String] = []
+    for path in paths {
+      guard path.hasPrefix("/") else { throw .init(description: "'\(path)' is no absolute path") }
+      guard let root = HostFiles.resolved(path) else {
+        throw .init(description: "\(path) does not exist")
+      }
+      roots.append(root)
+    }
+    return roots
+  }
+
+  /// Asks a supervisor in `directory` whether this host has the sandbox, if that is demanded. Blocks.
+  public func checkHost(in directory: String, supervisor program: String = "/proc/self/exe") throws
+  {
+    guard isolation == .sandbox else { return }
+    let supervisor = try SupervisorProcess(
+      program: program, directory: directory, controlGroups: false)
+    defer {
+      supervisor.close()
+      supervisor.wait()
+    }
+    var reason = "the supervisor does not answer"
+    if case .ready(_, let unenforced, let features) = try supervisor.receive(within: .seconds(60)) {
+      if features.contains(.sandbox) { return }
+      reason = unenforced.first { $0.hasPrefix(SupervisorReport.sandbox) } ?? "sandbox"
+    }
+    throw WorkerOptions.Conflict(
+      description: "--worker-isolation sandbox cannot be enforced on this host: \(reason)")
+  }
+
+  // MARK: Leases
+
+  /// Whom the job runs as; nil for the worker's own user. May wait for a directory service.
+  func user(of launch: Launch) throws(HandlerProgram.Refusal) -> HostUser? {
+    let name = launch.user
+    if name.isEmpty || name == HostUser.current?.name { return nil }
+    guard users.contains(name) || users.contains("*") else {
+      throw .init(
+        description: "this worker may not become the user '\(name)': see its --worker-users")
+    }
+    guard let user = HostUser.named(name) else {
+      throw .init(description: "there is no user '\(name)' on \(HostFiles.hostName)")
+    }
+    return user
+  }
+
+  /// Nil leaves the job the host. Blocks on the disk.
+  func sandbox(of lease: Lease) throws(HandlerProgram.Refusal) -> SandboxPolicy? {
+    let launch = lease.launch ?? Launch()
+    if case .unrecognized(let number) = launch.isolation {
+      throw .init(description: "this worker does not know the isolation \(number): upgrade it")
+    }
+    guard launch.isolation == .sandbox || isolation == .sandbox else { return nil }
+    // A job that did not ask for a sandbox had no reason to ask for the network.
+    var policy = SandboxPolicy(
+      hasNetwork: launch.isolation != .sandbox || lease.resources?.network == true)
+    let roots = writableRoots.isEmpty && isolation != .sandbox ? ["/"] : writableRoots
+    for path in launch.writablePaths {
+      guard path.hasPrefix("/"), let resolved = HostFiles.resolved(path) else {
+        throw .init(
+          description: "the writable path \(path) does not exist on \(HostFiles.hostName)")
+      }
+      guard roots.contains(where: resolved.isPath(within:)) else {
+        let allowed = roots.isEmpty ? "nothing" : roots.joined(separator: ", ")
+        throw .init(
+          description:
+            "this worker does not let jobs write \(resolved): its --worker-writable allows \(allowed)"
+        )
+      }
+      policy.writablePaths.append(resolved)
+    }
+    return policy
+  }
+}
+
+extension String {
+  /// Whether this path is `directory` or lies below it, byte by byte.
+  func isPath(within directory: String) -> Bool {
+    utf8.split(separator: 0x2F).starts(with: directory.utf8.split(separator: 0x2F)) {
+      $0.elementsEqual($1)
+    }
+  }
+}
