@@ -1,7 +1,7 @@
 public import Units
 
 /// What is hidden in the output of one attempt.
-public struct Masker: Sendable {
+public struct Masker: Hashable, Sendable {
   /// Stands for what is hidden.
   public static let marker = "***"
   /// A shorter value would match everywhere, and could be read from the words around it.

@@ -2,17 +2,23 @@ import JSONSchema
 import Units
 
 /// Regular expressions whose matches are hidden.
-public struct MaskingRules: Sendable {
+public struct MaskingRules: Hashable, Sendable {
   private static let maxStates = 1_000
   /// For all rules together, so that they cannot keep a worker from renewing its leases.
   private static let maxWorkPerByte = 256
 
+  private let rules: [String]
   /// Nil for a rule that this build cannot read.
   private let patterns: [TextPattern?]
 
   init(_ rules: [String]) {
+    self.rules = rules
     patterns = rules.map { try? TextPattern($0, maxStates: Self.maxStates) }
   }
+
+  public static func == (left: Self, right: Self) -> Bool { left.rules == right.rules }
+
+  public func hash(into hasher: inout Hasher) { hasher.combine(rules) }
 
   var isEmpty: Bool { patterns.isEmpty }
 

@@ -2,7 +2,7 @@ import Units
 
 /// Finds the values of secrets in all their forms. Long forms are looked for in pieces, which bounds both
 /// the work for a byte and what a stream holds back.
-public struct SecretValues: Sendable {
+public struct SecretValues: Hashable, Sendable {
   private static let maxPieceBytes = 96
   /// Base64 is wrapped at 60, 64 or 76 characters.
   private static let minWrappedBytes = 60

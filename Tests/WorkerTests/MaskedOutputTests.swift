@@ -1,3 +1,4 @@
+import Masking
 import Messages
 import Sandbox
 import Testing
@@ -9,7 +10,7 @@ import Units
   private func worker(_ policy: MaskingPolicy? = nil) -> SimulatedWorker {
     var worker = SimulatedWorker.connected()
     worker.lease(1)
-    worker.step(.masking(token: 1, secrets: [Bytes("hunter2-x\n".utf8)], policy: policy))
+    worker.step(.masking(token: 1, Masker([Bytes("hunter2-x\n".utf8)], policy)))
     return worker
   }
 

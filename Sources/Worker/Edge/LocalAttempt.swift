@@ -38,7 +38,7 @@ public struct LocalAttempt {
       secrets: secrets)
     attempt = WorkerState.Attempt(
       grant: grant, phase: .running, start: now, deadline: deadline, lastActivity: now)
-    attempt.mask(secrets: Array(secrets.values), policy: lease.masking)
+    attempt.mask(with: Masker(secrets.values, lease.masking))
   }
 
   /// Blocks until the attempt has ended.

@@ -1,5 +1,6 @@
 public import Client
 public import Logging
+import Masking
 import Messages
 public import NIOCore
 public import NIOPosix
@@ -297,15 +298,26 @@ public final class WorkerLoop {
     secrets.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
       case .success(let values):
-        if !values.isEmpty || lease.masking != nil {
-          self?.feed(
-            .masking(token: grant.token, secrets: Array(values.values), policy: lease.masking))
-        }
         plan.secrets = values
-        self?.prepare(plan, scratch)
+        self?.prepareMasking(plan, scratch)
       case .failure(let refusal): self?.prepared(grant.token, .failure(refusal))
       }
     }
+  }
+
+  /// The forms of large secrets take too long to make on the event loop.
+  private func prepareMasking(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    guard !plan.secrets.isEmpty || plan.lease.masking != nil else { return prepare(plan, scratch) }
+    pool.runIfActive(eventLoop: eventLoop) { Masker(plan.secrets.values, plan.lease.masking) }
+      .assumeIsolated()
+      .whenComplete { [weak self] result in
+        switch result {
+        case .success(let masker):
+          self?.feed(.masking(token: plan.grant.token, masker))
+          self?.prepare(plan, scratch)
+        case .failure(let error): self?.prepared(plan.grant.token, .failure(error))
+        }
+      }
   }
 
   private func prepare(_ plan: HandlerPlan, _ scratch: ScratchSpace) {

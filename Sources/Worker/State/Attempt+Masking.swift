@@ -4,12 +4,17 @@ import Units
 
 extension WorkerState.Attempt {
   /// Sets what is hidden in all that the handler will write.
-  mutating func mask(secrets: [Bytes], policy: MaskingPolicy?) {
-    let masker = Masker(
-      secrets: secrets, usesDefaults: policy?.defaults ?? true, rules: policy?.rules ?? [])
+  mutating func mask(with masker: Masker) {
     log.masker = masker
     handlerReport.masker = masker
   }
 
   func hidingSecrets(in text: String) -> String { log.masker.secrets.mask(text) }
+}
+
+extension Masker {
+  init(_ secrets: some Sequence<Bytes>, _ policy: MaskingPolicy?) {
+    self.init(
+      secrets: Array(secrets), usesDefaults: policy?.defaults ?? true, rules: policy?.rules ?? [])
+  }
 }

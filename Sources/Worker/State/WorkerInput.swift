@@ -1,4 +1,4 @@
-import Messages
+import Masking
 import Sandbox
 import Units
 
@@ -26,7 +26,7 @@ enum WorkerInput: Hashable, Sendable {
   /// A line for the log of an attempt that is about to start.
   case warning(token: UInt64, String)
   /// What to hide in the output of an attempt that is about to start.
-  case masking(token: UInt64, secrets: [Bytes], policy: MaskingPolicy?)
+  case masking(token: UInt64, Masker)
   case bundleReady(String)
   /// `isFinal`: trying again would not help.
   case bundleFailed(String, message: String, isFinal: Bool)

@@ -186,8 +186,8 @@ struct WorkerState: Sendable {
       if let place = place(token), attempts[place].phase == .running {
         attempts[place].log.addSystemLine("warning: \(text)", at: wall, now: now)
       }
-    case .masking(let token, let secrets, let policy):
-      if let place = place(token) { attempts[place].mask(secrets: secrets, policy: policy) }
+    case .masking(let token, let masker):
+      if let place = place(token) { attempts[place].mask(with: masker) }
     case .bundleReady(let bundle): bundleReady(bundle, now, &actions)
     case .bundleFailed(let bundle, let message, let isFinal):
       bundleFailed(bundle, message, isFinal, now, &actions)
