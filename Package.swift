@@ -117,7 +117,6 @@ let package = Package(
     module("Raft", ["Units", deque], exclude: ["DESIGN.md"]),
     module("Journal", ["Units"], exclude: ["DESIGN.md"]),
     module("Cron", ["Units"]),
-    module("JobImport", ["Cron", "Messages", "Units"]),
     module("JSONSchema", ["Units", "Messages"]),
     module("Masking", ["JSONSchema", "Messages", "Units"]),
     module(
@@ -128,6 +127,7 @@ let package = Package(
       "Replica",
       ["Raft", "StateMachine", "Scheduler", "Journal", "Units", "Messages", deque, heap, ordered],
       exclude: ["DESIGN.md"]),
+    module("JobImport", ["StateMachine", "Cron", "Masking", "Messages", "Units"]),
     module("Checkers", ["Units", "Messages"]),
     module("Workload", ["Checkers", "Units", "Messages"]),
 
@@ -195,7 +195,7 @@ let package = Package(
       "Control",
       [
         "CLinux", "Client", "Recovery", "Worker", "Functions", "Sandbox", "StateMachine", "GRPC",
-        "Certificates", "Messages", "SystemClock", "Sealing", "Units", arguments,
+        "JobImport", "Certificates", "Messages", "SystemClock", "Sealing", "Units", arguments,
       ] + nio),
 
     module(

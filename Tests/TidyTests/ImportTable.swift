@@ -12,7 +12,7 @@ struct ImportTable {
   /// locale.
   static let pure: Set<String> = [
     "Units", "Messages", "Raft", "Journal", "Cron", "StateMachine", "Scheduler", "Replica",
-    "Checkers", "Workload", "Simulator",
+    "Checkers", "Workload", "Simulator", "JobImport",
   ]
   static let forbiddenInPure: Set<String> = [
     "Foundation", "FoundationEssentials", "Glibc", "Dispatch", "NIOCore", "NIOPosix",
