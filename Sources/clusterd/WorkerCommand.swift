@@ -128,11 +128,13 @@ struct WorkerCommand: AsyncParsableCommand {
       options.queues = queue
       options.handlers = handlers.map { absolute($0) }
       try WorkerSettings(worker, labels: label).attach(to: &options)
+      let credentialsFile = credentialsStdin ? HostFiles.resolved("/dev/stdin") : nil
       let (client, files) = try connection(savingIn: options.directory)
       let keys = [tokenFile, files?.key, WorkerCommand.variable("CARILLON_KEY_FILE")].compactMap(
         \.self)
       // A token may also come through a descriptor, which is another one in a handler.
-      options.hidden += keys.map(absolute).filter { path in
+      let input = credentialsFile.map { [$0] } ?? []
+      options.hidden += (keys.map(absolute) + input).filter { path in
         HostFiles.isFile(path)
           && !["/dev/stdin", "/dev/fd/", "/proc/"].contains { path.hasPrefix($0) }
       }

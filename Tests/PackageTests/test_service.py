@@ -64,6 +64,26 @@ class OneMachine(unittest.TestCase):
         self.machine.sh("systemctl stop carillon-worker")
         self.assertEqual(self.machine.show("Result", "carillon-worker"), "success")
 
+    def test_a_host_joins_and_its_commands_reach_it(self):
+        sh = self.machine.sh
+        self.addCleanup(
+            sh,
+            """systemctl disable --now carillon-worker; clusterctl access disable
+            rm -r /etc/systemd/system/carillon-worker.service.d; systemctl daemon-reload""",
+        )
+        sh("clusterctl access enable; useradd --create-home ann")
+        label = 'note=%h ${HOME} "a" \\'
+        join = f"clusterctl worker join-command db1 --service --user ann --label '{label}'"
+        sh(f'eval "$({join})"')
+        sh("clusterctl job create touch --on host=db1 --user ann --command 'touch a /tmp/a'")
+        sh("clusterctl execution run touch --wait --timeout 60s")
+        self.assertEqual(sh("stat -c %U /home/ann/a /tmp/a"), "ann\nann\n")
+        self.assertIn(label, sh("clusterctl worker get db1"))
+        self.assertEqual(sh("stat -c %U:%a /etc/carillon/worker.credentials"), "root:600\n")
+        refused = sh("carillon-join --endpoint 127.0.0.1:7600 --slots 0", status=64)
+        self.assertIn("nothing was started or stopped", refused)
+        self.assertEqual(self.machine.show("ActiveState", "carillon-worker"), "active")
+
     @unittest.skipUnless(ALL, "--all")
     def test_the_watchdog_ends_a_node_that_hangs_and_no_other(self):
         drop_in = "/etc/systemd/system/carillon.service.d/quick.conf"

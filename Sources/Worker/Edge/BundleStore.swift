@@ -91,7 +91,8 @@ final class BundleStore: Sendable {
         guard !HostFiles.isLink(path), let bytes = HostFiles.contents(path, limit: 1 << 30) else {
           throw Unreadable(description: "the compiler has not written \(name)")
         }
-        try HostFiles.write(bytes, to: "\(top)/\(name)", mode: 0o444)
+        try HostFiles.write(bytes, to: "\(top)/\(name)", mode: 0o400)
+        try HostFiles.setMode("\(top)/\(name)", 0o444)
       }
     }
   }
@@ -178,9 +179,9 @@ final class BundleStore: Sendable {
         if !directories.contains(folder) { try HostFiles.makeDirectories(folder) }
         while directories.insert(folder).inserted { folder = BundleStore.parent(of: folder) }
         if entry.isDirectory { continue }
-        try HostFiles.write(to: path, mode: entry.isExecutable ? 0o555 : 0o444) {
-          try reader.piece()
-        }
+        try HostFiles.write(to: path, mode: 0o400) { try reader.piece() }
+        // Jobs of other users read it, whatever the worker's umask is.
+        try HostFiles.setMode(path, entry.isExecutable ? 0o555 : 0o444)
       }
     }
     // Deepest first: nothing can be created in a read-only directory.

@@ -28,7 +28,7 @@ final class CapabilityWatch {
     runsCommands = options.rules.runsCommands
     self.eventLoop = eventLoop
     own.users = (HostUser.current.map { [$0.name] } ?? []) + options.rules.users
-    (own.bootID, own.bootTime) =
+    (own.bootId, own.bootTime) =
       options.bootID.map { ($0, HostFiles.wallClock()) } ?? CapabilityWatch.boot()
   }
 

@@ -29,13 +29,14 @@ atexit.register(_python.cleanup)
 PATH = f"{runtimes(Path(_python.name), 'python3')}:{os.environ['PATH']}"
 
 
-def ctl(*arguments, status=0, cwd=None, **environment):
+def ctl(*arguments, status=0, cwd=None, stdin=None, **environment):
     """Runs `clusterctl`, which has to end with `status` unless that is None."""
     done = subprocess.run(
         [BIN / "clusterctl", *map(str, arguments)],
         capture_output=True,
         text=True,
         cwd=cwd,
+        input=stdin,
         env=os.environ | {"PATH": PATH} | environment,
         timeout=120,
     )

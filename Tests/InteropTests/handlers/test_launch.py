@@ -151,9 +151,11 @@ class Join(Case):
         self.start(BIN / "clusterd", "--found", "--data", self.folder / "node", *flags)
         self.variables = {"CARILLON_ENDPOINTS": endpoint, "HOME": str(self.folder)}
         self.variables["CARILLON_TLS_AUTHORITY"] = str(pki / "authority.pem")
-        write(self.folder, {"value": "abcdefgh"})
-        store = ["secret", "set", "db/key", "--file", self.folder / "value"]
-        eventually("it takes secrets", lambda: self.ctl(*store, status=None).returncode == 0)
+
+        def store():
+            return self.ctl("secret", "set", "db/key", stdin="abcdefgh", status=None)
+
+        eventually("it takes secrets", lambda: store().returncode == 0)
         self.variables["CARILLON_TOKEN"] = self.ctl("access", "enable", "-o", "name").stdout.strip()
 
     def ctl(self, *arguments, **keys):

@@ -82,7 +82,8 @@ struct ModuleRun: AsyncParsableCommand {
         "the job needs the secret \(missing.name)",
         hint: "give a value with --secret \(missing.name)=FILE", status: .usage)
     }
-    return values
+    // Like `secret set`, it drops the end of a single line.
+    return values.mapValues { $0.firstIndex(of: 0x0A) == $0.count - 1 ? Bytes($0.dropLast()) : $0 }
   }
 
   private static func json(_ text: String, _ flag: String) throws -> Bytes {
