@@ -16,6 +16,8 @@ struct JobService {
     context.registerWrite(&router, Method.disableJob, .disableJob)
     context.registerRead(&router, Method.getJob, .getJob)
     context.registerRead(&router, Method.listJobs, .listJobs)
+    context.registerRead(&router, Method.summarizeJobs, .summarizeJobs)
+    context.registerRead(&router, Method.listJobDays, .listJobDays)
     executeJob(&router, Method.executeJob)
   }
 

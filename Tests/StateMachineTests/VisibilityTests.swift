@@ -49,6 +49,7 @@ import Units
     case .getQueue: [GetQueueRequest(queue: team.name)]
     case .getModule: [GetModuleRequest(module: team.name)]
     case .rollback: [RollbackModuleRequest(module: team.name)]
+    case .listJobDays: [ListJobDaysRequest(job: team.name)]
     case .listOutcomes: [ListOutcomesRequest(job: team.name)]
     // `ConsumerTests` has these.
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
@@ -60,7 +61,8 @@ import Units
     case .getOperation, .listOperations, .operationCount: []
     // It leaves out what it does not find, and comes after `requeueSource`.
     case .matchingExecutions: []
-    case .listJobs, .listQueues, .listEvents, .listModules, .listWorkers, .getWorker, .eventRange,
+    case .listJobs, .summarizeJobs, .listQueues, .listEvents, .listModules, .listWorkers,
+      .getWorker, .eventRange,
       .storedEvents,
       .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
       .listAudit, .listFreezes, .barrier:
@@ -109,7 +111,8 @@ import Units
     var (node, _, _) = try cluster()
     node.grant("vic", .viewer, narrowing)
     for (kind, showsOurs) in [
-      (QueryKind.listJobs, true), (.listSchedules, true), (.listExecutions, true),
+      (QueryKind.listJobs, true), (.summarizeJobs, true), (.listSchedules, true),
+      (.listExecutions, true),
       (.listEvents, true),
       (.listQueues, !narrowing.queues.isEmpty), (.listModules, !narrowing.modules.isEmpty),
     ] {

@@ -1532,6 +1532,61 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 238, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 3, 4, 1, 0},
+  {65535, 4, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 239, 4, 1, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 231, 4, 0, 0},
+  {65535, 231, 4, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 62, 4, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 96, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 10, 3, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 242, 4, 1, 0},
+  {65535, 4, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
   {1, 229, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1566,7 +1621,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 243, 4, 1, 0},
+  {1, 250, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 31, 3, 0, 0},
@@ -1579,8 +1634,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 247, 4, 2, 1},
-  {65535, 248, 4, 2, 1},
+  {65535, 254, 4, 2, 1},
+  {65535, 255, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1592,7 +1647,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 246, 4, 1, 0},
+  {65535, 253, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1635,7 +1690,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 254, 4, 0, 0},
+  {1, 261, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1655,10 +1710,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 261, 4, 1, 0},
-  {1, 262, 4, 1, 0},
-  {1, 263, 4, 1, 0},
-  {9, 264, 4, 1, 0},
+  {1, 268, 4, 1, 0},
+  {1, 269, 4, 1, 0},
+  {1, 270, 4, 1, 0},
+  {9, 271, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1666,9 +1721,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 265, 4, 1, 0},
+  {3, 272, 4, 1, 0},
   {3, 98, 4, 8, 0},
-  {3, 269, 4, 9, 0},
+  {3, 276, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1710,12 +1765,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 267, 4, 0, 0},
+  {9, 274, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 260, 4, 0, 0},
-  {1, 269, 4, 1, 0},
+  {1, 267, 4, 0, 0},
+  {1, 276, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -1734,7 +1789,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 260, 4, 1, 0},
+  {65535, 267, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -1757,8 +1812,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 279, 4, 1, 0},
-  {65535, 260, 4, 0, 0},
+  {65535, 286, 4, 1, 0},
+  {65535, 267, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1837,12 +1892,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 281, 4, 0, 0},
+  {9, 288, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 282, 4, 0, 0},
+  {9, 289, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1850,10 +1905,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 282, 4, 1, 0},
+  {65535, 289, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 282, 4, 0, 0},
+  {9, 289, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1868,7 +1923,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 283, 4, 1, 0},
+  {65535, 290, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1900,7 +1955,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 305, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1910,10 +1965,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 298, 4, 1, 0},
+  {65535, 305, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 298, 4, 0, 0},
+  {9, 305, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1926,8 +1981,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 308, 4, 1, 0},
-  {65535, 309, 4, 1, 0},
+  {65535, 315, 4, 1, 0},
+  {65535, 316, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1951,7 +2006,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 314, 4, 1, 0},
+  {9, 321, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2002,7 +2057,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 315, 4, 0, 0},
+  {1, 322, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2010,7 +2065,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 315, 4, 1, 0},
+  {65535, 322, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2025,19 +2080,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 321, 4, 1, 0},
+  {1, 328, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {1, 0, 1, 1, 0},
   {1, 0, 0, 1, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 323, 4, 0, 0},
+  {9, 330, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {9, 0, 0, 1, 0},
@@ -2059,13 +2114,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {9, 323, 4, 0, 0},
+  {9, 330, 4, 0, 0},
   {9, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2099,12 +2154,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 327, 4, 1, 0},
+  {65535, 334, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {9, 0, 0, 0, 0},
-  {9, 324, 4, 0, 0},
+  {9, 331, 4, 0, 0},
   {9, 20, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2119,7 +2174,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 25, 4, 1, 0},
   {1, 68, 4, 1, 0},
-  {1, 331, 4, 0, 0},
+  {1, 338, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2130,11 +2185,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {65535, 330, 4, 2, 2},
+  {65535, 337, 4, 2, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 25, 4, 1, 0},
-  {1, 331, 4, 0, 0},
+  {1, 338, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 36, 3, 0, 0},
@@ -2171,31 +2226,31 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 328, 4, 2, 1},
-  {1, 329, 4, 2, 1},
-  {1, 337, 4, 2, 1},
-  {1, 338, 4, 2, 1},
-  {1, 332, 4, 2, 1},
   {1, 335, 4, 2, 1},
-  {1, 334, 4, 2, 1},
-  {1, 322, 4, 2, 1},
+  {1, 336, 4, 2, 1},
+  {1, 344, 4, 2, 1},
+  {1, 345, 4, 2, 1},
   {1, 339, 4, 2, 1},
-  {9, 323, 4, 2, 1},
+  {1, 342, 4, 2, 1},
+  {1, 341, 4, 2, 1},
+  {1, 329, 4, 2, 1},
+  {1, 346, 4, 2, 1},
+  {9, 330, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 326, 4, 2, 1},
-  {1, 343, 4, 2, 1},
-  {1, 344, 4, 2, 1},
-  {1, 341, 4, 2, 1},
-  {1, 325, 4, 2, 1},
-  {1, 345, 4, 2, 1},
-  {65535, 346, 4, 2, 1},
+  {1, 333, 4, 2, 1},
+  {1, 350, 4, 2, 1},
+  {1, 351, 4, 2, 1},
+  {1, 348, 4, 2, 1},
+  {1, 332, 4, 2, 1},
+  {1, 352, 4, 2, 1},
+  {65535, 353, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2208,10 +2263,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 342, 4, 1, 0},
+  {1, 349, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {9, 323, 4, 0, 0},
+  {9, 330, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
@@ -2220,64 +2275,64 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 322, 4, 0, 0},
+  {1, 329, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 325, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 320, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 341, 4, 1, 0},
-  {65535, 345, 4, 0, 0},
+  {1, 332, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 327, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 348, 4, 1, 0},
+  {65535, 352, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 320, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 327, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 326, 4, 1, 0},
-  {65535, 341, 4, 1, 0},
-  {65535, 345, 4, 0, 0},
+  {65535, 333, 4, 1, 0},
+  {65535, 348, 4, 1, 0},
+  {65535, 352, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 334, 4, 0, 0},
+  {1, 341, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 328, 4, 0, 0},
+  {1, 335, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 329, 4, 0, 0},
+  {1, 336, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 332, 4, 0, 0},
+  {1, 339, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 335, 4, 0, 0},
+  {1, 342, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2286,14 +2341,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 38, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 321, 4, 1, 0},
+  {1, 328, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 320, 4, 1, 0},
+  {1, 327, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 345, 4, 32, 0},
+  {9, 352, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2303,14 +2358,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {9, 323, 4, 0, 0},
+  {9, 330, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 364, 4, 1, 0},
+  {65535, 371, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -3854,6 +3909,61 @@ const char *const carillon_field_names[] = {
   "counts",
   "note",
   NULL,
+  "page_size",
+  "skip",
+  "filter",
+  "order_by",
+  "module",
+  "words",
+  "only",
+  NULL,
+  "jobs",
+  "total",
+  "counts",
+  "note",
+  NULL,
+  "name",
+  "module",
+  "queue",
+  "description",
+  "disabled",
+  "runs",
+  "failing_since",
+  "failures_in_a_row",
+  "last_success",
+  "last_failure",
+  "dead_letters",
+  "running",
+  "waiting",
+  "stuck",
+  "usual_duration",
+  "last_run_time",
+  "next_run_time",
+  "next_run_skipped",
+  "schedules",
+  "schedule_count",
+  "events",
+  "at_boot",
+  NULL,
+  "execution",
+  "state",
+  "end_time",
+  "duration",
+  NULL,
+  "job",
+  "module",
+  NULL,
+  "days",
+  "note",
+  NULL,
+  "start_time",
+  "completed",
+  "failed",
+  "cancelled",
+  "min_duration",
+  "mean_duration",
+  "max_duration",
+  NULL,
   "job",
   "update_mask",
   "expected_version",
@@ -4882,139 +4992,146 @@ const carillon_message_rule carillon_message_rules[] = {
   {1516, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
   {1518, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
   {1524, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1529, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1534, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1539, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1542, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1546, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1558, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1563, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1565, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1571, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {1576, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {1579, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {1583, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {1597, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {1602, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {1604, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {1611, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {1615, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {1617, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {1620, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {1626, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {1632, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {1634, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {1636, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {1639, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {1644, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {1667, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {1675, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {1682, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {1686, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {1696, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {1701, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {1709, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {1711, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {1715, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {1724, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {1726, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {1731, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {1735, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {1738, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {1742, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {1747, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {1751, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {1754, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {1757, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {1764, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {1770, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {1785, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {1806, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {1834, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {1834, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {1839, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {1842, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {1844, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {1847, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {1850, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {1855, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {1859, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {1865, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {1868, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {1870, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {1872, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {1874, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {1876, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {1897, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {1900, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {1902, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {1907, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {1910, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {1915, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {1919, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {1921, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {1923, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {1927, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {1931, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {1936, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {1939, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {1943, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {1948, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {1950, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {1954, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {1999, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {1999, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2004, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2007, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
-  {2010, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {2014, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {2019, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {2036, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {2042, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {2052, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {2065, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {2104, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {2110, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {2118, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {2134, 4, 65535, 0, 0}, /* carillon.v1.Hold */
-  {2138, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {2145, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {2155, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {2157, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {2161, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {2166, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {2179, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {2181, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {2183, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {2186, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {2194, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {2200, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {2205, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {2207, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {2210, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {2213, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {2217, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {2219, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {2221, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {2225, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {2229, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {2235, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {2239, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {2243, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {2245, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {2249, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {2252, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {2256, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {2259, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {2263, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {2266, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {2270, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {2272, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {2277, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {2302, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {2307, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {2312, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {2314, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1529, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1537, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {1542, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {1565, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {1570, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {1573, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {1576, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {1584, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1589, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1594, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1597, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1601, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1613, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1618, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1620, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1626, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {1631, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {1634, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {1638, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {1652, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {1657, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {1659, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {1666, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {1670, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {1672, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {1675, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {1681, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {1687, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {1689, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {1691, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {1694, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {1699, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {1722, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {1730, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {1737, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {1741, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {1751, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {1756, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {1764, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {1766, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {1770, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {1779, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {1781, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {1786, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {1790, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {1793, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {1797, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {1802, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {1806, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {1809, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {1812, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {1819, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {1825, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {1840, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {1861, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {1889, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {1889, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {1894, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {1897, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {1899, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {1902, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {1905, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {1910, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {1914, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {1920, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {1923, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {1925, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {1927, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {1929, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {1931, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {1952, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {1955, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {1957, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {1962, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {1965, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {1970, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {1974, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {1976, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {1978, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {1982, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {1986, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {1991, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {1994, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {1998, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2003, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2005, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2009, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2054, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2054, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2059, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2062, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {2065, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {2069, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {2074, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {2091, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {2097, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {2107, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {2120, 39, 65535, 0, 0}, /* carillon.v1.Lease */
+  {2159, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
+  {2165, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {2173, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {2189, 4, 65535, 0, 0}, /* carillon.v1.Hold */
+  {2193, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {2200, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {2210, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {2212, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {2216, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {2221, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {2234, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {2236, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {2238, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {2241, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {2249, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {2255, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {2260, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {2262, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {2265, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {2268, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {2272, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {2274, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {2276, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {2280, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {2284, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {2290, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {2294, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {2298, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {2300, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {2304, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {2307, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {2311, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {2314, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {2318, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {2321, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {2325, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {2327, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {2332, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {2357, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {2362, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {2367, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {2369, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
 };
 
 const uint16_t carillon_value_rules[] = {

@@ -366,6 +366,8 @@ enum Comments {
     carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
     carillon.v1.RequeueDeadLettersRequest.selection Its ids are those of events, or their offsets.
     carillon.v1.DiscardDeadLettersRequest.selection Its ids are those of events, or their offsets.
+    carillon.v1.JobService.SummarizeJobs How jobs are doing, sorted and counted: for overviews.
+    carillon.v1.JobService.ListJobDays Outcomes and durations by day. They outlast the retention of executions.
     carillon.v1.JobService.ExecuteJob The manual trigger.
     carillon.v1.JobService.ApplyJobs Many definitions in one entry; `validate_only` makes it a diff.
     carillon.v1.Job A definition. An execution keeps the version that it was created with; only waiting executions of a module's job follow the newest one.
@@ -400,6 +402,28 @@ enum Comments {
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
     carillon.v1.GetJobRequest.job Name or id.
     carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.
+    carillon.v1.SummarizeJobsRequest.skip So many jobs are left out before the page.
+    carillon.v1.SummarizeJobsRequest.filter As for ListJobs.
+    carillon.v1.SummarizeJobsRequest.order_by `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or `urgency`, each also with ` desc`. Jobs without the value come last.
+    carillon.v1.SummarizeJobsRequest.module By name.
+    carillon.v1.SummarizeJobsRequest.words Each word is in the name, module, description, handler or command, in any case of ASCII letters.
+    carillon.v1.SummarizeJobsRequest.only Only the jobs of this count: FAILING, STUCK, NEEDS_ATTENTION or DISABLED.
+    carillon.v1.SummarizeJobsResponse.total Of all pages.
+    carillon.v1.SummarizeJobsResponse.counts Whatever `only` says. Of jobs: JOBS, FAILING, STUCK, NEEDS_ATTENTION (one of these two, or it has dead letters), DISABLED. Of their executions: RUNNING, WAITING, DEAD_LETTERS.
+    carillon.v1.SummarizeJobsResponse.note Set if there were too many jobs to examine. The counts are lower bounds then.
+    carillon.v1.JobSummary.runs The last twelve that ended, oldest first. Retention may have removed their executions.
+    carillon.v1.JobSummary.failing_since The first failure after the last success; absent unless it is failing.
+    carillon.v1.JobSummary.stuck Its next execution, if that has no worker, is paused or disabled, or has waited for five minutes.
+    carillon.v1.JobSummary.schedules The first three, with name, timing, zone, `enabled` and pause.
+    carillon.v1.JobSummary.events The patterns of the events for which it is a listener.
+    carillon.v1.JobSummary.Run.duration Of its last attempt; absent if it never started.
+    carillon.v1.ListJobDaysRequest.job Name or id; empty is all jobs that the caller sees.
+    carillon.v1.ListJobDaysRequest.module Only the jobs of this module, by name.
+    carillon.v1.ListJobDaysResponse.days Of the last 64, oldest first, without those on which nothing ended.
+    carillon.v1.ListJobDaysResponse.note Set if only the first 2,000 jobs are in the sums.
+    carillon.v1.ListJobDaysResponse.Day.start_time Midnight in UTC.
+    carillon.v1.ListJobDaysResponse.Day.failed With those that timed out or expired.
+    carillon.v1.ListJobDaysResponse.Day.min_duration Of the attempts that completed.
     carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
     carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
     carillon.v1.ExecuteJobRequest.placement `required` applies beside the job's, `preferred` instead of the job's.

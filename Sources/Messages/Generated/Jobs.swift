@@ -271,6 +271,182 @@ public struct ListJobsResponse: WireMessage {
   public init() {}
 }
 
+public struct SummarizeJobsRequest: WireMessage {
+  public var pageSize: UInt32 = 0
+  /// So many jobs are left out before the page.
+  public var skip: UInt32 = 0
+  /// As for ListJobs.
+  public var filter: String = ""
+  /// `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or
+  /// `urgency`, each also with ` desc`. Jobs without the value come last.
+  public var orderBy: String = ""
+  /// By name.
+  public var module: String = ""
+  /// Each word is in the name, module, description, handler or command, in any case of ASCII letters.
+  public var words: String = ""
+  /// Only the jobs of this count: FAILING, STUCK, NEEDS_ATTENTION or DISABLED.
+  public var only: String = ""
+
+  public init(pageSize: UInt32 = 0, skip: UInt32 = 0, filter: String = "", orderBy: String = "", module: String = "", words: String = "", only: String = "") {
+    self.pageSize = pageSize
+    self.skip = skip
+    self.filter = filter
+    self.orderBy = orderBy
+    self.module = module
+    self.words = words
+    self.only = only
+  }
+
+  public init() {}
+}
+
+public struct SummarizeJobsResponse: WireMessage {
+  public var jobs: [JobSummary] = []
+  /// Of all pages.
+  public var total: UInt64 = 0
+  /// Whatever `only` says. Of jobs: JOBS, FAILING, STUCK, NEEDS_ATTENTION (one of these two, or it has dead
+  /// letters), DISABLED. Of their executions: RUNNING, WAITING, DEAD_LETTERS.
+  public var counts: [Count] = []
+  /// Set if there were too many jobs to examine. The counts are lower bounds then.
+  public var note: ListNote?
+
+  public init(jobs: [JobSummary] = [], total: UInt64 = 0, counts: [Count] = [], note: ListNote? = nil) {
+    self.jobs = jobs
+    self.total = total
+    self.counts = counts
+    self.note = note
+  }
+
+  public init() {}
+}
+
+public struct JobSummary: WireMessage {
+  public struct Run: WireMessage {
+    public var execution: String = ""
+    public var state: Execution.State = .unspecified
+    public var endTime: Instant?
+    /// Of its last attempt; absent if it never started.
+    public var duration: Timeout?
+
+    public init(execution: String = "", state: Execution.State = .unspecified, endTime: Instant? = nil, duration: Timeout? = nil) {
+      self.execution = execution
+      self.state = state
+      self.endTime = endTime
+      self.duration = duration
+    }
+
+    public init() {}
+  }
+
+  public var name: String = ""
+  public var module: String = ""
+  public var queue: String = ""
+  public var description: String = ""
+  public var disabled: Bool = false
+  /// The last twelve that ended, oldest first. Retention may have removed their executions.
+  public var runs: [JobSummary.Run] = []
+  /// The first failure after the last success; absent unless it is failing.
+  public var failingSince: Instant?
+  public var failuresInARow: UInt64 = 0
+  public var lastSuccess: EndedExecution?
+  public var lastFailure: EndedExecution?
+  public var deadLetters: UInt64 = 0
+  public var running: UInt64 = 0
+  public var waiting: UInt64 = 0
+  /// Its next execution, if that has no worker, is paused or disabled, or has waited for five minutes.
+  public var stuck: Execution?
+  public var usualDuration: Timeout?
+  public var lastRunTime: Instant?
+  public var nextRunTime: Instant?
+  public var nextRunSkipped: Bool = false
+  /// The first three, with name, timing, zone, `enabled` and pause.
+  public var schedules: [Schedule] = []
+  public var scheduleCount: UInt32 = 0
+  /// The patterns of the events for which it is a listener.
+  public var events: [String] = []
+  public var atBoot: Bool = false
+
+  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: Timeout? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false) {
+    self.name = name
+    self.module = module
+    self.queue = queue
+    self.description = description
+    self.disabled = disabled
+    self.runs = runs
+    self.failingSince = failingSince
+    self.failuresInARow = failuresInARow
+    self.lastSuccess = lastSuccess
+    self.lastFailure = lastFailure
+    self.deadLetters = deadLetters
+    self.running = running
+    self.waiting = waiting
+    self.stuck = stuck
+    self.usualDuration = usualDuration
+    self.lastRunTime = lastRunTime
+    self.nextRunTime = nextRunTime
+    self.nextRunSkipped = nextRunSkipped
+    self.schedules = schedules
+    self.scheduleCount = scheduleCount
+    self.events = events
+    self.atBoot = atBoot
+  }
+
+  public init() {}
+}
+
+public struct ListJobDaysRequest: WireMessage {
+  /// Name or id; empty is all jobs that the caller sees.
+  public var job: String = ""
+  /// Only the jobs of this module, by name.
+  public var module: String = ""
+
+  public init(job: String = "", module: String = "") {
+    self.job = job
+    self.module = module
+  }
+
+  public init() {}
+}
+
+public struct ListJobDaysResponse: WireMessage {
+  public struct Day: WireMessage {
+    /// Midnight in UTC.
+    public var startTime: Instant?
+    public var completed: UInt64 = 0
+    /// With those that timed out or expired.
+    public var failed: UInt64 = 0
+    public var cancelled: UInt64 = 0
+    /// Of the attempts that completed.
+    public var minDuration: Timeout?
+    public var meanDuration: Timeout?
+    public var maxDuration: Timeout?
+
+    public init(startTime: Instant? = nil, completed: UInt64 = 0, failed: UInt64 = 0, cancelled: UInt64 = 0, minDuration: Timeout? = nil, meanDuration: Timeout? = nil, maxDuration: Timeout? = nil) {
+      self.startTime = startTime
+      self.completed = completed
+      self.failed = failed
+      self.cancelled = cancelled
+      self.minDuration = minDuration
+      self.meanDuration = meanDuration
+      self.maxDuration = maxDuration
+    }
+
+    public init() {}
+  }
+
+  /// Of the last 64, oldest first, without those on which nothing ended.
+  public var days: [ListJobDaysResponse.Day] = []
+  /// Set if only the first 2,000 jobs are in the sums.
+  public var note: ListNote?
+
+  public init(days: [ListJobDaysResponse.Day] = [], note: ListNote? = nil) {
+    self.days = days
+    self.note = note
+  }
+
+  public init() {}
+}
+
 public struct UpdateJobRequest: WireMessage {
   public var job: Job?
   public var updateMask: [String] = []
@@ -1170,10 +1346,486 @@ extension ListJobsResponse: @unsafe Carried {
   }
 }
 
+extension SummarizeJobsRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SummarizeJobsRequest
+  public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
+  public static var rules: MessageRules { MessageRules(236) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.pageSize = unsafe c.pointee.page_size
+    self.skip = unsafe c.pointee.skip
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+    if unsafe c.pointee.order_by.len > 0 { self.orderBy = try unsafe Reading.text(c.pointee.order_by, "order_by") }
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.words.len > 0 { self.words = try unsafe Reading.text(c.pointee.words, "words") }
+    if unsafe c.pointee.only.len > 0 { self.only = try unsafe Reading.text(c.pointee.only, "only") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__summarize_jobs_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    unsafe c.pointee.skip = skip
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+    if !orderBy.isEmpty {
+      unsafe c.pointee.order_by = Writing.bytes(orderBy)
+    }
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
+    if !words.isEmpty {
+      unsafe c.pointee.words = Writing.bytes(words)
+    }
+    if !only.isEmpty {
+      unsafe c.pointee.only = Writing.bytes(only)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("skip", skip)
+    writer.field("filter", filter)
+    writer.field("orderBy", orderBy)
+    writer.field("module", module)
+    writer.field("words", words)
+    writer.field("only", only)
+    writer.endObject()
+  }
+}
+
+extension SummarizeJobsResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__SummarizeJobsResponse
+  public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
+  public static var rules: MessageRules { MessageRules(237) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_jobs > 0 {
+      self.jobs = try unsafe Reading.messages(c.pointee.n_jobs, c.pointee.jobs, "jobs")
+    }
+    self.total = unsafe c.pointee.total
+    if unsafe c.pointee.n_counts > 0 {
+      self.counts = try unsafe Reading.messages(c.pointee.n_counts, c.pointee.counts, "counts")
+    }
+    if unsafe c.pointee.note != nil {
+      self.note = try unsafe Reading.message(c.pointee.note, "note")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__summarize_jobs_response__init(c)
+    if !jobs.isEmpty {
+      unsafe c.pointee.n_jobs = jobs.count
+      unsafe c.pointee.jobs = Writing.messages(jobs)
+    }
+    unsafe c.pointee.total = total
+    if !counts.isEmpty {
+      unsafe c.pointee.n_counts = counts.count
+      unsafe c.pointee.counts = Writing.messages(counts)
+    }
+    if let note {
+      unsafe c.pointee.note = Writing.message(note)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("jobs", jobs)
+    writer.field("total", total)
+    writer.field("counts", counts)
+    writer.field("note", note)
+    writer.endObject()
+  }
+}
+
+extension JobSummary: @unsafe Carried {
+  typealias Carrier = Carillon__V1__JobSummary
+  public static var typeName: String { "carillon.v1.JobSummary" }
+  public static var rules: MessageRules { MessageRules(238) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__job_summary()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+    if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
+    if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
+    self.disabled = unsafe c.pointee.disabled != 0
+    if unsafe c.pointee.n_runs > 0 {
+      self.runs = try unsafe Reading.messages(c.pointee.n_runs, c.pointee.runs, "runs")
+    }
+    if unsafe c.pointee.failing_since != nil { self.failingSince = try unsafe Reading.instant(c.pointee.failing_since, "failing_since") }
+    self.failuresInARow = unsafe c.pointee.failures_in_a_row
+    if unsafe c.pointee.last_success != nil {
+      self.lastSuccess = try unsafe Reading.message(c.pointee.last_success, "last_success")
+    }
+    if unsafe c.pointee.last_failure != nil {
+      self.lastFailure = try unsafe Reading.message(c.pointee.last_failure, "last_failure")
+    }
+    self.deadLetters = unsafe c.pointee.dead_letters
+    self.running = unsafe c.pointee.running
+    self.waiting = unsafe c.pointee.waiting
+    if unsafe c.pointee.stuck != nil {
+      self.stuck = try unsafe Reading.message(c.pointee.stuck, "stuck")
+    }
+    if unsafe c.pointee.usual_duration != nil { self.usualDuration = try unsafe Reading.timeout(c.pointee.usual_duration, "usual_duration") }
+    if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
+    if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
+    self.nextRunSkipped = unsafe c.pointee.next_run_skipped != 0
+    if unsafe c.pointee.n_schedules > 0 {
+      self.schedules = try unsafe Reading.messages(c.pointee.n_schedules, c.pointee.schedules, "schedules")
+    }
+    self.scheduleCount = unsafe c.pointee.schedule_count
+    if unsafe c.pointee.n_events > 0 {
+      self.events = try unsafe Reading.texts(c.pointee.n_events, c.pointee.events, "events")
+    }
+    self.atBoot = unsafe c.pointee.at_boot != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__job_summary__init(c)
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
+    if !queue.isEmpty {
+      unsafe c.pointee.queue = Writing.bytes(queue)
+    }
+    if !description.isEmpty {
+      unsafe c.pointee.description = Writing.bytes(description)
+    }
+    unsafe c.pointee.disabled = disabled ? 1 : 0
+    if !runs.isEmpty {
+      unsafe c.pointee.n_runs = runs.count
+      unsafe c.pointee.runs = Writing.messages(runs)
+    }
+    if let failingSince {
+      unsafe c.pointee.failing_since = Writing.instant(failingSince)
+    }
+    unsafe c.pointee.failures_in_a_row = failuresInARow
+    if let lastSuccess {
+      unsafe c.pointee.last_success = Writing.message(lastSuccess)
+    }
+    if let lastFailure {
+      unsafe c.pointee.last_failure = Writing.message(lastFailure)
+    }
+    unsafe c.pointee.dead_letters = deadLetters
+    unsafe c.pointee.running = running
+    unsafe c.pointee.waiting = waiting
+    if let stuck {
+      unsafe c.pointee.stuck = Writing.message(stuck)
+    }
+    if let usualDuration {
+      unsafe c.pointee.usual_duration = Writing.timeout(usualDuration)
+    }
+    if let lastRunTime {
+      unsafe c.pointee.last_run_time = Writing.instant(lastRunTime)
+    }
+    if let nextRunTime {
+      unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
+    }
+    unsafe c.pointee.next_run_skipped = nextRunSkipped ? 1 : 0
+    if !schedules.isEmpty {
+      unsafe c.pointee.n_schedules = schedules.count
+      unsafe c.pointee.schedules = Writing.messages(schedules)
+    }
+    unsafe c.pointee.schedule_count = scheduleCount
+    if !events.isEmpty {
+      unsafe c.pointee.n_events = events.count
+      unsafe c.pointee.events = Writing.all(events)
+    }
+    unsafe c.pointee.at_boot = atBoot ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("name", name)
+    writer.field("module", module)
+    writer.field("queue", queue)
+    writer.field("description", description)
+    writer.field("disabled", disabled)
+    writer.field("runs", runs)
+    writer.field("failingSince", failingSince)
+    writer.field("failuresInARow", failuresInARow)
+    writer.field("lastSuccess", lastSuccess)
+    writer.field("lastFailure", lastFailure)
+    writer.field("deadLetters", deadLetters)
+    writer.field("running", running)
+    writer.field("waiting", waiting)
+    writer.field("stuck", stuck)
+    writer.field("usualDuration", usualDuration)
+    writer.field("lastRunTime", lastRunTime)
+    writer.field("nextRunTime", nextRunTime)
+    writer.field("nextRunSkipped", nextRunSkipped)
+    writer.field("schedules", schedules)
+    writer.field("scheduleCount", scheduleCount)
+    writer.field("events", events)
+    writer.field("atBoot", atBoot)
+    writer.endObject()
+  }
+}
+
+extension JobSummary.Run: @unsafe Carried {
+  typealias Carrier = Carillon__V1__JobSummary__Run
+  public static var typeName: String { "carillon.v1.JobSummary.Run" }
+  public static var rules: MessageRules { MessageRules(239) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
+    if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
+    if unsafe c.pointee.duration != nil { self.duration = try unsafe Reading.timeout(c.pointee.duration, "duration") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__job_summary__run__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    unsafe c.pointee.state = .init(rawValue: .init(truncatingIfNeeded: state.rawValue))
+    if let endTime {
+      unsafe c.pointee.end_time = Writing.instant(endTime)
+    }
+    if let duration {
+      unsafe c.pointee.duration = Writing.timeout(duration)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
+    writer.field("state", state)
+    writer.field("endTime", endTime)
+    writer.field("duration", duration)
+    writer.endObject()
+  }
+}
+
+extension ListJobDaysRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListJobDaysRequest
+  public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
+  public static var rules: MessageRules { MessageRules(240) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_job_days_request__init(c)
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !module.isEmpty {
+      unsafe c.pointee.module = Writing.bytes(module)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("job", job)
+    writer.field("module", module)
+    writer.endObject()
+  }
+}
+
+extension ListJobDaysResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListJobDaysResponse
+  public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
+  public static var rules: MessageRules { MessageRules(241) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_days > 0 {
+      self.days = try unsafe Reading.messages(c.pointee.n_days, c.pointee.days, "days")
+    }
+    if unsafe c.pointee.note != nil {
+      self.note = try unsafe Reading.message(c.pointee.note, "note")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_job_days_response__init(c)
+    if !days.isEmpty {
+      unsafe c.pointee.n_days = days.count
+      unsafe c.pointee.days = Writing.messages(days)
+    }
+    if let note {
+      unsafe c.pointee.note = Writing.message(note)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("days", days)
+    writer.field("note", note)
+    writer.endObject()
+  }
+}
+
+extension ListJobDaysResponse.Day: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
+  public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
+  public static var rules: MessageRules { MessageRules(242) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    self.completed = unsafe c.pointee.completed
+    self.failed = unsafe c.pointee.failed
+    self.cancelled = unsafe c.pointee.cancelled
+    if unsafe c.pointee.min_duration != nil { self.minDuration = try unsafe Reading.timeout(c.pointee.min_duration, "min_duration") }
+    if unsafe c.pointee.mean_duration != nil { self.meanDuration = try unsafe Reading.timeout(c.pointee.mean_duration, "mean_duration") }
+    if unsafe c.pointee.max_duration != nil { self.maxDuration = try unsafe Reading.timeout(c.pointee.max_duration, "max_duration") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_job_days_response__day__init(c)
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    unsafe c.pointee.completed = completed
+    unsafe c.pointee.failed = failed
+    unsafe c.pointee.cancelled = cancelled
+    if let minDuration {
+      unsafe c.pointee.min_duration = Writing.timeout(minDuration)
+    }
+    if let meanDuration {
+      unsafe c.pointee.mean_duration = Writing.timeout(meanDuration)
+    }
+    if let maxDuration {
+      unsafe c.pointee.max_duration = Writing.timeout(maxDuration)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("startTime", startTime)
+    writer.field("completed", completed)
+    writer.field("failed", failed)
+    writer.field("cancelled", cancelled)
+    writer.field("minDuration", minDuration)
+    writer.field("meanDuration", meanDuration)
+    writer.field("maxDuration", maxDuration)
+    writer.endObject()
+  }
+}
+
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(243) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -1225,7 +1877,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(244) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -1273,7 +1925,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(245) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -1315,7 +1967,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(246) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -1362,7 +2014,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(247) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -1454,7 +2106,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(248) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -1507,7 +2159,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(249) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -1549,7 +2201,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(250) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

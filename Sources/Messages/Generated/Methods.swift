@@ -678,40 +678,52 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
       since: nil, requestRules: MessageRules(234), responseRules: MessageRules(235))
+    /// How jobs are doing, sorted and counted: for overviews.
+    public static let summarizeJobs = Method(
+      path: "/carillon.v1.JobService/SummarizeJobs", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.SummarizeJobsRequest", response: "carillon.v1.SummarizeJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:summarize", body: "")],
+      since: nil, requestRules: MessageRules(236), responseRules: MessageRules(237))
+    /// Outcomes and durations by day. They outlast the retention of executions.
+    public static let listJobDays = Method(
+      path: "/carillon.v1.JobService/ListJobDays", role: .viewer,
+      isClientStreaming: false, isServerStreaming: false,
+      request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
+      since: nil, requestRules: MessageRules(240), responseRules: MessageRules(241))
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(236), responseRules: MessageRules(229))
+      since: 1, requestRules: MessageRules(243), responseRules: MessageRules(229))
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(237), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(244), responseRules: MessageRules(0))
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(238), responseRules: MessageRules(229))
+      since: 1, requestRules: MessageRules(245), responseRules: MessageRules(229))
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(239), responseRules: MessageRules(229))
+      since: 1, requestRules: MessageRules(246), responseRules: MessageRules(229))
     /// The manual trigger.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(240), responseRules: MessageRules(62))
+      since: 1, requestRules: MessageRules(247), responseRules: MessageRules(62))
     /// Many definitions in one entry; `validate_only` makes it a diff.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(241), responseRules: MessageRules(242))
+      since: 1, requestRules: MessageRules(248), responseRules: MessageRules(249))
 
-    public static let all: [Method] = [createJob, getJob, listJobs, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs]
+    public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs]
   }
 
   /// `carillon.v1.MaintenanceService`
@@ -724,22 +736,22 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(244), responseRules: MessageRules(245))
+      since: nil, requestRules: MessageRules(251), responseRules: MessageRules(252))
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(249), responseRules: MessageRules(250))
+      since: nil, requestRules: MessageRules(256), responseRules: MessageRules(257))
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(251), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(258), responseRules: MessageRules(0))
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(252), responseRules: MessageRules(253))
+      since: nil, requestRules: MessageRules(259), responseRules: MessageRules(260))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -752,65 +764,65 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(255), responseRules: MessageRules(256))
+      since: 1, requestRules: MessageRules(262), responseRules: MessageRules(263))
     /// How much of an upload is here, to go on after.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(257), responseRules: MessageRules(254))
+      since: nil, requestRules: MessageRules(264), responseRules: MessageRules(261))
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(258), responseRules: MessageRules(259))
+      since: nil, requestRules: MessageRules(265), responseRules: MessageRules(266))
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(266), responseRules: MessageRules(268))
+      since: 1, requestRules: MessageRules(273), responseRules: MessageRules(275))
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(270), responseRules: MessageRules(260))
+      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(267))
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(271), responseRules: MessageRules(272))
+      since: nil, requestRules: MessageRules(278), responseRules: MessageRules(279))
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(273), responseRules: MessageRules(260))
+      since: 1, requestRules: MessageRules(280), responseRules: MessageRules(267))
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(274), responseRules: MessageRules(260))
+      since: 1, requestRules: MessageRules(281), responseRules: MessageRules(267))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(275), responseRules: MessageRules(260))
+      since: 3, requestRules: MessageRules(282), responseRules: MessageRules(267))
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(276), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(283), responseRules: MessageRules(0))
     /// Publishes the event of a module's route, with the body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(280), responseRules: MessageRules(175))
+      since: 9, requestRules: MessageRules(287), responseRules: MessageRules(175))
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(277), responseRules: MessageRules(278))
+      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(285))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -823,58 +835,58 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(281))
+      since: nil, requestRules: MessageRules(291), responseRules: MessageRules(288))
     /// Messages that wait for their next try are tried at once.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(285), responseRules: MessageRules(281))
+      since: 9, requestRules: MessageRules(292), responseRules: MessageRules(288))
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(286), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(293), responseRules: MessageRules(289))
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(287), responseRules: MessageRules(282))
+      since: nil, requestRules: MessageRules(294), responseRules: MessageRules(289))
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(288), responseRules: MessageRules(289))
+      since: nil, requestRules: MessageRules(295), responseRules: MessageRules(296))
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(290), responseRules: MessageRules(282))
+      since: 9, requestRules: MessageRules(297), responseRules: MessageRules(289))
     /// Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(291), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(298), responseRules: MessageRules(0))
     /// The undelivered notices and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(292), responseRules: MessageRules(293))
+      since: nil, requestRules: MessageRules(299), responseRules: MessageRules(300))
     /// Gives up the undelivered notices of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(294), responseRules: MessageRules(295))
+      since: 9, requestRules: MessageRules(301), responseRules: MessageRules(302))
     /// The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call
     /// fails with FAILED_PRECONDITION and the reason. Nothing is stored.
     public static let testNotice = Method(
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(296), responseRules: MessageRules(297))
+      since: nil, requestRules: MessageRules(303), responseRules: MessageRules(304))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice]
   }
@@ -887,45 +899,45 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(299), responseRules: MessageRules(298))
+      since: 9, requestRules: MessageRules(306), responseRules: MessageRules(305))
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(300), responseRules: MessageRules(298))
+      since: nil, requestRules: MessageRules(307), responseRules: MessageRules(305))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(301), responseRules: MessageRules(302))
+      since: nil, requestRules: MessageRules(308), responseRules: MessageRules(309))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(303), responseRules: MessageRules(298))
+      since: 9, requestRules: MessageRules(310), responseRules: MessageRules(305))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(304), responseRules: MessageRules(305))
+      since: 9, requestRules: MessageRules(311), responseRules: MessageRules(312))
     /// Which keys the secrets need, and which each node finds in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(306), responseRules: MessageRules(307))
+      since: nil, requestRules: MessageRules(313), responseRules: MessageRules(314))
     /// Seals all values with another key of the key file. After an interruption, call it again.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(310), responseRules: MessageRules(311))
+      since: 9, requestRules: MessageRules(317), responseRules: MessageRules(318))
     /// The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(312), responseRules: MessageRules(313))
+      since: 9, requestRules: MessageRules(319), responseRules: MessageRules(320))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -938,17 +950,17 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(316), responseRules: MessageRules(315))
+      since: nil, requestRules: MessageRules(323), responseRules: MessageRules(322))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(317), responseRules: MessageRules(315))
+      since: 1, requestRules: MessageRules(324), responseRules: MessageRules(322))
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(318), responseRules: MessageRules(319))
+      since: nil, requestRules: MessageRules(325), responseRules: MessageRules(326))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }
@@ -961,68 +973,68 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/Work", role: .worker,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.WorkRequest", response: "carillon.v1.WorkResponse", routes: [HTTPRoute(.post, "/api/v1/sessions:work", body: "*")],
-      since: 1, requestRules: MessageRules(336), responseRules: MessageRules(340))
+      since: 1, requestRules: MessageRules(343), responseRules: MessageRules(347))
     public static let openSession = Method(
       path: "/carillon.v1.WorkerService/OpenSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.OpenSessionRequest", response: "carillon.v1.OpenSessionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions", body: "hello")],
-      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(348))
+      since: 1, requestRules: MessageRules(354), responseRules: MessageRules(355))
     public static let keepAlive = Method(
       path: "/carillon.v1.WorkerService/KeepAlive", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.KeepAliveRequest", response: "carillon.v1.KeepAliveResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:keepAlive", body: "*")],
-      since: nil, requestRules: MessageRules(349), responseRules: MessageRules(350))
+      since: nil, requestRules: MessageRules(356), responseRules: MessageRules(357))
     /// Long poll: answers when there is a lease, or at the deadline without one.
     public static let leaseExecutions = Method(
       path: "/carillon.v1.WorkerService/LeaseExecutions", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.LeaseExecutionsRequest", response: "carillon.v1.LeaseExecutionsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:lease", body: "*")],
-      since: nil, requestRules: MessageRules(351), responseRules: MessageRules(352))
+      since: nil, requestRules: MessageRules(358), responseRules: MessageRules(359))
     public static let extendLease = Method(
       path: "/carillon.v1.WorkerService/ExtendLease", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExtendLeaseRequest", response: "carillon.v1.ExtendLeaseResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:extend", body: "*")],
-      since: 1, requestRules: MessageRules(353), responseRules: MessageRules(354))
+      since: 1, requestRules: MessageRules(360), responseRules: MessageRules(361))
     public static let completeExecution = Method(
       path: "/carillon.v1.WorkerService/CompleteExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompleteExecutionRequest", response: "carillon.v1.CompleteExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:complete", body: "*")],
-      since: 1, requestRules: MessageRules(355), responseRules: MessageRules(356))
+      since: 1, requestRules: MessageRules(362), responseRules: MessageRules(363))
     public static let failExecution = Method(
       path: "/carillon.v1.WorkerService/FailExecution", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FailExecutionRequest", response: "carillon.v1.FailExecutionResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:fail", body: "*")],
-      since: 1, requestRules: MessageRules(357), responseRules: MessageRules(358))
+      since: 1, requestRules: MessageRules(364), responseRules: MessageRules(365))
     public static let appendLogs = Method(
       path: "/carillon.v1.WorkerService/AppendLogs", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AppendLogsRequest", response: "carillon.v1.AppendLogsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:appendLogs", body: "*")],
-      since: 1, requestRules: MessageRules(359), responseRules: MessageRules(360))
+      since: 1, requestRules: MessageRules(366), responseRules: MessageRules(367))
     public static let reportProgress = Method(
       path: "/carillon.v1.WorkerService/ReportProgress", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReportProgressRequest", response: "carillon.v1.ReportProgressResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:reportProgress", body: "*")],
-      since: 1, requestRules: MessageRules(361), responseRules: MessageRules(362))
+      since: 1, requestRules: MessageRules(368), responseRules: MessageRules(369))
     public static let closeSession = Method(
       path: "/carillon.v1.WorkerService/CloseSession", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CloseSessionRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:close", body: "*")],
-      since: 1, requestRules: MessageRules(363), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(370), responseRules: MessageRules(0))
     public static let listWorkers = Method(
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(365), responseRules: MessageRules(366))
+      since: nil, requestRules: MessageRules(372), responseRules: MessageRules(373))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(367), responseRules: MessageRules(364))
+      since: nil, requestRules: MessageRules(374), responseRules: MessageRules(371))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(368), responseRules: MessageRules(364))
+      since: 1, requestRules: MessageRules(375), responseRules: MessageRules(371))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, closeSession, listWorkers, getWorker, drainWorker]
   }

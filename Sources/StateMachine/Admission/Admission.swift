@@ -144,6 +144,16 @@ enum Admission {
     }
   }
 
+  /// Whether `workers` would find one that is free or busy. Adds to `work` what that cost.
+  static func hasWorker(for slot: Int32, in machine: StateMachine, work: inout Int) -> Bool {
+    let kind = kind(of: slot, in: machine)
+    return machine.sessions.candidates(for: kind.requirements).contains { place in
+      work += 1 + machine.sessions[place].handlers.count / 4
+      return !machine.sessions[place].isDraining && canRun(kind, at: place, in: machine)
+        && permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
+    }
+  }
+
   /// O(sessions), so only answers to users call it.
   static func workers(for slot: Int32, in machine: StateMachine) -> Workers {
     let kind = kind(of: slot, in: machine)

@@ -28,6 +28,7 @@ public struct DeadLetterRecord: Hashable, Sendable {
 /// Dead letters by id.
 struct DeadLetterTable: Sendable, Equatable {
   private var jobs: [RecordID: RecordID] = [:]
+  private var counts: [RecordID: Int] = [:]
 
   init() {}
 
@@ -35,8 +36,18 @@ struct DeadLetterTable: Sendable, Equatable {
 
   func job(of id: RecordID) -> RecordID? { jobs[id] }
 
-  mutating func insert(_ letter: DeadLetterRecord) { jobs[letter.id] = letter.job }
-  mutating func remove(_ id: RecordID) { jobs[id] = nil }
+  func count(ofJob job: RecordID) -> Int { counts[job] ?? 0 }
+
+  mutating func insert(_ letter: DeadLetterRecord) {
+    if jobs.updateValue(letter.job, forKey: letter.id) == nil {
+      counts[letter.job, default: 0] += 1
+    }
+  }
+
+  mutating func remove(_ id: RecordID) {
+    guard let job = jobs.removeValue(forKey: id), let count = counts[job] else { return }
+    counts[job] = count == 1 ? nil : count - 1
+  }
 
   /// By id, for comparisons: O(n log n).
   func sorted() -> [DeadLetterRecord] {

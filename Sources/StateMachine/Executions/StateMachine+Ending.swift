@@ -57,7 +57,7 @@ extension StateMachine {
       ended.labelHashes = before.labelHashes
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
-      jobs.addFigures(before.id, ended, to: before.job, &output)
+      jobs.addFigures(before.id, ended, to: before.job, at: version, &output)
     }
     output.delete(Keys.key(.live, before.id))
     output.insert(Keys.key(.finished, before.id), ended.encoded())

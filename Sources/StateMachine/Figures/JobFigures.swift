@@ -15,6 +15,7 @@ struct JobFigures: Sendable, Hashable {
   private(set) var lastSuccess = End()
   private(set) var lastFailure = End()
   private(set) var minute = OutcomeMinute()
+  var history = JobHistory()
   /// Of the last attempts that completed, oldest first.
   private var durations: [Timeout] = []
 
@@ -23,6 +24,12 @@ struct JobFigures: Sendable, Hashable {
   init() {}
 
   var isEmpty: Bool { minute.number == 0 }
+
+  /// The first failure after the last success. Without a history, the last one has to do.
+  var failingSince: Instant? {
+    if history.failures > 0 { return history.firstFailure }
+    return lastFailure.time > lastSuccess.time ? lastFailure.time : nil
+  }
 
   /// The median, because one run that hung says little about the next.
   var usualDuration: Timeout? {
@@ -50,6 +57,7 @@ struct JobFigures: Sendable, Hashable {
     minute.write(to: &record)
     record.number(durations.count)
     for duration in durations { record.span(duration) }
+    if !history.runs.isEmpty { history.write(to: &record) }
   }
 
   init(from record: inout RecordReader) {
@@ -57,5 +65,6 @@ struct JobFigures: Sendable, Hashable {
     lastFailure = End(execution: record.id(), time: record.time())
     minute = OutcomeMinute(from: &record)
     durations = (0..<record.items()).map { _ in record.span() }
+    if !record.isAtEnd { history = JobHistory(from: &record) }
   }
 }

@@ -29,6 +29,8 @@ struct JobVersion: Sendable {
   /// Live executions that use it.
   var live = 0
 
+  var allGroups: [Int32] { placedGroups.isEmpty ? groups : groups + placedGroups.values.sorted() }
+
   struct Destination: Hashable, Sendable {
     var queue: Int32
     var rule: PlacementRule
@@ -166,8 +168,7 @@ struct JobTable: Sendable {
   }
 
   private mutating func free(version slot: Int32) {
-    for group in versions[Int(slot)].groups { ready.removeGroup(group) }
-    for group in versions[Int(slot)].placedGroups.values.sorted() { ready.removeGroup(group) }
+    for group in versions[Int(slot)].allGroups { ready.removeGroup(group) }
     versions[Int(slot)] = JobVersion()
     freeVersions.append(slot)
   }
@@ -181,9 +182,11 @@ struct JobTable: Sendable {
 
   /// Figures have no effect on what is ready, so this avoids the checks of the subscript.
   mutating func addFigures(
-    _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, _ output: inout ApplyOutput
+    _ id: RecordID, _ ended: borrowing FinishedExecution, to job: Int32, at version: UInt32,
+    _ output: inout ApplyOutput
   ) {
     jobs[Int(job)].counts.figures.add(id, ended, &output)
+    if version >= .functions { jobs[Int(job)].counts.figures.history.add(id, ended, &output) }
   }
 
   // MARK: What is ready

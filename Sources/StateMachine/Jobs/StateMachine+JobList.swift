@@ -2,13 +2,36 @@ import Messages
 import Units
 
 extension StateMachine {
+  static let jobFields: [Filter.Field] = [
+    "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
+    "owner", "command", "user", .init("failing", .flag),
+    .init("last_state", .oneOf(ExecutionState.allCases.filter(\.isTerminal).map(\.name))),
+    "labels.",
+  ]
+
+  func value(ofJob slot: Int32, _ field: String) -> Filter.Value {
+    let current = jobs[job: slot].current
+    switch field {
+    case "name": return .text(jobs[job: slot].name)
+    case "module": return .text(jobs[version: current].definition.module)
+    case "queue": return .text(jobs[version: current].definition.queue)
+    case "owner": return .text(jobs[job: slot].owner)
+    case "handler": return .text(jobs[version: current].definition.handler)
+    case "command": return .text(jobs[version: current].definition.message.command)
+    case "user": return .text(jobs[version: current].definition.message.user)
+    case "enabled": return .flag(jobs[version: current].definition.isEnabled)
+    case "create_time": return .time(jobs[job: slot].created)
+    case "failing": return .flag(jobs[job: slot].counts.figures.failingSince != nil)
+    case "last_state":
+      return .text(ExecutionState(rawValue: jobs[job: slot].counts.lastState)?.name ?? "")
+    default: return label(field, Rendering.jobSource(self, slot).labels)
+    }
+  }
+
   func listJobs(_ request: ListJobsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
     let page = try Page(
       of: listName("jobs"), request.pageSize, request.pageToken, request.filter, request.orderBy,
-      fields: [
-        "name", "module", "queue", "handler", .init("enabled", .flag), .init("create_time", .time),
-        "owner", "command", "user", "labels.",
-      ], path: request.module)
+      fields: StateMachine.jobFields, path: request.module)
     let module =
       modules.place(nameOrID: request.module).map { modules.modules[$0].name } ?? request.module
     // By a module's name: its id, if the filter has that.
@@ -17,31 +40,16 @@ extension StateMachine {
       guard let place = modules.place(nameOrID: term.text) else { continue }
       spellings[modules.modules[place].name] = term.text
     }
-    func isShown(_ slot: Int32) -> Bool {
-      !jobs[job: slot].isHidden && visibility.shows(job: jobs[job: slot].id)
-        && (module.isEmpty || jobs[version: jobs[job: slot].current].definition.module == module)
-    }
+    func isShown(_ slot: Int32) -> Bool { isListed(slot, in: module, visibility) }
     let selected = page.select(
       jobs.order, key: { self.jobs[job: $0].id.rawValue },
       isShown: isShown,
       storedBytes: { self.jobs[version: self.jobs[job: $0].current].definition.resource.count },
       { Rendering.job(self, $0) },
       { slot, field in
-        let current = self.jobs[job: slot].current
-        switch field {
-        case "name": return .text(self.jobs[job: slot].name)
-        case "module":
-          let name = self.jobs[version: current].definition.module
-          return .text(spellings[name] ?? name)
-        case "queue": return .text(self.jobs[version: current].definition.queue)
-        case "owner": return .text(self.jobs[job: slot].owner)
-        case "handler": return .text(self.jobs[version: current].definition.handler)
-        case "command": return .text(self.jobs[version: current].definition.message.command)
-        case "user": return .text(self.jobs[version: current].definition.message.user)
-        case "enabled": return .flag(self.jobs[version: current].definition.isEnabled)
-        case "create_time": return .time(self.jobs[job: slot].created)
-        default: return label(field, Rendering.jobSource(self, slot).labels)
-        }
+        guard field == "module" else { return value(ofJob: slot, field) }
+        let name = jobs[version: jobs[job: slot].current].definition.module
+        return .text(spellings[name] ?? name)
       })
     let total = module.isEmpty ? jobs.count - jobs.hiddenCount : jobs.order.count(where: isShown)
     let count = Count(name: "JOBS", count: UInt64(total))

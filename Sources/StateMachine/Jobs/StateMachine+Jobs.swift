@@ -212,6 +212,7 @@ extension StateMachine {
     let id = jobs[job: slot].id
     output.delete(Keys.key(.job, id))
     output.delete(Keys.key(.jobCounts, id))
+    jobs[job: slot].counts.figures.history.deleteDays(of: id, &output)
     removeWatch(of: id, &output)
     if version >= .lists, jobs[job: slot].counts.created > 0 {
       output.put(ExecutionIndex.key(removedJob: jobs[job: slot].name), [1])

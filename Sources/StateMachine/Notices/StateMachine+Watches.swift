@@ -120,7 +120,7 @@ extension StateMachine {
   func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
     var longest: TimerHeap.Item?
     let enabled = noticeState.watches[jobs[job: job].id].enabled
-    for group in jobs[job: job].versions.flatMap({ jobs[version: $0].groups }) {
+    for group in jobs[job: job].versions.flatMap({ jobs[version: $0].allGroups }) {
       let queue = jobs.ready[group: group].queue
       guard !isStopped(job, in: queue) else { continue }
       let resumed = max(enabled, lastResumption(of: queue, \.stopsQueues))

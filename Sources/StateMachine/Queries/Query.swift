@@ -19,7 +19,7 @@ public struct Query: Hashable, Sendable {
 
 /// The kind of a query; the answer is the method's response message.
 public enum QueryKind: Hashable, Sendable, CaseIterable {
-  case getJob, listJobs
+  case getJob, listJobs, summarizeJobs, listJobDays
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
   case getOperation, listOperations
@@ -70,7 +70,8 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// Whether it may look at thousands of records in memory.
   package var isList: Bool {
     switch self {
-    case .listJobs, .listSchedules, .listExecutions, .listOperations, .operationCount, .listQueues,
+    case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
+      .operationCount, .listQueues,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
       .listConsumers, .listSecrets, .listNotices:
       true

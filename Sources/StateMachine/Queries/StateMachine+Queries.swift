@@ -23,6 +23,9 @@ extension StateMachine {
         Rendering.job(self, $0).encoded()
       }
     case .listJobs: return try listJobs(ListJobsRequest(decoding: query.body), visibility)
+    case .summarizeJobs:
+      return try summarizeJobs(SummarizeJobsRequest(decoding: query.body), visibility)
+    case .listJobDays: return try listJobDays(ListJobDaysRequest(decoding: query.body), visibility)
     case .getSchedule:
       let request = try GetScheduleRequest(decoding: query.body)
       guard shows(schedule: request.schedule, to: visibility) else {

@@ -76,6 +76,7 @@ public import Units
 /// B1 module number            manifest of a version that was replaced
 /// C0 index place              AuditRecord
 /// C1 hour job minute          OutcomeMinute
+/// C8 job day%64               JobDay
 /// ```
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
@@ -148,6 +149,7 @@ public enum Keys {
     case moduleVersion = 0xB1
     case audit = 0xC0
     case outcomes = 0xC1
+    case jobDay = 0xC8
   }
 
   /// Keys from `lower` up to but without `upper`.

@@ -32,7 +32,7 @@ extension StateMachine {
       ) {
         let state = jobs[version: version]
         var ready: [String] = []
-        for group in (state.groups + state.placedGroups.values).map({ jobs.ready[group: $0] }) {
+        for group in state.allGroups.map({ jobs.ready[group: $0] }) {
           for priority in UInt8(1)...9 {
             var offset = 0
             while let item = group.items.next(

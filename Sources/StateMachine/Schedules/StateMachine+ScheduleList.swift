@@ -5,13 +5,14 @@ extension StateMachine {
   /// What the filter of a list of schedules or of a forecast may name.
   static let scheduleFields: [Filter.Field] = [
     "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
-    .init("create_time", .time), .init("next_run_time", .time), "labels.",
+    .init("create_time", .time), .init("next_run_time", .time), "module", "labels.",
   ]
 
   func value(ofSchedule place: Int, _ field: String) -> Filter.Value {
     switch field {
     case "name": .text(schedules[place].name)
     case "job": .text(jobs.slot(of: schedules[place].job).map { jobs[job: $0].name } ?? "")
+    case "module": .text(jobs.directory.target(of: schedules[place].job).module)
     case "enabled": .flag(schedules[place].isEnabled)
     case "paused": .flag(schedules[place].isPaused)
     case "zone": .text(schedules[place].zone)

@@ -3,13 +3,13 @@ import Units
 
 /// The fields that a filter of executions may name.
 enum ExecutionField: Int, CaseIterable {
-  case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, label
+  case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module, label
 
   /// In the order of the cases, so that `Filter.Term.place` is the raw value.
   static let all: [Filter.Field] = [
     .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
-    .init("end_time", .time), .init("error", .prose), "labels.",
+    .init("end_time", .time), .init("error", .prose), "module", "labels.",
   ]
 
   /// The records that hold its value.
@@ -19,6 +19,7 @@ enum ExecutionField: Int, CaseIterable {
     case .job, .queue, .schedule, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
+    case .module: []
     }
   }
 }
@@ -59,6 +60,8 @@ struct ExecutionFilter: Sendable {
   var jobNames: [RecordID: String] = [:]
   /// From this id on, only executions of `jobNames` match.
   var onlyNamedJobsSince: RecordID?
+  /// Empty unless the filter names modules.
+  private var directory = JobDirectory()
 
   init(_ filter: Filter, _ visibility: Visibility) {
     self.filter = filter
@@ -70,6 +73,11 @@ struct ExecutionFilter: Sendable {
       $0.executionField == .deadLetter && $0.text == ($0.isNegated ? "false" : "true")
         && ($0.op == .equal || $0.op == .has)
     }
+  }
+
+  /// An execution is in the module that its job is in today.
+  mutating func findModules(in jobs: JobDirectory) {
+    if filter.terms.contains(where: { $0.executionField == .module }) { directory = jobs }
   }
 
   mutating func keepStates(where isKept: (ExecutionState) -> Bool) {
@@ -153,6 +161,7 @@ struct ExecutionFilter: Sendable {
       case .createTime: execution.created.map { .time($0) }
       case .endTime: execution.ended.map { .time($0.ended) }
       case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }
+      case .module: .text(directory.target(of: execution.job).module)
       case .label: execution.creation.map { label(term, in: $0.labels) }
       }
     return value ?? .unknown

@@ -102,6 +102,7 @@ extension StateMachine {
     var live = LiveSearch(ids: ids, created: created, isDescending: isDescending)
     var choices = [SearchPlan.Choice(indexes: [.ended], size: .max)]
     chooseByJob(&plan, &live, &choices)
+    plan.filter.findModules(in: jobs.directory)
     chooseByLabel(filter, &live, &choices)
     let queueNames =
       filter.queue.isEmpty ? filter.alternatives(.queue).first?.map(\.text) : [filter.queue]
@@ -152,6 +153,17 @@ extension StateMachine {
       choices.append(
         SearchPlan.Choice(
           indexes: slots.map { .job(jobs[job: $0].id) }, size: size(slots), isByName: true))
+    } else if let names = plan.filter.alternatives(.module).first?.map(\.text), !names.contains("")
+    {
+      let slots = jobs.order.filter {
+        names.contains(jobs[version: jobs[job: $0].current].definition.module)
+          && plan.filter.visibility.shows(job: jobs[job: $0].id)
+      }
+      // No more indexes are merged than a filter could name.
+      guard slots.count <= Filter.mostTerms else { return }
+      live.jobs = slots
+      choices.append(
+        SearchPlan.Choice(indexes: slots.map { .job(jobs[job: $0].id) }, size: size(slots)))
     }
   }
 

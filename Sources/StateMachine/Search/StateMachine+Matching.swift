@@ -7,12 +7,13 @@ extension StateMachine {
     -> QueryStep
   {
     let parsed = try Filter(parsing: selection.filter, fields: ExecutionField.all)
-    let filter = ExecutionFilter(parsed, visibility)
+    var filter = ExecutionFilter(parsed, visibility)
+    filter.findModules(in: jobs.directory)
     let ids = selection.ids.compactMap { RecordID(text: $0) }
     let parts = filter.parts.union(.state)
     return .read(
       ids.map { .get(Keys.key(.finished, $0)) },
-      QueryRun { [time] found in
+      QueryRun { [time, filter] found in
         let candidates = zip(ids, found).compactMap { id, records -> Candidate? in
           guard let ended = records.first.flatMap({ FinishedExecution($0.value) }) else {
             return nil

@@ -455,3 +455,10 @@ method(
     },
     reads=True,
 )
+
+SUMMARIES = "StateMachineTests/JobSummaryTests.swift:"
+for name, paths, test in [
+    ("SummarizeJobs", "page_size skip filter order_by module words only", "requestSelectsAndSorts"),
+    ("ListJobDays", "job module", "daysAreARingThatGoesWithItsJob"),
+]:
+    method(name, lambda w: {}, dict.fromkeys(paths.split(), Tested(SUMMARIES + test)), reads=True)

@@ -61,6 +61,48 @@ void   carillon__v1__list_jobs_response__init
   static const Carillon__V1__ListJobsResponse init_value = CARILLON__V1__LIST_JOBS_RESPONSE__INIT;
   *message = init_value;
 }
+void   carillon__v1__summarize_jobs_request__init
+                     (Carillon__V1__SummarizeJobsRequest         *message)
+{
+  static const Carillon__V1__SummarizeJobsRequest init_value = CARILLON__V1__SUMMARIZE_JOBS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__summarize_jobs_response__init
+                     (Carillon__V1__SummarizeJobsResponse         *message)
+{
+  static const Carillon__V1__SummarizeJobsResponse init_value = CARILLON__V1__SUMMARIZE_JOBS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__job_summary__run__init
+                     (Carillon__V1__JobSummary__Run         *message)
+{
+  static const Carillon__V1__JobSummary__Run init_value = CARILLON__V1__JOB_SUMMARY__RUN__INIT;
+  *message = init_value;
+}
+void   carillon__v1__job_summary__init
+                     (Carillon__V1__JobSummary         *message)
+{
+  static const Carillon__V1__JobSummary init_value = CARILLON__V1__JOB_SUMMARY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_job_days_request__init
+                     (Carillon__V1__ListJobDaysRequest         *message)
+{
+  static const Carillon__V1__ListJobDaysRequest init_value = CARILLON__V1__LIST_JOB_DAYS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_job_days_response__day__init
+                     (Carillon__V1__ListJobDaysResponse__Day         *message)
+{
+  static const Carillon__V1__ListJobDaysResponse__Day init_value = CARILLON__V1__LIST_JOB_DAYS_RESPONSE__DAY__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_job_days_response__init
+                     (Carillon__V1__ListJobDaysResponse         *message)
+{
+  static const Carillon__V1__ListJobDaysResponse init_value = CARILLON__V1__LIST_JOB_DAYS_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__update_job_request__init
                      (Carillon__V1__UpdateJobRequest         *message)
 {
@@ -1378,6 +1420,805 @@ const ProtobufCMessageDescriptor carillon__v1__list_jobs_response__descriptor =
   carillon__v1__list_jobs_response__field_indices_by_name,
   1,  carillon__v1__list_jobs_response__number_ranges,
   (ProtobufCMessageInit) carillon__v1__list_jobs_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__summarize_jobs_request__field_descriptors[7] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "skip",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, skip),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "order_by",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, order_by),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "module",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "words",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, words),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "only",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsRequest, only),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__summarize_jobs_request__field_indices_by_name[] = {
+  2,   /* field[2] = filter */
+  4,   /* field[4] = module */
+  6,   /* field[6] = only */
+  3,   /* field[3] = order_by */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = skip */
+  5,   /* field[5] = words */
+};
+static const ProtobufCIntRange carillon__v1__summarize_jobs_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SummarizeJobsRequest",
+  "SummarizeJobsRequest",
+  "Carillon__V1__SummarizeJobsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__SummarizeJobsRequest),
+  7,
+  carillon__v1__summarize_jobs_request__field_descriptors,
+  carillon__v1__summarize_jobs_request__field_indices_by_name,
+  1,  carillon__v1__summarize_jobs_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__summarize_jobs_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__summarize_jobs_response__field_descriptors[4] =
+{
+  {
+    "jobs",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__SummarizeJobsResponse, n_jobs),
+    offsetof(Carillon__V1__SummarizeJobsResponse, jobs),
+    &carillon__v1__job_summary__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "total",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsResponse, total),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "counts",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__SummarizeJobsResponse, n_counts),
+    offsetof(Carillon__V1__SummarizeJobsResponse, counts),
+    &carillon__v1__count__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__SummarizeJobsResponse, note),
+    &carillon__v1__list_note__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__summarize_jobs_response__field_indices_by_name[] = {
+  2,   /* field[2] = counts */
+  0,   /* field[0] = jobs */
+  3,   /* field[3] = note */
+  1,   /* field[1] = total */
+};
+static const ProtobufCIntRange carillon__v1__summarize_jobs_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.SummarizeJobsResponse",
+  "SummarizeJobsResponse",
+  "Carillon__V1__SummarizeJobsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__SummarizeJobsResponse),
+  4,
+  carillon__v1__summarize_jobs_response__field_descriptors,
+  carillon__v1__summarize_jobs_response__field_indices_by_name,
+  1,  carillon__v1__summarize_jobs_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__summarize_jobs_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job_summary__run__field_descriptors[4] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary__Run, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "state",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary__Run, state),
+    &carillon__v1__execution__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "end_time",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary__Run, end_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "duration",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary__Run, duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job_summary__run__field_indices_by_name[] = {
+  3,   /* field[3] = duration */
+  2,   /* field[2] = end_time */
+  0,   /* field[0] = execution */
+  1,   /* field[1] = state */
+};
+static const ProtobufCIntRange carillon__v1__job_summary__run__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job_summary__run__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobSummary.Run",
+  "Run",
+  "Carillon__V1__JobSummary__Run",
+  "carillon.v1",
+  sizeof(Carillon__V1__JobSummary__Run),
+  4,
+  carillon__v1__job_summary__run__field_descriptors,
+  carillon__v1__job_summary__run__field_indices_by_name,
+  1,  carillon__v1__job_summary__run__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job_summary__run__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[22] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "module",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queue",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, queue),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "description",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, description),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "disabled",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, disabled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "runs",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__JobSummary, n_runs),
+    offsetof(Carillon__V1__JobSummary, runs),
+    &carillon__v1__job_summary__run__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failing_since",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, failing_since),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failures_in_a_row",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, failures_in_a_row),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_success",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, last_success),
+    &carillon__v1__ended_execution__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_failure",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, last_failure),
+    &carillon__v1__ended_execution__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "dead_letters",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, dead_letters),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "running",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, running),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "waiting",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, waiting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "stuck",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, stuck),
+    &carillon__v1__execution__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usual_duration",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, usual_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "last_run_time",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, last_run_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_run_time",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, next_run_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_run_skipped",
+    18,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, next_run_skipped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedules",
+    19,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__JobSummary, n_schedules),
+    offsetof(Carillon__V1__JobSummary, schedules),
+    &carillon__v1__schedule__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "schedule_count",
+    20,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, schedule_count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "events",
+    21,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__JobSummary, n_events),
+    offsetof(Carillon__V1__JobSummary, events),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "at_boot",
+    22,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, at_boot),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
+  21,   /* field[21] = at_boot */
+  10,   /* field[10] = dead_letters */
+  3,   /* field[3] = description */
+  4,   /* field[4] = disabled */
+  20,   /* field[20] = events */
+  6,   /* field[6] = failing_since */
+  7,   /* field[7] = failures_in_a_row */
+  9,   /* field[9] = last_failure */
+  15,   /* field[15] = last_run_time */
+  8,   /* field[8] = last_success */
+  1,   /* field[1] = module */
+  0,   /* field[0] = name */
+  17,   /* field[17] = next_run_skipped */
+  16,   /* field[16] = next_run_time */
+  2,   /* field[2] = queue */
+  11,   /* field[11] = running */
+  5,   /* field[5] = runs */
+  19,   /* field[19] = schedule_count */
+  18,   /* field[18] = schedules */
+  13,   /* field[13] = stuck */
+  14,   /* field[14] = usual_duration */
+  12,   /* field[12] = waiting */
+};
+static const ProtobufCIntRange carillon__v1__job_summary__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 22 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobSummary",
+  "JobSummary",
+  "Carillon__V1__JobSummary",
+  "carillon.v1",
+  sizeof(Carillon__V1__JobSummary),
+  22,
+  carillon__v1__job_summary__field_descriptors,
+  carillon__v1__job_summary__field_indices_by_name,
+  1,  carillon__v1__job_summary__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job_summary__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_job_days_request__field_descriptors[2] =
+{
+  {
+    "job",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysRequest, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "module",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysRequest, module),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_job_days_request__field_indices_by_name[] = {
+  0,   /* field[0] = job */
+  1,   /* field[1] = module */
+};
+static const ProtobufCIntRange carillon__v1__list_job_days_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_job_days_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListJobDaysRequest",
+  "ListJobDaysRequest",
+  "Carillon__V1__ListJobDaysRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListJobDaysRequest),
+  2,
+  carillon__v1__list_job_days_request__field_descriptors,
+  carillon__v1__list_job_days_request__field_indices_by_name,
+  1,  carillon__v1__list_job_days_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_job_days_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_job_days_response__day__field_descriptors[7] =
+{
+  {
+    "start_time",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "completed",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, completed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "failed",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, failed),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cancelled",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, cancelled),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "min_duration",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, min_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "mean_duration",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, mean_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "max_duration",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse__Day, max_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_job_days_response__day__field_indices_by_name[] = {
+  3,   /* field[3] = cancelled */
+  1,   /* field[1] = completed */
+  2,   /* field[2] = failed */
+  6,   /* field[6] = max_duration */
+  5,   /* field[5] = mean_duration */
+  4,   /* field[4] = min_duration */
+  0,   /* field[0] = start_time */
+};
+static const ProtobufCIntRange carillon__v1__list_job_days_response__day__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 7 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__day__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListJobDaysResponse.Day",
+  "Day",
+  "Carillon__V1__ListJobDaysResponse__Day",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListJobDaysResponse__Day),
+  7,
+  carillon__v1__list_job_days_response__day__field_descriptors,
+  carillon__v1__list_job_days_response__day__field_indices_by_name,
+  1,  carillon__v1__list_job_days_response__day__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_job_days_response__day__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_job_days_response__field_descriptors[2] =
+{
+  {
+    "days",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListJobDaysResponse, n_days),
+    offsetof(Carillon__V1__ListJobDaysResponse, days),
+    &carillon__v1__list_job_days_response__day__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "note",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListJobDaysResponse, note),
+    &carillon__v1__list_note__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_job_days_response__field_indices_by_name[] = {
+  0,   /* field[0] = days */
+  1,   /* field[1] = note */
+};
+static const ProtobufCIntRange carillon__v1__list_job_days_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListJobDaysResponse",
+  "ListJobDaysResponse",
+  "Carillon__V1__ListJobDaysResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListJobDaysResponse),
+  2,
+  carillon__v1__list_job_days_response__field_descriptors,
+  carillon__v1__list_job_days_response__field_indices_by_name,
+  1,  carillon__v1__list_job_days_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_job_days_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__update_job_request__field_descriptors[4] =

@@ -32,6 +32,13 @@ typedef struct Carillon__V1__CreateJobRequest Carillon__V1__CreateJobRequest;
 typedef struct Carillon__V1__GetJobRequest Carillon__V1__GetJobRequest;
 typedef struct Carillon__V1__ListJobsRequest Carillon__V1__ListJobsRequest;
 typedef struct Carillon__V1__ListJobsResponse Carillon__V1__ListJobsResponse;
+typedef struct Carillon__V1__SummarizeJobsRequest Carillon__V1__SummarizeJobsRequest;
+typedef struct Carillon__V1__SummarizeJobsResponse Carillon__V1__SummarizeJobsResponse;
+typedef struct Carillon__V1__JobSummary Carillon__V1__JobSummary;
+typedef struct Carillon__V1__JobSummary__Run Carillon__V1__JobSummary__Run;
+typedef struct Carillon__V1__ListJobDaysRequest Carillon__V1__ListJobDaysRequest;
+typedef struct Carillon__V1__ListJobDaysResponse Carillon__V1__ListJobDaysResponse;
+typedef struct Carillon__V1__ListJobDaysResponse__Day Carillon__V1__ListJobDaysResponse__Day;
 typedef struct Carillon__V1__UpdateJobRequest Carillon__V1__UpdateJobRequest;
 typedef struct Carillon__V1__DeleteJobRequest Carillon__V1__DeleteJobRequest;
 typedef struct Carillon__V1__EnableJobRequest Carillon__V1__EnableJobRequest;
@@ -243,6 +250,123 @@ struct  Carillon__V1__ListJobsResponse
     , 0,NULL, {0,NULL}, 0,NULL, NULL }
 
 
+struct  Carillon__V1__SummarizeJobsRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  uint32_t skip;
+  ProtobufCBinaryData filter;
+  ProtobufCBinaryData order_by;
+  ProtobufCBinaryData module;
+  ProtobufCBinaryData words;
+  ProtobufCBinaryData only;
+};
+#define CARILLON__V1__SUMMARIZE_JOBS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__summarize_jobs_request__descriptor) \
+    , 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__SummarizeJobsResponse
+{
+  ProtobufCMessage base;
+  size_t n_jobs;
+  Carillon__V1__JobSummary **jobs;
+  uint64_t total;
+  size_t n_counts;
+  Carillon__V1__Count **counts;
+  Carillon__V1__ListNote *note;
+};
+#define CARILLON__V1__SUMMARIZE_JOBS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__summarize_jobs_response__descriptor) \
+    , 0,NULL, 0, 0,NULL, NULL }
+
+
+struct  Carillon__V1__JobSummary__Run
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+  Carillon__V1__Execution__State state;
+  Google__Protobuf__Timestamp *end_time;
+  Google__Protobuf__Duration *duration;
+};
+#define CARILLON__V1__JOB_SUMMARY__RUN__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_summary__run__descriptor) \
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, NULL, NULL }
+
+
+struct  Carillon__V1__JobSummary
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData module;
+  ProtobufCBinaryData queue;
+  ProtobufCBinaryData description;
+  protobuf_c_boolean disabled;
+  size_t n_runs;
+  Carillon__V1__JobSummary__Run **runs;
+  Google__Protobuf__Timestamp *failing_since;
+  uint64_t failures_in_a_row;
+  Carillon__V1__EndedExecution *last_success;
+  Carillon__V1__EndedExecution *last_failure;
+  uint64_t dead_letters;
+  uint64_t running;
+  uint64_t waiting;
+  Carillon__V1__Execution *stuck;
+  Google__Protobuf__Duration *usual_duration;
+  Google__Protobuf__Timestamp *last_run_time;
+  Google__Protobuf__Timestamp *next_run_time;
+  protobuf_c_boolean next_run_skipped;
+  size_t n_schedules;
+  Carillon__V1__Schedule **schedules;
+  uint32_t schedule_count;
+  size_t n_events;
+  ProtobufCBinaryData *events;
+  protobuf_c_boolean at_boot;
+};
+#define CARILLON__V1__JOB_SUMMARY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_summary__descriptor) \
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, NULL, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, NULL, 0, 0,NULL, 0, 0,NULL, 0 }
+
+
+struct  Carillon__V1__ListJobDaysRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData module;
+};
+#define CARILLON__V1__LIST_JOB_DAYS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_job_days_request__descriptor) \
+    , {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListJobDaysResponse__Day
+{
+  ProtobufCMessage base;
+  Google__Protobuf__Timestamp *start_time;
+  uint64_t completed;
+  uint64_t failed;
+  uint64_t cancelled;
+  Google__Protobuf__Duration *min_duration;
+  Google__Protobuf__Duration *mean_duration;
+  Google__Protobuf__Duration *max_duration;
+};
+#define CARILLON__V1__LIST_JOB_DAYS_RESPONSE__DAY__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_job_days_response__day__descriptor) \
+    , NULL, 0, 0, 0, NULL, NULL, NULL }
+
+
+struct  Carillon__V1__ListJobDaysResponse
+{
+  ProtobufCMessage base;
+  size_t n_days;
+  Carillon__V1__ListJobDaysResponse__Day **days;
+  Carillon__V1__ListNote *note;
+};
+#define CARILLON__V1__LIST_JOB_DAYS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_job_days_response__descriptor) \
+    , 0,NULL, NULL }
+
+
 struct  Carillon__V1__UpdateJobRequest
 {
   ProtobufCMessage base;
@@ -391,6 +515,27 @@ void   carillon__v1__list_jobs_request__init
 /* Carillon__V1__ListJobsResponse methods */
 void   carillon__v1__list_jobs_response__init
                      (Carillon__V1__ListJobsResponse         *message);
+/* Carillon__V1__SummarizeJobsRequest methods */
+void   carillon__v1__summarize_jobs_request__init
+                     (Carillon__V1__SummarizeJobsRequest         *message);
+/* Carillon__V1__SummarizeJobsResponse methods */
+void   carillon__v1__summarize_jobs_response__init
+                     (Carillon__V1__SummarizeJobsResponse         *message);
+/* Carillon__V1__JobSummary__Run methods */
+void   carillon__v1__job_summary__run__init
+                     (Carillon__V1__JobSummary__Run         *message);
+/* Carillon__V1__JobSummary methods */
+void   carillon__v1__job_summary__init
+                     (Carillon__V1__JobSummary         *message);
+/* Carillon__V1__ListJobDaysRequest methods */
+void   carillon__v1__list_job_days_request__init
+                     (Carillon__V1__ListJobDaysRequest         *message);
+/* Carillon__V1__ListJobDaysResponse__Day methods */
+void   carillon__v1__list_job_days_response__day__init
+                     (Carillon__V1__ListJobDaysResponse__Day         *message);
+/* Carillon__V1__ListJobDaysResponse methods */
+void   carillon__v1__list_job_days_response__init
+                     (Carillon__V1__ListJobDaysResponse         *message);
 /* Carillon__V1__UpdateJobRequest methods */
 void   carillon__v1__update_job_request__init
                      (Carillon__V1__UpdateJobRequest         *message);
@@ -447,6 +592,27 @@ typedef void (*Carillon__V1__ListJobsRequest_Closure)
 typedef void (*Carillon__V1__ListJobsResponse_Closure)
                  (const Carillon__V1__ListJobsResponse *message,
                   void *closure_data);
+typedef void (*Carillon__V1__SummarizeJobsRequest_Closure)
+                 (const Carillon__V1__SummarizeJobsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__SummarizeJobsResponse_Closure)
+                 (const Carillon__V1__SummarizeJobsResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__JobSummary__Run_Closure)
+                 (const Carillon__V1__JobSummary__Run *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__JobSummary_Closure)
+                 (const Carillon__V1__JobSummary *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListJobDaysRequest_Closure)
+                 (const Carillon__V1__ListJobDaysRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListJobDaysResponse__Day_Closure)
+                 (const Carillon__V1__ListJobDaysResponse__Day *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListJobDaysResponse_Closure)
+                 (const Carillon__V1__ListJobDaysResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__UpdateJobRequest_Closure)
                  (const Carillon__V1__UpdateJobRequest *message,
                   void *closure_data);
@@ -489,6 +655,13 @@ extern const ProtobufCMessageDescriptor carillon__v1__create_job_request__descri
 extern const ProtobufCMessageDescriptor carillon__v1__get_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_jobs_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_jobs_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__summarize_jobs_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job_summary__run__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_job_days_response__day__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_job_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_job_request__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__delete_job_request__live_executions__descriptor;

@@ -1,0 +1,96 @@
+import Messages
+import Units
+
+/// A job's last runs and days, which outlast the retention of its executions. Kept from machine version 9
+/// on.
+struct JobHistory: Sendable, Hashable {
+  struct Run: Sendable, Hashable {
+    var execution: RecordID
+    var state: ExecutionState
+    var ended: Instant
+    var duration: Timeout
+
+    var message: JobSummary.Run {
+      JobSummary.Run(
+        execution: execution.text, state: Rendering.state(state), endTime: ended,
+        duration: duration > .zero || state == .completed ? duration : nil)
+    }
+  }
+
+  /// Oldest first.
+  private(set) var runs: [Run] = []
+  /// Since the last success.
+  private(set) var failures: UInt64 = 0
+  private(set) var firstFailure = Instant.epoch
+  /// It becomes a record of its own when an execution ends on a later day.
+  private(set) var lastDay = JobDay()
+  /// One bit for each of these records.
+  private var storedDays: UInt64 = 0
+
+  private static let maxRuns = 12
+
+  init() {}
+
+  mutating func add(
+    _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
+  ) {
+    let run = Run(
+      execution: id, state: ended.state, ended: ended.ended,
+      duration: ended.last.started == .epoch
+        ? .zero : max(ended.last.ended - ended.last.started, .zero))
+    let day = JobDay(run)
+    if day.number != lastDay.number, !runs.isEmpty {
+      var record = RecordWriter(capacity: 32)
+      lastDay.write(to: &record)
+      output.put(JobDay.key(lastDay.number, job: ended.job), record.bytes)
+      storedDays |= 1 << (lastDay.number % JobDay.kept)
+      lastDay = JobDay()
+    }
+    lastDay.add(day)
+    if runs.count == JobHistory.maxRuns { runs.removeFirst() }
+    runs.append(run)
+    if run.state == .completed {
+      (failures, firstFailure) = (0, .epoch)
+    } else if run.state.isFailure {
+      if failures == 0 { firstFailure = run.ended }
+      failures += 1
+    }
+  }
+
+  func deleteDays(of job: RecordID, _ output: inout ApplyOutput) {
+    for day in 0..<JobDay.kept where storedDays & 1 << day != 0 {
+      output.delete(JobDay.key(day, job: job))
+    }
+  }
+
+  /// Each entry that changes a job's counts writes this, so ids and times are differences.
+  func write(to record: inout RecordWriter) {
+    record.number(failures)
+    record.time(firstFailure)
+    record.number(storedDays)
+    lastDay.write(to: &record)
+    record.number(runs.count)
+    var (id, time) = (UInt64(0), Instant.epoch)
+    for run in runs {
+      record.signed(Int64(bitPattern: run.execution.rawValue &- id))
+      record.byte(run.state.rawValue)
+      record.span(run.ended - time)
+      record.span(run.duration)
+      (id, time) = (run.execution.rawValue, run.ended)
+    }
+  }
+
+  init(from record: inout RecordReader) {
+    failures = record.number()
+    firstFailure = record.time()
+    storedDays = record.number()
+    lastDay = JobDay(from: &record)
+    var (id, time) = (UInt64(0), Instant.epoch)
+    for _ in 0..<record.items() {
+      id &+= UInt64(bitPattern: record.signed())
+      let state: ExecutionState = record.value()
+      time = time + record.span()
+      runs.append(Run(execution: RecordID(id), state: state, ended: time, duration: record.span()))
+    }
+  }
+}
