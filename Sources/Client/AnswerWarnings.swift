@@ -11,6 +11,9 @@ extension WireMessage {
     case let answer as Operation: answer.warnings
     case let answer as Settings: answer.warnings
     case let answer as EventType: answer.warnings
+    case let answer as Secret: answer.warnings
+    case let answer as DeleteSecretResponse: answer.warnings
+    case let answer as RotateSecretKeyResponse: answer.warnings
     case let answer as EnqueueResponse: answer.warnings
     case let answer as ApplyModuleResponse: answer.warnings
     case let answer as FollowExecutionResponse: answer.warnings

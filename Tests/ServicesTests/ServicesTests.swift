@@ -16,14 +16,14 @@ import Units
     let cluster = try await ServiceCluster.start(1)
     var refused = 0
     for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
-      guard ["SecretService", "Calendar", "Pool"].contains(where: { method.path.contains($0) })
+      guard ["Calendar", "Pool"].contains(where: { method.path.contains($0) })
       else { continue }
       let answer = try await cluster.call(0, method, Empty())
       #expect(answer.code == .unimplemented, "\(method.path): \(answer.text)")
       #expect(answer.text.contains("not of this version"), "\(answer.text)")
       refused += 1
     }
-    #expect(refused == 15)
+    #expect(refused == 10)
     try await cluster.stop()
   }
 

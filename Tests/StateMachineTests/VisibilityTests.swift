@@ -57,6 +57,8 @@ import Units
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
     // `EventTypeTests` has these.
     case .getEventType, .listEventTypes: []
+    // Only admins of the whole cluster may call these.
+    case .getSecret, .listSecrets: []
     // `OperationTests` has these.
     case .getOperation, .listOperations, .operationCount: []
     // It leaves out what it does not find, and comes after `requeueSource`.

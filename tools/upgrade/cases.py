@@ -638,6 +638,21 @@ NOTICES: list[Case] = [
     ("NoticeService.DiscardNotices", "", {"recipient": "ops@example.org"}),
 ]
 
+SECRET = {"name": "db/secret-~", "value": Text("hunter2")}
+
+SECRETS: list[Case] = [
+    ("SecretService.UpdateSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": SECRET}),
+    ("SecretService.DeleteSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": "db/secret-~"}),
+    ("SecretService.ResolveSecrets", "SESSION_EXPIRED|UNIMPLEMENTED", {"session": NO_ID, "execution": NO_ID}),
+    ("SecretService.RotateSecretKey", "|UNIMPLEMENTED", {"force": True}),
+    ("SecretService.CreateSecret", "|UNIMPLEMENTED", {"secret": SECRET}, {"s": "id?"}),
+    ("SecretService.CreateSecret", "ALREADY_EXISTS", {"secret": SECRET}),
+    ("SecretService.CreateSecret", "NAME_INVALID", {"secret": {**SECRET, "name": "../a"}}),
+    ("SecretService.UpdateSecret", "", {"secret": {**SECRET, "modules": ["m"], "no_jobs": True}}),
+    ("SecretService.RotateSecretKey", "", {"force": True}),
+    ("SecretService.DeleteSecret", "", {"secret": "$s"}),
+]
+
 EVENT_TYPES: list[Case] = [
     ("EventService.CreateEventType", "|UNIMPLEMENTED", {"event_type": {
         "name": "typed.~", "schema": Json(required=["n"]), "retention": {"count": 1}}}, {"t": "id?"}),
@@ -700,4 +715,5 @@ BLOCKS = {
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
     "notices": NOTICES,
+    "secrets": SECRETS,
 }

@@ -8,7 +8,6 @@ enum NodeFacts {
     "CreateCalendar", "ListCalendars", "GetCalendar", "UpdateCalendar", "DeleteCalendar",
     "GetFlow", "ApproveExecution", "RefuseExecution",
     "CreatePool", "ListPools", "GetPool", "UpdatePool", "DeletePool",
-    "CreateSecret", "ListSecrets", "UpdateSecret", "DeleteSecret", "ResolveSecrets",
     "ListSettingsHistory", "Compact",
   ]
 
@@ -27,12 +26,14 @@ enum NodeFacts {
     "ListSkipsRequest": ["schedule"], "Hello": ["name"], "AppendLogsRequest": ["chunk"],
     "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
+    "ResolveSecretsRequest": ["execution"],
   ]
 
   /// By method, the fields of its resource that it needs and other methods do not.
   private static let requiredInResource: [Substring: [String]] = [
     "CreateJob": ["name", "handler"], "CreateSchedule": ["job"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
+    "CreateSecret": ["name", "value"],
   ]
 
   static func isServed(_ route: Route) -> Bool {

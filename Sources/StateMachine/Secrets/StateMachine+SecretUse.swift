@@ -16,9 +16,9 @@ extension StateMachine {
   mutating func resolveSecrets(
     _ request: ResolveSecretsRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
+    let execution = try Bounds.id(request.execution, "execution")
     let id = try sessionID(command, request.session)
     let place: Int = try session(id)
-    let execution = try Bounds.id(request.execution, "execution")
     guard let slot = lease(execution, RecordID(request.token), id) else {
       throw .secret(SecretRefusal(.leaseNotHeld))
     }

@@ -27,6 +27,9 @@ def node():
         folder = stack.enter_context(tempfile.TemporaryDirectory(dir=MEMORY))
         log = stack.enter_context(open(f"{folder}/log", "w"))
         flags = ["--data", f"{folder}/data", "--found", "--workers", "0", "--listen", address]
+        make_key = [BIN / "clusterctl", "secret", "key", "new", f"{folder}/key"]
+        subprocess.run(make_key, check=True, stdout=log)
+        flags += ["--key-file", f"{folder}/key"]
         process = subprocess.Popen([BIN / "clusterd", *flags], stdout=log, stderr=log)
         stack.callback(process.wait)
         stack.callback(process.kill)

@@ -62,19 +62,16 @@ extension Secret: NamedResource {
   func update(_ mask: [String], version: UInt64, isDryRun: Bool, on cluster: Cluster) async throws
     -> Secret
   {
-    let changed: Secret = try await cluster.write(
+    try await cluster.write(
       Methods.SecretService.updateSecret,
       UpdateSecretRequest(
         secret: self, updateMask: mask, expectedVersion: version, validateOnly: isDryRun))
-    Terminal.warn(changed.warnings)
-    return changed
   }
 
   func delete(isDryRun: Bool, on cluster: Cluster) async throws {
-    let answer: DeleteSecretResponse = try await cluster.write(
+    let _: DeleteSecretResponse = try await cluster.write(
       Methods.SecretService.deleteSecret,
       DeleteSecretRequest(secret: name, expectedVersion: version, validateOnly: isDryRun))
-    Terminal.warn(answer.warnings)
   }
 
   var deletionWarnings: [String] {

@@ -77,7 +77,7 @@ struct SecretSet: ClusterCommand {
     let change =
       dryRun ? "would be set" : stored.version == 1 ? "created" : "set to version \(stored.version)"
     stored.report(
-      "\(change): \(NumberText.count(secret.value.count, "byte")), for \(stored.audience)",
+      "\(change): \(NumberText.count(UInt64(secret.value.count), "byte")), for \(stored.audience)",
       on: cluster)
   }
 
@@ -93,7 +93,7 @@ struct SecretSet: ClusterCommand {
         CreateSecretRequest(secret: secret, validateOnly: dryRun))
       let keys: SecretKeys? = try? await cluster.read(
         Methods.SecretService.getSecretKeys, GetSecretKeysRequest())
-      Terminal.warn(made.warnings + (keys?.warnings ?? []))
+      Terminal.warn(keys?.warnings ?? [])
       return made
     } catch let problem as Problem where problem.status == .data {
       // Somebody else may have created it meanwhile.

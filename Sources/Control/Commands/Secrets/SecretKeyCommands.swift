@@ -29,7 +29,8 @@ struct SecretKeyList: ClusterCommand {
       table.add([node.node, node.keys.isEmpty ? node.problem : node.keys.joined(separator: " ")])
     }
     let needed = all.keys.map {
-      "key \($0.id) seals \(NumberText.count($0.secrets, "secret"))\($0.active ? ", and new values" : "")"
+      "key \($0.id) seals \(NumberText.count(UInt64($0.secrets), "secret"))"
+        + ($0.active ? ", and new values" : "")
     }
     Printer(format: cluster.output).object(all, name: all.keys.map(\.id).joined(separator: "\n")) {
       (needed.isEmpty ? ["there are no secrets, so no key is needed"] : needed) + table.lines
@@ -112,9 +113,10 @@ struct SecretKeyRotate: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let answer: RotateSecretKeyResponse = try await cluster.change(
       Methods.SecretService.rotateSecretKey, RotateSecretKeyRequest(key: id ?? "", force: force))
-    Terminal.warn(answer.warnings)
     Printer(format: cluster.output).object(answer, name: answer.key) {
-      ["\(NumberText.count(answer.resealed, "secret")) sealed again with the key \(answer.key)"]
+      [
+        "\(NumberText.count(UInt64(answer.resealed), "secret")) sealed again with the key \(answer.key)"
+      ]
         + (answer.warnings.isEmpty
           ? ["the nodes need no other key; earlier backups still need theirs"] : [])
     }

@@ -1,0 +1,249 @@
+"""Secrets on three nodes with real handlers: where a value may be, key files, rotation, signed hooks."""
+
+import base64
+import hashlib
+import hmac
+import json
+import os
+import subprocess
+import tempfile
+import threading
+import unittest
+from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from urllib.parse import quote
+
+import stores
+from nodes import API, BIN, PORT, eventually
+
+NODES = ("n1", "n2", "n3")
+# The hash shows that the handler got the value, and that a search would find what it writes.
+HANDLER = r"""#!/bin/sh
+file=$CARILLON_SECRETS/db/password
+hash=$(sha256sum <"$file" | cut -c1-64)
+case $(cat) in
+  *print*) echo "$hash $PASSWORD"; base64 <"$file" >&2; echo "[\"$hash\", \"$PASSWORD\"]" >&3 ;;
+  *fail*) echo "cannot log in with $PASSWORD" >&2; exit 3 ;;
+  *) echo "[\"$hash\"]" >&3 ;;
+esac
+"""
+JOB = {
+    "name": "use",
+    "handler": "use.sh",
+    "retries": 0,
+    "secrets": [{"name": "db/password"}, {"name": "db/password", "environment": "PASSWORD"}],
+}
+ROUTES = [
+    {"name": "github", "event": "git.pushed", "secret": "db/password"},
+    {"name": "shop", "event": "git.pushed", "secret": "db/password", "signatureHeader": "X-Shop"},
+    {"name": "plain", "event": "git.pushed"},
+]
+
+
+def encoded(value):
+    return base64.b64encode(value).decode()
+
+
+def digest(value):
+    return hashlib.sha256(value).hexdigest()
+
+
+class Collector(BaseHTTPRequestHandler):
+    def do_POST(self):
+        self.server.spans.append(self.rfile.read(int(self.headers["Content-Length"])))
+        self.send_response_only(200)
+        self.send_header("Content-Length", "0")
+        self.end_headers()
+
+
+class Secrets(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.addresses = {name: f"127.0.0.1:{PORT + place}" for place, name in enumerate(NODES)}
+        self.environment = os.environ | {
+            "HOME": str(self.folder),
+            "CARILLON_ENDPOINTS": ",".join(self.addresses.values()),
+        }
+        self.printed, self.processes = [], {}
+        self.collector = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), Collector))
+        self.collector.spans = []
+        threading.Thread(target=self.collector.serve_forever, args=[0.02]).start()
+        self.addCleanup(self.collector.shutdown)
+        self.key = self.new_key(*NODES)
+        for name in NODES:
+            self.start(name, "--join", self.addresses["n1"], *["--found"] * (name == "n1"))
+        self.ctl("member list --wait-voters 3 --timeout 60s")
+        self.api = API(PORT + 81)
+        self.api.wait_for_version(9)
+        (self.folder / "m").mkdir()
+        (self.folder / "m/use.sh").write_text(HANDLER)
+        parts = {"jobs": {"handlers": [JOB]}, "routes": ROUTES}
+        (self.folder / "m/module.json").write_text(json.dumps({"name": "m", "capabilities": parts}))
+        self.assertRegex(self.ctl("module apply m"), "'use': its attempts will fail.*db/password")
+
+    def start(self, name, *flags, data=None):
+        command = [BIN / "clusterd", "--name", name, "--listen", self.addresses[name], *flags]
+        command += ["--data", data or name, "--key-file", f"keys/{name}", "--workers", "1"]
+        command += ["--console", "--log-level", "trace"]
+        command += ["--traces-endpoint", f"http://127.0.0.1:{self.collector.server_port}"]
+        with open(self.folder / f"{name}.log", "a") as log:
+            self.processes[name] = subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log)
+        self.addCleanup(self.processes[name].wait)
+        self.addCleanup(self.processes[name].kill)
+
+    def ctl(self, line, given=b"", fails=False):
+        done = subprocess.run(
+            [BIN / "clusterctl", *line.split()], cwd=self.folder, env=self.environment, input=given,
+            capture_output=True, timeout=90, check=False)
+        self.printed.append(done.stdout + done.stderr)
+        if fails is not None:
+            self.assertEqual(done.returncode != 0, fails, self.printed[-1])
+        return self.printed[-1].decode()
+
+    def new_key(self, *holders):
+        made = self.ctl("secret key new keys/all -o name").strip()
+        self.give_keys(holders)
+        return made
+
+    def give_keys(self, holders, first=0):
+        lines = (self.folder / "keys/all").read_text().splitlines(keepends=True)
+        for name in holders:
+            (self.folder / "keys" / name).touch(0o600)
+            (self.folder / "keys" / name).write_text("".join(lines[first:]))
+
+    def run_job(self, mode="hash", job="use"):
+        """The ended execution as JSON."""
+        made = self.api.ask_patiently("POST", "/executions", {"job": job, "payload": [mode]}).json
+        self.execution = made["execution"]
+
+        def ended():
+            answer = self.api.ask("GET", f"/executions/{self.execution}")
+            self.printed.append(answer.body)
+            return answer.json.get("state") in ("COMPLETED", "FAILED") and answer.body.decode()
+
+        return eventually("the end", ended, 60)
+
+    def test_a_planted_value_is_nowhere_and_a_backup_needs_its_key(self):
+        value = f"{os.urandom(12).hex()}/+ {os.urandom(12).hex()}".encode()
+        self.assertRegex(self.run_job(), "no secret.*db/password")
+        self.ctl("secret set db/password --module other", value + b"\n")
+        self.assertIn("'db/password' is not for the module 'm'", self.run_job())
+        self.ctl("secret update db/password --module m")
+        self.ctl("secret set Bad/Name", value, fails=True)
+        self.ctl(f"secret set a {value.decode()}", fails=True)
+        for mode, words in [("print", digest(value)), ("fail", "cannot log in with")]:
+            self.assertIn(words, self.run_job(mode))
+            self.assertIn(words, self.ctl(f"execution logs {self.execution}", fails=None))
+        self.assertIn("job use", self.ctl("secret get db/password -o json"))
+        self.assertEqual(self.ctl("audit --method ResolveSecrets -o json").count("job=use"), 2)
+        for path in ("/secrets", "/secrets/db/password", "/secrets/db%2Fpassword", "/events"):
+            self.printed.append(json.dumps(self.api.ok("GET", path)).encode())
+        restore = f"snapshot restore backup --data new --name n2 --address {self.addresses['n2']} --run"
+        for line in ("snapshot save backup", "snapshot inspect backup", restore):
+            self.assertIn(f"need the key {self.key}", self.ctl(line))
+        for process in self.processes.values():
+            process.terminate()
+        for process in self.processes.values():
+            process.wait(60)
+
+        places = {name: stores.records(self.folder / name) for name in (*NODES, "new")}
+        self.assertTrue(all(digest(value).encode() in one for one in places.values()))
+        places |= {"answers": b"".join(self.printed), "traces": b"".join(self.collector.spans)}
+        self.assertTrue(b"CreateSecret" in places["traces"])
+        forms = [value[:16], value[-16:], quote(value).encode(), value.hex().encode()]
+        forms += [base64.b64encode(value[shift:])[:24] for shift in range(3)]
+        key = (self.folder / "keys/all").read_bytes().strip()
+        forms += [key, base64.b64decode(key)]
+        files = [one for one in self.folder.rglob("*") if one.is_file() and one.parent.name != "keys"]
+        for place in [*places, *files]:
+            content = places[place] if place in places else place.read_bytes().strip(b"\0")
+            self.assertEqual([form for form in forms if form in content], [], place)
+
+        self.start("n2", data="new")
+        self.ctl("member list --wait-voters 1 --timeout 60s")
+        self.assertIn(digest(value), self.run_job())
+
+    def test_bad_key_files_are_named_and_a_lost_key_is_replaced(self):
+        self.ctl("secret set db/password", b"two\nlines\n")
+        self.assertIn(digest(b"two\nlines\n"), self.run_job())
+        self.ctl("job create plain --command true")
+        keys = self.folder / "keys"
+        (keys / "n1").unlink()
+        (keys / "n2").chmod(0o644)
+        (keys / "n3").write_text(encoded(os.urandom(32)))
+        self.assertIn("is missing at n1, n2, n3", self.ctl("secret key list"))
+        for line in ("status", "doctor"):
+            said = " ".join(self.ctl(line, fails=None).split())
+            for words in ("n1 cannot be read", "n2 is open to other", f"n3 lacks the key {self.key}"):
+                self.assertIn(f"keys/{words}", said)
+        self.assertIn("cannot open the secret 'db/password'", self.run_job())
+        self.assertIn("COMPLETED", self.run_job(job="plain"))
+        self.assertIn("the key file", self.ctl("secret set b", b"value", fails=True))
+        (keys / "n3").write_text("# one\nhunter2\n")
+        self.assertIn("has no key on line 2", self.ctl("secret key list"))
+
+        (keys / "n2").unlink()
+        (keys / "all").unlink()
+        self.new_key(*NODES)
+        self.assertIn("lacks the old key", self.ctl("secret key rotate", fails=True))
+        self.assertIn("set them again: db/password", self.ctl("secret key rotate --force"))
+        self.ctl("secret set db/password --exact", b"again\n")
+        self.assertIn(digest(b"again\n"), self.run_job())
+        self.assertNotIn("warning", self.ctl("secret key list"))
+        self.assertIn("job use", self.ctl("secret delete db/password --yes"))
+
+    def test_a_rotation_outlasts_updates_and_its_leader(self):
+        def create(value):
+            secret = {"name": "db/password", "value": encoded(value)}
+            return self.api.ask_patiently("POST", "/secrets", secret, {"Idempotency-Key": "k"})
+
+        first = create(b"first").json
+        for number in range(40):
+            self.api.ok("POST", "/secrets", {"name": f"s{number}", "value": encoded(bytes(65_536))})
+        self.assertEqual(create(bytes(65_537)).status, 413)
+        self.ctl("leader transfer n1")
+        key = self.new_key("n1", "n2")
+        self.assertIn("n3 lacks the key", self.ctl("secret key rotate", fails=True))
+        self.give_keys(["n3"])
+        with ThreadPoolExecutor() as pool:
+            pool.submit(API(PORT + 80).ask, "POST", "/secretKeys:rotate", {})
+            for number in range(1_000):
+                value = b"value %d" % number
+                body = {"value": encoded(value)}
+                if self.api.ask_patiently("PUT", "/secrets/db/password", body).json["key"] == key:
+                    break
+            self.processes["n1"].kill()
+        self.assertIn(digest(value), self.run_job())
+        self.assertIn("n1 does not answer", self.ctl("secret key rotate --force"))
+        self.assertEqual(create(b"first").json, first)
+        self.assertIn("IDEMPOTENCY_KEY_REUSED", create(b"other").body.decode())
+        self.give_keys(NODES, first=1)
+        self.assertIn(f"key {key} seals 41 secrets", self.ctl("secret key list"))
+        self.assertIn(digest(value), self.run_job())
+
+    def test_a_signature_stands_for_a_token_on_its_route_only(self):
+        body = b'{ "ref":  "main" }\n'
+        code = hmac.digest(b"shared", body, "sha256")
+        signed = {"X-Hub-Signature-256": f"sha256={code.hex()}"}
+
+        def call(route, headers, body=body):
+            return self.api.ask("POST", f"/modules/m/hooks/{route}", body, headers)
+
+        self.assertIn("db/password", call("github", signed).message)
+        self.ctl("secret set db/password --module m --no-jobs", b"shared\n")
+        self.assertIn("no job gets it", self.run_job())
+        self.assertEqual([call("github", one).status for one in (signed, {})], [200, 401])
+        self.ctl("module hook m github --payload {} --sign-with -", b"shared")
+        self.ctl("access enable")
+        self.assertEqual(call("shop", {"X-Shop": encoded(code)}).status, 200)
+        keyed = signed | {"Idempotency-Key": "k"}
+        self.assertEqual(call("github", keyed).json["items"], call("github", keyed).json["items"])
+        self.assertEqual(call("github?key=a", signed).status, 400)
+        refused = [call(route, signed) for route in ("shop", "plain", "none")]
+        refused.append(call("github", signed, body.strip()))
+        self.ctl("secret update db/password --module other")
+        refused.append(call("github", signed))
+        self.assertEqual({(one.status, one.message) for one in refused}, {(401, refused[0].message)})
+        self.assertEqual(self.api.ask("GET", "/secrets", headers=signed).status, 401)
+        self.assertIn("signer:db/password", self.ctl("audit --method CallHook"))
