@@ -84,7 +84,7 @@ extension HandlerPlan {
         guard !value.contains(0), let text = String(validating: value, as: UTF8.self) else {
           throw .init(
             description:
-              "the secret '\(name)' is no text, so it cannot be the variable \(variable): take it as a file"
+              "the secret '\(name)' is no text for the variable \(variable): take it as a file"
           )
         }
         variables[variable] = text

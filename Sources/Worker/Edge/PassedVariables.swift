@@ -21,9 +21,11 @@ public enum PassedVariables {
     var found: [Label] = []
     for name in names.flatMap({ groups[$0] ?? [$0] }) {
       guard name.allSatisfy({ $0.isASCII && ($0.isLetter || $0.isNumber || $0 == "_") }) else {
+        // A value may have a password.
+        let shown = name.contains("=") ? "\(name.prefix { $0 != "=" })=…" : name
         throw WorkerOptions.Conflict(
           description:
-            "'\(name.prefix { $0 != "=" })\(name.contains("=") ? "=…" : "")' is no name of a variable: write names such as "
+            "'\(shown)' is no name of a variable: write names such as "
             + "PATH, or the groups proxy and ca")
       }
       guard !name.hasPrefix("CARILLON_") else {

@@ -109,7 +109,14 @@ class WithoutANode(Case):
             ("commands", "maybe", "true or false"),
         ):
             for command, status in ((["worker", "--endpoint", "127.0.0.1:0"], 64), (["check"], 78)):
-                line = [BIN / "clusterd", *command, "--data", self.folder, f"--worker-{flag}", value]
+                line = [
+                    BIN / "clusterd",
+                    *command,
+                    "--data",
+                    self.folder,
+                    f"--worker-{flag}",
+                    value,
+                ]
                 done = subprocess.run(line, capture_output=True, text=True, timeout=60)
                 self.assertIn(words, done.stderr)
                 self.assertEqual(done.returncode, status)
@@ -123,7 +130,8 @@ class WithoutANode(Case):
                 """,
             "a.mjs": """
                 export default (c) =>
-                  [[...c.secret("db/key")].reverse().join(""), c.secret("db/key"), process.cwd(), process.env.TZ];
+                  [[...c.secret("db/key")].reverse().join(""), c.secret("db/key"),
+                   process.cwd(), process.env.TZ];
                 """,
         }
         flag = f"--secret=db/key={write(self.folder, {'value': 'abcdefgh'})}/value"
@@ -162,7 +170,7 @@ class Join(Case):
         return ctl(*arguments, **keys, **self.variables)
 
     def test_a_host_joins_and_gets_secrets(self):
-        note = "it's $(a) `b` \\ \"c\", 100%"
+        note = 'it\'s $(a) `b` \\ "c", 100%'
         line = self.ctl("worker", "join-command", "db1", "--label", f"note={note}").stdout
         token = line.splitlines()[1]
         write(self.folder, {"pasted": f"exec {line}"})
