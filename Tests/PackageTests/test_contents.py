@@ -82,7 +82,7 @@ class Contents(unittest.TestCase):
 
     def test_manual_pages_are_valid(self):
         pages = list(self.tree.glob("usr/share/man/*/*"))
-        self.assertEqual(len(pages), 5)
+        self.assertEqual(len(pages), 6)
         for page in pages:
             run("mandoc", "-Tlint", "-Wwarning", page)
 
