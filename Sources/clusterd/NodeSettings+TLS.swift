@@ -51,7 +51,14 @@ extension NodeSettings {
     where !directories.contains(directory) {
       directories.append(directory)
     }
-    return directories + (options.keyFile.map { [KeyFile($0).privatePath] } ?? [])
+    // The key file may be a link to another directory.
+    for case let file? in [options.keyFile, options.keyFile.flatMap(HostFiles.resolved)] {
+      let path = KeyFile(file).privatePath
+      if !directories.contains(where: { (path + "/").hasPrefix($0 + "/") }) {
+        directories.append(path)
+      }
+    }
+    return directories
   }
 
   static func readMinimum(

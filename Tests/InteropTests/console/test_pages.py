@@ -42,6 +42,7 @@ PAGES = [
     ("module", "/modules/datacenter", "2.3.0"),
     ("cluster", "/cluster", "3 of 3 up"),
     ("access", "/cluster/access", "night-shift"),
+    ("secrets", "/cluster/secrets", "Secrets"),
     ("audit", "/cluster/audit", "Audit"),
 ]
 FORMS = [

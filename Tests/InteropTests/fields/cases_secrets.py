@@ -4,7 +4,9 @@ from .api import encoded
 from .cases import LABELS, STALE, Acts, Guards, Shown, Tested, method, pages, under
 
 LEASE = Tested("StateMachineTests/SecretTests.swift:onlyTheLiveLeaseGetsValuesAndEachUseIsAudited")
-KEYS = Tested("InteropTests/rest/test_secrets.py:test_bad_key_files_are_named_and_a_lost_key_is_replaced")
+KEYS = Tested(
+    "InteropTests/rest/test_secrets.py:test_bad_key_files_are_named_and_a_lost_key_is_replaced"
+)
 FIELDS = {
     "name": Acts(),
     "description": Shown("what it is for"),
@@ -29,7 +31,12 @@ def stored(w, _):
     return w.attempt("GetSecret", secret=w.name), [one for one in said if "will fail" in one]
 
 
-method("CreateSecret", definition, under("secret", FIELDS | {"value": Acts()}) | {"validate_only": Acts(True)}, then=stored)
+method(
+    "CreateSecret",
+    definition,
+    under("secret", FIELDS | {"value": Acts()}) | {"validate_only": Acts(True)},
+    then=stored,
+)
 method(
     "UpdateSecret",
     lambda w: {"secret": {"name": made(w), "description": "new"}},
@@ -37,7 +44,12 @@ method(
     | {"update_mask": Acts("labels"), "expected_version": STALE, "validate_only": Acts(True)},
     then=stored,
 )
-method("DeleteSecret", lambda w: {"secret": made(w)}, {"secret": Acts(), "expected_version": STALE, "validate_only": Acts(True)}, then=stored)
+method(
+    "DeleteSecret",
+    lambda w: {"secret": made(w)},
+    {"secret": Acts(), "expected_version": STALE, "validate_only": Acts(True)},
+    then=stored,
+)
 method("GetSecret", lambda w: {"secret": made(w)}, {"secret": Acts()}, reads=True)
 method(
     "ListSecrets",
@@ -47,4 +59,8 @@ method(
 )
 method("GetSecretKeys", lambda w: {}, {"local": KEYS}, reads=True)
 method("RotateSecretKey", lambda w: {}, {"key": Guards("0" * 16), "force": KEYS})
-method("ResolveSecrets", lambda w: {"session": w.session} | w.lease, dict.fromkeys(("session", "execution", "token"), Acts()) | {"names": LEASE})
+method(
+    "ResolveSecrets",
+    lambda w: {"session": w.session} | w.lease,
+    dict.fromkeys(("session", "execution", "token"), Acts()) | {"names": LEASE},
+)

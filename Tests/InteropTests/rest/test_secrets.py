@@ -88,14 +88,22 @@ class Secrets(unittest.TestCase):
         command += ["--console", "--log-level", "trace"]
         command += ["--traces-endpoint", f"http://127.0.0.1:{self.collector.server_port}"]
         with open(self.folder / f"{name}.log", "a") as log:
-            self.processes[name] = subprocess.Popen(command, cwd=self.folder, stdout=log, stderr=log)
+            self.processes[name] = subprocess.Popen(
+                command, cwd=self.folder, stdout=log, stderr=log
+            )
         self.addCleanup(self.processes[name].wait)
         self.addCleanup(self.processes[name].kill)
 
     def ctl(self, line, given=b"", fails=False):
         done = subprocess.run(
-            [BIN / "clusterctl", *line.split()], cwd=self.folder, env=self.environment, input=given,
-            capture_output=True, timeout=90, check=False)
+            [BIN / "clusterctl", *line.split()],
+            cwd=self.folder,
+            env=self.environment,
+            input=given,
+            capture_output=True,
+            timeout=90,
+            check=False,
+        )
         self.printed.append(done.stdout + done.stderr)
         if fails is not None:
             self.assertEqual(done.returncode != 0, fails, self.printed[-1])
@@ -139,7 +147,9 @@ class Secrets(unittest.TestCase):
         self.assertEqual(self.ctl("audit --method ResolveSecrets -o json").count("job=use"), 2)
         for path in ("/secrets", "/secrets/db/password", "/secrets/db%2Fpassword", "/events"):
             self.printed.append(json.dumps(self.api.ok("GET", path)).encode())
-        restore = f"snapshot restore backup --data new --name n2 --address {self.addresses['n2']} --run"
+        restore = (
+            f"snapshot restore backup --data new --name n2 --address {self.addresses['n2']} --run"
+        )
         for line in ("snapshot save backup", "snapshot inspect backup", restore):
             self.assertIn(f"need the key {self.key}", self.ctl(line))
         for process in self.processes.values():
@@ -155,7 +165,9 @@ class Secrets(unittest.TestCase):
         forms += [base64.b64encode(value[shift:])[:24] for shift in range(3)]
         key = (self.folder / "keys/all").read_bytes().strip()
         forms += [key, base64.b64decode(key)]
-        files = [one for one in self.folder.rglob("*") if one.is_file() and one.parent.name != "keys"]
+        files = [
+            one for one in self.folder.rglob("*") if one.is_file() and one.parent.name != "keys"
+        ]
         for place in [*places, *files]:
             content = places[place] if place in places else place.read_bytes().strip(b"\0")
             self.assertEqual([form for form in forms if form in content], [], place)
@@ -175,7 +187,11 @@ class Secrets(unittest.TestCase):
         self.assertIn("is missing at n1, n2, n3", self.ctl("secret key list"))
         for line in ("status", "doctor"):
             said = " ".join(self.ctl(line, fails=None).split())
-            for words in ("n1 cannot be read", "n2 is open to other", f"n3 lacks the key {self.key}"):
+            for words in (
+                "n1 cannot be read",
+                "n2 is open to other",
+                f"n3 lacks the key {self.key}",
+            ):
                 self.assertIn(f"keys/{words}", said)
         self.assertIn("cannot open the secret 'db/password'", self.run_job())
         self.assertIn("COMPLETED", self.run_job(job="plain"))
@@ -244,6 +260,8 @@ class Secrets(unittest.TestCase):
         refused.append(call("github", signed, body.strip()))
         self.ctl("secret update db/password --module other")
         refused.append(call("github", signed))
-        self.assertEqual({(one.status, one.message) for one in refused}, {(401, refused[0].message)})
+        self.assertEqual(
+            {(one.status, one.message) for one in refused}, {(401, refused[0].message)}
+        )
         self.assertEqual(self.api.ask("GET", "/secrets", headers=signed).status, 401)
         self.assertIn("signer:db/password", self.ctl("audit --method CallHook"))
