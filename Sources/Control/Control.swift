@@ -18,6 +18,7 @@ struct Clusterctl: AsyncParsableCommand {
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
       QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ConsumerCommand.self, NoticeCommand.self, ModuleCommand.self,
+      ImportCommand.self,
       WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,
       MemberCommand.self, LeaderCommand.self, ClusterGroup.self, CertCommand.self,
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,

@@ -17,6 +17,8 @@ struct Cluster {
   /// How long a command may wait in all; nil without `--timeout`.
   let limit: Timeout?
   let output: OutputFormat
+  /// Off for a command that sums up the warnings of many writes.
+  var printsWarnings = true
 
   static func connect(_ options: GlobalOptions) async throws -> Cluster {
     let context = try Context.resolve(flags: options.endpoint)
@@ -79,7 +81,7 @@ struct Cluster {
       let answer = try await client.unary(method.path, request.encoded(), options)
       let response = try Response(decoding: answer.message)
       // The warnings of a record that is read are part of what the command shows.
-      if !options.isRead { Terminal.warn(response.answerWarnings) }
+      if !options.isRead, printsWarnings { Terminal.warn(response.answerWarnings) }
       return response
     } catch let error as CallError {
       throw Problem(error, context)
