@@ -1,0 +1,97 @@
+internal import ArgumentParser
+internal import JobImport
+internal import Messages
+
+struct ImportEnable: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "enable",
+    abstract: "Switch imported jobs on, once cron's or systemd's copy is off.",
+    discussion: """
+      Due times that have passed are not made up. A job that was disabled by hand stays so.
+
+      Examples:
+        clusterctl import enable db1-user-alice
+        clusterctl import enable db1-cron-crontab db1-timer-logrotate
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var sets: ImportSets
+
+  func run(on cluster: Cluster) async throws {
+    try await sets.change("enabled", on: cluster) { job, cluster in
+      guard job.awaitsImportEnable else {
+        if job.enabled == false {
+          Terminal.warn([
+            "job \(job.name) was disabled by hand, and stays so; see 'clusterctl job enable'"
+          ])
+        }
+        return nil
+      }
+      return try await cluster.write(
+        Methods.JobService.enableJob, EnableJobRequest(job: job.id), as: Job.self)
+    }
+  }
+}
+
+struct ImportDisable: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "disable", abstract: "Switch imported jobs off, to go back to cron or systemd.",
+    discussion: """
+      Examples:
+        clusterctl import disable db1-user-alice
+        clusterctl import disable db1-cron-crontab db1-timer-logrotate
+      """)
+
+  /// By this note `import enable` knows the jobs again.
+  static let note = "clusterctl import disable"
+
+  @OptionGroup var global: GlobalOptions
+  @OptionGroup var sets: ImportSets
+
+  func run(on cluster: Cluster) async throws {
+    try await sets.change("disabled", on: cluster) { job, cluster in
+      guard job.enabled != false else { return nil }
+      return try await cluster.write(
+        Methods.JobService.disableJob, DisableJobRequest(job: job.id, note: Self.note), as: Job.self
+      )
+    }
+  }
+}
+
+struct ImportSets: ParsableArguments {
+  @Argument(help: "As the import printed them; each job has its set in the label 'import'.")
+  var sets: [String]
+
+  /// - Parameter change: returns nil for a job that it leaves alone.
+  func change(
+    _ verb: String, on cluster: Cluster,
+    _ change: @escaping @Sendable (Job, Cluster) async throws -> Job?
+  ) async throws {
+    let all = Dictionary(
+      grouping: try await ImportApplier(cluster: cluster).jobs(), by: \.importSet)
+    if let unknown = sets.first(where: { all[$0] == nil }) {
+      let known = all.keys.compactMap { $0 }.sorted().prefix(20).joined(separator: ", ")
+      throw Problem(
+        "no job was imported as '\(unknown)'", hint: known.isEmpty ? nil : "there are \(known)",
+        status: .missing)
+    }
+    let jobs = Set(sets).flatMap { all[$0] ?? [] }
+    var quiet = cluster
+    quiet.printsWarnings = false
+    let changed = try await ImportApplier.each(jobs) { [quiet] in try await change($0, quiet) }
+    Terminal.warn(ImportReport.warnings(of: changed))
+    let names = changed.map(\.name).sorted()
+    let tree = JSON.object([JSON.Member(verb, .array(names.map(JSON.string)))])
+    Printer(format: cluster.output).tree(tree, name: names.joined(separator: "\n")) {
+      [
+        "\(NumberText.count(UInt64(names.count), "job")) \(verb), \(jobs.count - names.count) unchanged"
+      ]
+    }
+  }
+}
+
+extension Job {
+  var awaitsImportEnable: Bool {
+    enabled == false && (disabled == nil || disabled?.note == ImportDisable.note)
+  }
+}

@@ -1,0 +1,198 @@
+import Messages
+import StateMachine
+public import Units
+
+public enum CrontabFormat: Sendable {
+  case user(owner: String)
+  /// With a user after the times, as in /etc/crontab and /etc/cron.d.
+  case system
+}
+
+extension Import {
+  public mutating func read(crontab bytes: Bytes, path: String, format: CrontabFormat) {
+    var reader = CrontabReader(path: path, format: format, options: options)
+    sets.insert(reader.set)
+    let (file, before) = (TextLines(bytes), jobs.count + skippedCount)
+    if file.hasCarriageReturns {
+      warn(
+        "\(path): carriage returns at the ends of lines are dropped; cron passes them to the shell")
+    }
+    var comments: [String] = []
+    for (index, (text, isValid)) in file.lines.enumerated() {
+      let (line, place) = (text.trimmed, "\(path), line \(index + 1)")
+      if line.unicodeScalars.first == "#" {
+        comments.append(isValid ? String(line.unicodeScalars.drop { $0 == "#" }).trimmed : "")
+        continue
+      }
+      defer { comments = [] }
+      if line.isEmpty { continue }
+      do throws(Unimportable) {
+        guard isValid else { throw Unimportable("it is not UTF-8 text; save the file as UTF-8") }
+        let notes = try reader.read(text, below: comments, at: place, into: &self)
+        for note in notes { warn("\(place): \(note)") }
+        if index == file.lines.count - 1 {
+          warn("\(place): it has no line end, so cron may never have run this file")
+        }
+      } catch {
+        skip(place, error.reason)
+      }
+    }
+    if jobs.count + skippedCount == before { warn("\(path) has no jobs") }
+    if reader.mailsOwner {
+      warn(
+        "\(path): without MAILTO cron mails output to the user; to hear of failures, add --notify")
+    }
+  }
+}
+
+/// Reads the lines of one crontab, and remembers what its variables say about the lines below them.
+private struct CrontabReader {
+  /// More than a job can have, so that the jobs below are refused rather than changed.
+  private static let maxVariables = 256
+  private static let commonUsers = Set("root www-data nobody apache ubuntu".words)
+  private static let commonPrograms = Set(
+    "cd sh bash php python python3 perl curl wget echo test find rm sudo nice flock sleep run-parts"
+      .words)
+
+  let set: String
+  private(set) var mailsOwner = false
+  private let format: CrontabFormat
+  private let options: ImportOptions
+  private var variables = ["PATH": "/usr/bin:/bin", "SHELL": "/bin/sh"]
+  private var recipients: [String] = []
+  private var knownTimes: [[String]: CrontabTimes] = [:]
+
+  init(path: String, format: CrontabFormat, options: ImportOptions) {
+    (self.format, self.options) = (format, options)
+    switch format {
+    case .user(let owner): set = options.setName("user", owner)
+    case .system: set = options.setName("cron", path.parts("/").last ?? "")
+    }
+  }
+
+  /// Returns notes about the line.
+  mutating func read(
+    _ line: String, below comments: [String], at place: String, into result: inout Import
+  ) throws(Unimportable) -> [String] {
+    var (rest, zone, notes) = (line, variables["CRON_TZ"] ?? "", [String]())
+    if let variable = try CrontabVariable(line) {
+      rest = variable.value
+      zone = rest.popWord()
+      guard ["CRON_TZ", "TZ"].contains(variable.name), rest.words.count > 1, !rest.hasPrefix("#")
+      else {
+        guard result.admit(Label(variable.name, variable.value), at: place) else { return [] }
+        return variable.notes + (try assign(variable.value, to: variable.name))
+      }
+      notes.append("cron takes this whole line for a variable; it is imported as a job in \(zone)")
+    }
+    let fields = CrontabTimes.popFields(&rest)
+    let times: CrontabTimes
+    if let known = knownTimes[fields] { times = known } else { times = try CrontabTimes(fields) }
+    knownTimes[fields] = times
+    var job = try job(rest, notes: &notes)
+    job.atBoot = times.expression == nil
+    job.description = Self.description(comments)
+    var schedules: [Schedule] = []
+    if let expression = times.expression {
+      guard zone.isEmpty || options.isZone(zone) else {
+        throw Unimportable("CRON_TZ \(zone.cited) is no time zone, such as Europe/Berlin")
+      }
+      schedules = [Schedule(expression, in: zone.isEmpty ? options.zone : zone)]
+      schedules[0].spread = randomDelay
+    }
+    var one = ImportedJob(job, schedules: schedules, set: set, place: place, options: options)
+    one.isSilent = variables["MAILTO"] == ""
+    try result.add(one)
+    if job.notify == nil, variables["MAILTO"] == nil { mailsOwner = true }
+    return times.notes + notes
+  }
+
+  /// - Parameter text: what follows the times.
+  private func job(_ text: String, notes: inout [String]) throws(Unimportable) -> Job {
+    var (job, rest) = (options.template, text)
+    let first = rest.popWord()
+    guard !CrontabTimes.isField(first) else {
+      throw Unimportable(
+        "\(first.cited) is one time field too many; cron has no seconds and no years")
+    }
+    switch format {
+    case .user(let owner):
+      if Self.commonUsers.contains(first), !rest.isEmpty {
+        notes.append("the command begins with '\(first)'; if that is a user, use --format system")
+      }
+      (job.user, rest) = (owner, text)
+    case .system:
+      guard first.isAlphanumeric(or: "._-@$"), first != ".", !rest.isEmpty else {
+        throw Unimportable(
+          "a user and a command have to follow the times; a file without users has --format user")
+      }
+      if Self.commonPrograms.contains(first) {
+        notes.append("the user is '\(first)'; if that is a program, use --format user")
+      }
+      job.user = first
+    }
+    for _ in 0..<3 where ["-n ", "-q ", "-s "].contains(where: rest.hasPrefix) {
+      notes.append("\(rest.popWord()) is taken for an option of cronie or BSD, and left out")
+    }
+    let (field, shell) = (CrontabCommand(rest), variables["SHELL"] ?? "")
+    guard !field.command.isEmpty, field.command.unicodeScalars.first != "#" else {
+      throw Unimportable("it has no command")
+    }
+    notes += field.notes(shell: shell)
+    (job.command, job.input, job.shell) = (
+      field.command, field.input, shell == "/bin/sh" ? "" : shell
+    )
+    job.environment = variables.sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }
+    job.directory = variables["HOME"] ?? ""
+    job.waitForBackground = true
+    if job.notify == nil, !recipients.isEmpty { job.notify = NotifyPolicy(to: recipients) }
+    job.name =
+      options.namePrefix
+      + JobName.name(
+        command: job.command.trimmedAtEnd, identity: [options.scope, job.user, job.input])
+    return job
+  }
+
+  /// Cronie's, which is the same for every run.
+  private var randomDelay: Timeout? {
+    variables["RANDOM_DELAY"]?.number.flatMap {
+      (1...1_440).contains($0) ? .minutes(Int64($0)) : nil
+    }
+  }
+
+  private mutating func assign(_ value: String, to name: String) throws(Unimportable) -> [String] {
+    if name == "LOGNAME" { return ["as in cron, LOGNAME cannot be changed"] }
+    guard variables.count < Self.maxVariables else {
+      throw Unimportable("there are too many variables")
+    }
+    variables[name] = value
+    switch name {
+    case "MAILTO" where options.recipients.isEmpty:
+      let all = value.parts(",").flatMap(\.words)
+      recipients = all.filter(JobCheck.isMailAddress)
+      let difference =
+        "MAILTO gets a notice when a job begins to fail and when it recovers, not a mail for all output; "
+        + "the cluster needs a mail server: 'clusterctl notice setup'"
+      return (recipients.isEmpty ? [] : [difference])
+        + all.filter { !JobCheck.isMailAddress($0) }.map {
+          "MAILTO \($0.cited) is no address with a domain, and gets no notices; add --notify"
+        }
+    case "MAILFROM": return ["MAILFROM does not change the sender of notices"]
+    case "CRON_TZ" where !value.isEmpty:
+      return ["CRON_TZ is the zone of the lines below, as in cronie; Debian's cron ignores it"]
+    case "TZ":
+      return ["as in cron, TZ reaches the command and does not move its times; --zone does"]
+    case "RANDOM_DELAY" where randomDelay != nil:
+      return ["RANDOM_DELAY delays the lines below, as in cronie; Debian's cron ignores it"]
+    default: return []
+    }
+  }
+
+  /// A single comment above the line, unless it is a heading of columns or a line that was switched off.
+  private static func description(_ comments: [String]) -> String {
+    guard comments.count == 1, let text = comments.first, text.utf8.count <= 200,
+      text.first?.isLetter == true, !text.contains("="), !text.words.contains("dow")
+    else { return "" }
+    return text
+  }
+}

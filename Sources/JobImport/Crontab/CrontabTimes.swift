@@ -1,0 +1,111 @@
+import Cron
+import Units
+
+/// The time fields of a crontab's line, as an expression that the cluster takes.
+struct CrontabTimes {
+  static let weekdays = "sunday monday tuesday wednesday thursday friday saturday".words
+  private static let months =
+    "january february march april may june july august september october november december".words
+  /// How many values each field has.
+  private static let sizes = [60, 24, 31, 12, 7]
+
+  /// Nil for `@reboot`.
+  private(set) var expression: String?
+  private(set) var notes: [String] = []
+
+  /// Removes the time fields from the start of a line.
+  static func popFields(_ line: inout String) -> [String] {
+    var first = line.popWord()
+    // In cronie, a dash keeps the run out of syslog.
+    if first.hasPrefix("-") { first.removeFirst() }
+    let count = first == "@every" ? 1 : first.hasPrefix("@") ? 0 : 4
+    return [first] + (0..<count).map { _ in line.popWord() }
+  }
+
+  /// Whether a word in the place of the user or the command is one more time field.
+  static func isField(_ word: String) -> Bool {
+    guard let first = word.unicodeScalars.first, first != "/", first != "#" else { return false }
+    return word.lowercased().split(whereSeparator: "*?,-/#".contains).allSatisfy { part in
+      String(part).number != nil || weekdays.contains { $0.prefix(3) == part }
+    }
+  }
+
+  init(_ fields: [String]) throws(Unimportable) {
+    var text = fields.joined(separator: " ").lowercased()
+    guard text.utf8.count <= CronExpression.longestText else {
+      throw Unimportable("the time fields are longer than \(CronExpression.longestText) bytes")
+    }
+    if let odd = text.unicodeScalars.first(where: { !$0.isASCII }) {
+      let code = String(odd.value, radix: 16, uppercase: true)
+      throw Unimportable(
+        "the time fields have U+\(String(repeating: "0", count: max(0, 4 - code.count)))\(code), "
+          + "as text from a web page may; type them again")
+    }
+    if fields.count == 5 {
+      guard !fields.contains("") else {
+        throw Unimportable("it is neither NAME=value nor five time fields and a command")
+      }
+      text = fields.enumerated().map { index, field in
+        field.parts(",").map { translate($0, field: index) }.joined(separator: ",")
+      }.joined(separator: " ")
+    } else if text == "@at" || text == "@manually" {
+      throw Unimportable(
+        "\(text) is dkron's; use 'clusterctl job create', and 'schedule create --at' for one run")
+    } else if text != fields[0] || text == "@minutely" {
+      noteForeign(fields[0])
+    }
+    if text == "@reboot" { return }
+    do throws(CronError) {
+      let parsed = try Recurrence(checking: text, anchor: .epoch, allowsWraparound: true)
+      if !notes.isEmpty, !text.contains("H") {
+        notes[notes.count - 1] += "; the job runs \(parsed.words)"
+      }
+      if let warning = parsed.warning { notes.append(warning) }
+    } catch {
+      throw Unimportable("\(error.message); \(error.hint)")
+    }
+    expression = text
+  }
+
+  private mutating func translate(_ item: String, field: Int) -> String {
+    var (range, step) = item.cut(at: "/").map { ($0, "/" + $1) } ?? (item, "")
+    let size = Self.sizes[field]
+    if let number = String(step.dropFirst()).number, number > size {
+      notes.append(
+        "a step counts within its field, so \(item.cited) is only its first value, as in cron")
+      step = "/\(size)"
+    }
+    if range == "*" { return range + step }
+    let lowest = field == 2 || field == 3 ? 1 : 0
+    if let (from, through) = range.cut(at: "~") {
+      notes.append("for \(item.cited) the cluster chooses once, and keeps its choice")
+      if range == "~" { return "H" + step }
+      return
+        "H(\(from.isEmpty ? "\(lowest)" : from)-\(through.isEmpty ? "\(lowest + size - 1)" : through))"
+        + step
+    }
+    let names = field == 3 ? Self.months : field == 4 ? Self.weekdays : []
+    var (ends, values) = (range.parts("-"), [Int]())
+    for (index, end) in ends.enumerated() {
+      if let number = end.number {
+        values.append(number)
+      } else if end.count >= 3,
+        let found = names.firstIndex(where: { $0.hasPrefix(end.lowercased()) })
+      {
+        values.append(lowest + found)
+        ends[index] = String(end.prefix(3))
+      }
+    }
+    range = ends.joined(separator: "-")
+    if range != item.parts("/")[0]
+      || values.count < ends.count || values != values.sorted() || ends.count == 1 && !step.isEmpty
+    {
+      noteForeign(item)
+    }
+    return range + step
+  }
+
+  private mutating func noteForeign(_ spelling: String) {
+    notes.append("Debian's cron refuses or misreads \(spelling.cited)")
+  }
+}

@@ -1,0 +1,83 @@
+public import Messages
+import StateMachine
+import Units
+
+/// Writes imported jobs as the manifests of modules.
+public enum ImportManifest {
+  /// Of the handlers of one manifest, which leaves room for indentation.
+  private static let maxBytes = 96 << 10
+
+  /// As many as the limits of a manifest make necessary. Each takes its name from its folder.
+  public static func manifests(of jobs: [ImportedJob]) -> [JSON] {
+    var (groups, bytes) = ([[JSON]](), 0)
+    for handler in jobs.sorted(by: { $0.job.name < $1.job.name }).map(handler) {
+      let size = handler.encoded.utf8.count
+      if groups.last?.count ?? .max >= ManifestCheck.maxItems || bytes + size > maxBytes {
+        groups.append([])
+        bytes = 0
+      }
+      groups[groups.count - 1].append(handler)
+      bytes += size
+    }
+    return groups.compactMap {
+      object(["capabilities": object(["jobs": object(["handlers": list($0)])])])
+    }
+  }
+
+  private static func handler(_ one: ImportedJob) -> JSON {
+    let (job, limits) = (one.job, one.job.resources ?? ResourceLimits())
+    let resources = object([
+      "memoryBytes": number(limits.memoryBytes), "cpuMilliseconds": span(limits.cpuTime),
+      "processes": number(limits.processes), "openFiles": number(limits.openFiles),
+      "fileBytes": number(limits.fileBytes), "cpuPermille": number(limits.cpuPermille),
+    ])
+    let placement = object([
+      "required": text(job.placement?.required), "preferred": text(job.placement?.preferred),
+    ])
+    let notify = object(["to": list(job.notify?.to.map(JSON.string) ?? [])])
+    return object([
+      "name": text(job.name), "description": text(job.description), "enabled": .bool(false),
+      "command": text(job.command), "shell": text(job.shell), "input": text(job.input),
+      "user": text(job.user), "directory": text(job.directory), "environment": map(job.environment),
+      "schedule": text(one.schedules.isEmpty ? job.schedule : nil), "timezone": text(job.zone),
+      "schedules": list(one.schedules.compactMap(schedule)), "atBoot": flag(job.atBoot),
+      "placement": placement, "queue": text(job.queue), "notify": notify,
+      "retry": object(["onLost": text("fail")]), "timeout": span(job.timeouts?.attempt),
+      "startWithin": span(job.timeouts?.startWithin),
+      "withoutContact": span(job.timeouts?.withoutContact),
+      "waitForBackground": flag(job.waitForBackground),
+      "concurrency": number(job.concurrency?.limit ?? 0), "resources": resources,
+      "labels": map(job.labels),
+    ]) ?? .null
+  }
+
+  private static func schedule(_ schedule: Schedule) -> JSON? {
+    object([
+      "name": text(schedule.name), "cron": text(schedule.expression),
+      "timezone": text(schedule.zone),
+      "overlap": text(schedule.overlap == .allow ? "allow" : nil),
+      "catchUp": text(schedule.catchUp == .nothing ? "nothing" : nil),
+      "catchUpWindow": span(schedule.catchUpWindow), "jitter": span(schedule.jitter),
+      "spread": span(schedule.spread),
+    ])
+  }
+
+  // Each of these is nil for a default, which the manifest leaves out.
+
+  private static func object(_ members: KeyValuePairs<String, JSON?>) -> JSON? {
+    let given = members.compactMap { key, value in value.map { JSON.Member(key, $0) } }
+    return given.isEmpty ? nil : .object(given)
+  }
+
+  private static func map(_ pairs: [Label]) -> JSON? {
+    pairs.isEmpty ? nil : .object(pairs.map { JSON.Member($0.key, .string($0.value)) })
+  }
+
+  private static func list(_ items: [JSON]) -> JSON? { items.isEmpty ? nil : .array(items) }
+  private static func text(_ text: String?) -> JSON? { text == "" ? nil : text.map(JSON.string) }
+  private static func span(_ span: Timeout?) -> JSON? { text(span?.exactText) }
+  private static func flag(_ isSet: Bool) -> JSON? { isSet ? .bool(true) : nil }
+  private static func number(_ value: some BinaryInteger) -> JSON? {
+    value == 0 ? nil : .number("\(value)")
+  }
+}

@@ -1,0 +1,202 @@
+import Cron
+import Messages
+import Units
+
+extension Import {
+  /// - Parameter owner: of a user's units; nil for those of the system.
+  /// - Throws: what `folders` throws.
+  public mutating func read(timer name: String, in folders: UnitFolders, owner: String?) throws {
+    let set = options.setName("timer", TimerReader.title(UnitName(name), owner))
+    sets.insert(set)
+    do {
+      var reader = try TimerReader(name, in: folders, owner: owner, options: options)
+      try reader.read()
+      reader.job.environment.removeAll { !admit($0, at: name) }
+      try add(
+        ImportedJob(
+          reader.job, schedules: reader.schedules, set: set, place: name, options: options))
+      for note in reader.notes { warn("\(name): \(note)") }
+    } catch let error as Unimportable {
+      skip(name, error.reason)
+    }
+  }
+}
+
+/// Makes one job of a timer (systemd.timer(5)) and its service.
+private struct TimerReader {
+  private static let maxTriggers = 32
+  private static let path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+  /// Leaving these out changes nothing about a run.
+  private static let harmless = ["[Unit] Documentation", "AccuracySec", "RemainAfterElapse"]
+
+  var job: Job
+  private(set) var schedules: [Schedule] = []
+  private(set) var notes: [String] = []
+  private var timer: UnitFile
+  private var service: UnitFile
+  private var bootDelay: Int64?
+  private let owner: String?
+  private let options: ImportOptions
+
+  static func title(_ name: UnitName, _ owner: String?) -> String {
+    (owner.map { $0 + "." } ?? "") + name.stem
+  }
+
+  init(_ name: String, in folders: UnitFolders, owner: String?, options: ImportOptions) throws {
+    (self.owner, self.options, job) = (owner, options, options.template)
+    var timer = try UnitFile(name, in: folders)
+    guard timer.name.instance != "" else {
+      throw Unimportable("it is a template; name an instance, as in \(timer.name.stem)NAME.timer")
+    }
+    let unit = try Specifiers(timer.name, owner: owner).literal(timer.value("Unit") ?? "%N.service")
+    guard unit.hasSuffix(".service"), !unit.contains("/") else {
+      throw Unimportable("it starts \(unit.cited), which is no service")
+    }
+    (self.timer, service) = (timer, try UnitFile(unit, in: folders))
+  }
+
+  mutating func read() throws {
+    job.name = options.namePrefix + JobName.distinct(Self.title(timer.name, owner))
+    // A service runs once at a time, whichever trigger started it.
+    if options.overlap != .allow { job.concurrency = Concurrency(limit: 1) }
+    try readTriggers()
+    try readProcess()
+    try readLimits()
+    for unit in [timer, service] {
+      let keys = unit.unread.filter { !Self.harmless.contains($0) }.map { $0 + "=" }
+      if keys.isEmpty { continue }
+      notes.append(
+        "the job runs without these settings of \(unit.name.full): \(keys.joined(separator: ", "))")
+    }
+  }
+
+  private mutating func readTriggers() throws {
+    let triggers = timer.list(
+      of: "OnCalendar OnBootSec OnStartupSec OnActiveSec OnUnitActiveSec OnUnitInactiveSec".words)
+    guard triggers.count <= Self.maxTriggers else {
+      throw Unimportable("it has more than \(Self.maxTriggers) triggers")
+    }
+    let isPersistent = timer.flag("Persistent")
+    for (key, value) in triggers {
+      do throws(Unimportable) {
+        try add(
+          key, Specifiers(timer.name, owner: owner).literal(value), isPersistent: isPersistent)
+      } catch {
+        throw Unimportable("\(key)=\(value.cited): \(error.reason)")
+      }
+    }
+    job.atBoot = bootDelay != nil
+    guard job.atBoot || !schedules.isEmpty else {
+      throw Unimportable("it has no OnCalendar= or On…Sec=")
+    }
+    if schedules.count > 1 {
+      notes.append("a time that several of its triggers name runs once for each")
+    }
+    guard !schedules.isEmpty else { return }
+    let isFixed = timer.flag("FixedRandomDelay")
+    guard let delay = try Self.span(timer.value("RandomizedDelaySec")) else { return }
+    if delay > .hours(24) { notes.append("RandomizedDelaySec= is cut to 24 hours") }
+    for index in schedules.indices {
+      let span = min(delay, .hours(24))
+      if isFixed { schedules[index].spread = span } else { schedules[index].jitter = span }
+    }
+  }
+
+  private mutating func add(_ key: String, _ value: String, isPersistent: Bool) throws(Unimportable)
+  {
+    if key == "OnCalendar" {
+      let event = try CalendarEvent(value, isZone: options.isZone)
+      var schedule = Schedule(event.expression, in: event.zone ?? options.zone)
+      schedule.catchUp = isPersistent ? .latest : .nothing
+      if isPersistent { schedule.catchUpWindow = .hours(24 * 366) }
+      if !schedules.contains(schedule) { schedules.append(schedule) }
+      return
+    }
+    guard let seconds = try UnitValue.seconds(value) else { return }
+    guard key.hasPrefix("OnUnit") else {
+      if key != "OnBootSec" { notes.append("\(key)= counts from the host's boot") }
+      if bootDelay != nil { notes.append("only the first run after a boot is imported") }
+      bootDelay = min(seconds, bootDelay ?? .max)
+      return
+    }
+    let span =
+      seconds % 3_600 == 0
+      ? "\(seconds / 3_600)h" : seconds % 60 == 0 ? "\(seconds / 60)m" : "\(seconds)s"
+    var schedule = Schedule("@every \(span)", in: options.zone)
+    do {
+      _ = try Recurrence(checking: schedule.expression, anchor: .epoch, allowsWraparound: true)
+    } catch {
+      throw Unimportable(error.message)
+    }
+    schedule.catchUp = .latest
+    schedules.append(schedule)
+    notes.append(
+      "\(key)= becomes every \(span) from the import on; a run does not move the next one")
+  }
+
+  private mutating func readProcess() throws {
+    let specifiers = Specifiers(service.name, owner: owner)
+    guard service.value("RootDirectory") == nil, service.value("RootImage") == nil else {
+      throw Unimportable(
+        "without its RootDirectory= or RootImage= it would work on the host's files")
+    }
+    let user = try service.value("User").map(specifiers.literal)
+    guard user != nil || !service.flag("DynamicUser") else {
+      throw Unimportable("without its DynamicUser= it would run as root; give it a User=")
+    }
+    job.user = user ?? owner ?? "root"
+    let descriptions = [service.value("Description"), timer.value("Description")].compactMap { $0 }
+    job.description = descriptions.first.map { (try? specifiers.literal($0)) ?? $0 } ?? ""
+    var script = ServiceScript(specifiers: specifiers, runsAsManager: job.user == owner ?? "root")
+    script.variables["PATH"] = Self.path
+    if let bootDelay, bootDelay > 0 {
+      script.lines.append("[ \"$CARILLON_ORIGIN\" != BOOT ] || sleep \(bootDelay)")
+    }
+    try script.addConditions(of: &timer)
+    try script.addConditions(of: &service)
+    try script.addEnvironment(of: &service)
+    job.directory = try script.addDirectory(
+      service.value("WorkingDirectory") ?? (owner == nil ? "/" : "~"))
+    try script.addCommands(of: &service)
+    job.command = script.text
+    job.environment = script.variables.sorted(by: <).map { Label($0.key, $0.value) }
+    notes += script.notes
+  }
+
+  private mutating func readLimits() throws {
+    let type = service.value("Type")
+    job.waitForBackground =
+      ["process", "none"].contains(service.value("KillMode")) || type == "forking"
+    let timeout =
+      type == "oneshot"
+      ? service.value("TimeoutStartSec", "TimeoutSec") : service.value("RuntimeMaxSec")
+    let attempt = try Self.span(timeout).map { $0 + .seconds(bootDelay ?? 0) }
+    job.timeouts?.attempt = attempt
+    var limits = ResourceLimits()
+    limits.memoryBytes = limit("MemoryLimit", "MemoryMax")
+    limits.fileBytes = limit("LimitFSIZE")
+    limits.processes = UInt32(min(limit("TasksMax"), 1_000_000))
+    limits.openFiles = UInt32(min(limit("LimitNOFILE"), 1_000_000))
+    limits.cpuTime = try Self.span(service.value("LimitCPU")?.parts(":")[0])
+    if let quota = service.value("CPUQuota") {
+      guard quota.hasSuffix("%"), let percent = Double(quota.dropLast()),
+        (0.1...1e5).contains(percent)
+      else { throw Unimportable("CPUQuota= \(quota.cited) is no percentage") }
+      limits.cpuPermille = UInt32(percent * 10)
+    }
+    if limits != ResourceLimits() { job.resources = limits }
+  }
+
+  /// The first of `soft:hard`; 0 for none.
+  private mutating func limit(_ keys: String...) -> UInt64 {
+    guard let (key, value) = service.list(of: keys).last else { return 0 }
+    if let size = UnitValue.size(value.parts(":")[0]) { return UInt64(size) }
+    notes.append("\(key)= \(value.cited) is left out; write an absolute number")
+    return 0
+  }
+
+  /// Nil also for 0 and `infinity`.
+  private static func span(_ text: String?) throws -> Timeout? {
+    try text.flatMap(UnitValue.seconds).flatMap { $0 > 0 ? .seconds($0) : nil }
+  }
+}

@@ -1,0 +1,120 @@
+public import Units
+
+/// The folders in which units and their drop-ins are looked for.
+public struct UnitFolders {
+  /// The first one that has a file wins.
+  let paths: [String]
+  let names: (_ folder: String) throws -> [String]
+  let contents: (_ path: String) throws -> Bytes?
+
+  /// The functions return nothing for what does not exist, and throw for what cannot be read.
+  public init(
+    _ paths: [String], names: @escaping (String) throws -> [String],
+    contents: @escaping (String) throws -> Bytes?
+  ) {
+    (self.paths, self.names, self.contents) = (paths, names, contents)
+  }
+}
+
+/// `backup@db.timer`
+struct UnitName {
+  let full: String
+  let kind: String
+  let stem: String
+  let prefix: String
+  let instance: String?
+
+  init(_ name: String) {
+    let parts = name.parts(".")
+    (full, kind, stem) = (name, parts.last ?? "", parts.dropLast().joined(separator: "."))
+    (prefix, instance) = (stem.parts("@")[0], stem.cut(at: "@")?.1)
+  }
+
+  var files: [String] { instance == nil ? [full] : [full, "\(prefix)@.\(kind)"] }
+
+  /// The most specific first.
+  var dropInFolders: [String] {
+    let words = prefix.parts("-")
+    let groups = (1..<words.count).reversed().map {
+      words[..<$0].joined(separator: "-") + "-.\(kind)"
+    }
+    return (files + groups).map { $0 + ".d" }
+  }
+}
+
+/// The settings of a unit and its drop-ins (systemd.syntax(7)). Reading a setting removes it, so that
+/// those which are left can be named.
+struct UnitFile {
+  let name: UnitName
+  private var settings: [String: [(order: Int, value: String)]] = [:]
+  private var count = 0
+
+  init(_ unit: String, in folders: UnitFolders) throws {
+    name = UnitName(unit)
+    var main: (path: String, bytes: Bytes)?
+    for path in name.files.flatMap({ file in folders.paths.map { "\($0)/\(file)" } })
+    where main == nil {
+      main = try folders.contents(path).map { (path, $0) }
+    }
+    guard let main else {
+      throw Unimportable(
+        "\(unit) is not in \(folders.paths.joined(separator: ", ")); name its folder with --unit-path"
+      )
+    }
+    guard !main.bytes.isEmpty else { throw Unimportable("\(main.path) is masked or empty") }
+    try add(main.bytes, path: main.path)
+    let specific = folders.paths.flatMap { path in name.dropInFolders.map { "\(path)/\($0)" } }
+    var dropIns: [String: String] = [:]
+    for folder in (specific + folders.paths.map { "\($0)/\(name.kind).d" }).reversed() {
+      for file in try folders.names(folder) where file.hasSuffix(".conf") && !file.hasPrefix(".") {
+        dropIns[file] = "\(folder)/\(file)"
+      }
+    }
+    for (_, path) in dropIns.sorted(by: <) { try add(folders.contents(path) ?? [], path: path) }
+  }
+
+  var unread: [String] { settings.filter { $0.value.last?.value != "" }.keys.sorted() }
+
+  /// The values of keys that form one list, which an empty value of any of them clears.
+  mutating func list(of keys: [String]) -> [(key: String, value: String)] {
+    let all = keys.flatMap { key in (settings.removeValue(forKey: key) ?? []).map { (key, $0) } }
+      .sorted { $0.1.order < $1.1.order }.map { (key: $0.0, value: $0.1.value) }
+    return all.reversed().prefix { !$0.value.isEmpty }.reversed()
+  }
+
+  mutating func list(_ key: String) -> [String] { list(of: [key]).map(\.value) }
+  mutating func value(_ keys: String...) -> String? { list(of: keys).last?.value }
+
+  mutating func flag(_ key: String) -> Bool {
+    ["1", "yes", "y", "true", "t", "on"].contains(value(key)?.lowercased())
+  }
+
+  private mutating func add(_ bytes: Bytes, path: String) throws(Unimportable) {
+    var (section, pending) = ("", "")
+    for (index, (text, isValid)) in (TextLines(bytes).lines + [("", true)]).enumerated() {
+      if ["#", ";"].contains(text.trimmed.unicodeScalars.first) { continue }
+      guard isValid else { throw Unimportable("\(path), line \(index + 1) is not UTF-8 text") }
+      if text.unicodeScalars.reversed().prefix(while: { $0 == "\\" }).count % 2 == 1 {
+        pending += String(text.unicodeScalars.dropLast()) + " "
+        continue
+      }
+      let line = (pending + text).trimmed
+      pending = ""
+      if line.hasPrefix("["), line.hasSuffix("]") {
+        section = line
+      } else if let (key, value) = line.cut(at: "=") {
+        guard section != "[Install]", !section.hasPrefix("[X-"), !key.hasPrefix("X-") else {
+          continue
+        }
+        // Systemd ignores a setting in the wrong section, so such a one stays unread.
+        let isGeneral = ["Description", "Condition"].contains(where: key.hasPrefix)
+        let isInPlace = isGeneral ? section == "[Unit]" : section.lowercased() == "[\(name.kind)]"
+        count += 1
+        settings[(isInPlace ? "" : section + " ") + key.trimmed, default: []].append(
+          (count, value.trimmed))
+      } else if !line.isEmpty {
+        throw Unimportable("\(path), line \(index + 1) is neither [Section] nor Key=value")
+      }
+    }
+  }
+}

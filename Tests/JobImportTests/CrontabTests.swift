@@ -1,0 +1,89 @@
+import JobImport
+import Messages
+import Testing
+import Units
+
+/// What a command gets is compared with the real cron in `InteropTests/handlers/test_crontabs.py`.
+struct CrontabTests {
+  @Test(arguments: [
+    (" \t05\t02 * *  7", "05 02 * * 7"), ("*/90 * * * *", "*/60 * * * *"),
+    ("@midnight", "@midnight"),
+    ("0 0 * january sunday", "0 0 * jan sun"), ("0 0 * * Monday-Friday", "0 0 * * Mon-Fri"),
+    ("~ 2~5 * * *", "H H(2-5) * * *"), ("~30/10 * * * *", "H(0-30)/10 * * * *"),
+    ("-0 1 * * *", "0 1 * * *"), ("@every 90m", "@every 90m"), ("@reboot", ""),
+    ("CRON_TZ=Asia/Tokyo 0 1 * * *", "0 1 * * *"),
+  ])
+  func times(_ written: String, _ expression: String) throws {
+    let job = try #require(Import(crontab: "\(written) www A=1 php a # b", .system).all.first)
+    #expect([job.schedule, job.user, job.command] == [expression, "www", "A=1 php a # b"])
+    #expect(job.atBoot == expression.isEmpty)
+  }
+
+  @Test(arguments: [
+    ("0 0 12 * * ? * x", "too many"), ("0 0 1 * * MON x", "too many"),
+    ("61 * * * * x", "out of range"),
+    ("0 0 30 2 * x", "no day"), ("0 22-2 * * * x", "backwards"), ("@manually x", "dkron"),
+    ("* * * * *", "no command"), ("@daily #!x", "no command"), ("hello", "neither"),
+    ("0\u{A0}1 * * * x", "U+00A0"), ("export A=1", "export"), ("A='b", "quote"),
+    ("@daily a\0", "UTF-8"),
+  ])
+  func refusals(_ line: String, _ reason: String) {
+    let result = Import(crontab: "@daily a\n\(line)\n@daily b")
+    #expect(result.all.map(\.command) == ["a", "b"])
+    #expect(result.says("tab, line 2: not imported") && result.says(reason), "\(result.warnings)")
+  }
+
+  @Test(arguments: [
+    ("@daily date +%F", "% ends"), ("@daily a &>b", "needs bash"),
+    ("@daily [ -e a ] && b", "failed"),
+    ("@daily root a", "--format system"), ("PATH=$PATH:/a", "not expanded"), ("# a", "no jobs"),
+    ("0 0 * * 1#2 a", "misreads"), ("0 0 * * sat-sun a", "misreads"), ("MAILTO=root", "no address"),
+    ("PGPASSWORD=hunter22", "secret set"), ("@daily a --password=hunter22", "secret set"),
+    ("CRON_TZ=Mars\n@daily a", "no time zone"), ("SHELL=bash\n@daily a", "not imported"),
+  ])
+  func warnings(_ text: String, _ expected: String) {
+    let result = Import(crontab: text)
+    #expect(result.says(expected) && !result.says("hunter22"), "\(result.warnings)")
+  }
+
+  @Test func variablesHoldForTheLinesBelow() {
+    let lines = [
+      "TZ=Asia/Tokyo", "@daily a", "MAILTO=a@b.org, c@d.org", "CRON_TZ=Asia/Tokyo", "# Rotates",
+      "@daily b",
+      "MAILTO=\"\"", "RANDOM_DELAY=5", "@daily c",
+    ]
+    let result = Import(crontab: lines.joined(separator: "\n"))
+    #expect(result.all.map(\.zone) == ["Europe/Berlin", "Asia/Tokyo", "Asia/Tokyo"])
+    #expect(result.all.map { $0.notify?.to } == [nil, ["a@b.org", "c@d.org"], nil])
+    #expect(result.all.map(\.description) == ["", "Rotates", ""])
+    #expect(result.jobs.map { $0.schedules.first?.spread } == [nil, nil, .minutes(5)])
+  }
+
+  @Test func filesAsPeopleSaveThem() {
+    let text = "A=é\r\n@daily a\r\n"
+    let wide: Bytes = text.utf16.flatMap { [UInt8($0), 0] }
+    let files: [Bytes] = [
+      Bytes(("\u{FEFF}" + text).utf8), [0xFF, 0xFE] + wide, [0x23, 0xE9, 10] + Bytes(text.utf8),
+      Bytes("A=é\r@daily a".utf8),
+    ]
+    for file in files {
+      var result = Import(host: "db1")
+      result.read(crontab: file, path: "tab", format: .user(owner: "ada"))
+      #expect(result.all == Import(crontab: "A=é\n@daily a").all)
+    }
+  }
+
+  @Test(arguments: 1...4 as ClosedRange<UInt64>)
+  func everyDamagedLineIsImportedOrNamed(seed: UInt64) {
+    var random = SeededGenerator(seed: seed)
+    let marks = Array("*/-,~%\\\"' \t@09LHW?;&$\0é\u{301}".unicodeScalars)
+    for _ in 0..<500 {
+      var line = Array("1-9/2 */3 1,15 jan mon-fri root a\\%b%c".unicodeScalars)
+      for _ in 0...random.below(4) {
+        line[Int(random.below(UInt64(line.count)))] = marks[Int(random.below(UInt64(marks.count)))]
+      }
+      let result = Import(crontab: String(String.UnicodeScalarView(line)), .system)
+      #expect(result.jobs.count == (result.says("line 1: not imported") ? 0 : 1), "\(line)")
+    }
+  }
+}
