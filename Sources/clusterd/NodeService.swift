@@ -117,7 +117,7 @@ struct NodeService: Service {
     tracing.attach(to: &options)
     options.hidden += settings.privateDirectories
     if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
-    options.hidesKeys = !settings.keyFiles.isEmpty
+    options.hidesKeys = settings.hasKeys
     var client = ClientOptions()
     if let credentials = node.credentials {
       // It accepts every node, because it follows the leader.
