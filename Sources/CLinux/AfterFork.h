@@ -11,8 +11,27 @@ int carillon_write_text(const char *path, const char *text);
 // Closes this descriptor and all higher ones. Returns 0, or -1 with errno.
 int carillon_close_from(int first);
 
-// Gives the calling process, which must have one thread, a mount namespace of its own, in which it
-// sees what `spawn` says. Returns 0, or -1 with errno; then the process can only end.
-int carillon_hide(const carillon_spawn_t *spawn);
+// The following return 0 or a descriptor, or -1 with errno; then the process can only end.
+
+// Maps these ids to themselves in the user namespace that the process has just entered.
+int carillon_map_user(uint32_t user, uint32_t group);
+
+// Enters the namespaces that the keeper has not made.
+int carillon_enter_namespaces(const struct carillon_confinement *confinement);
+
+// `slots` has a descriptor or -1 for each slot. `rules` are from `carillon_sandbox_rules`.
+int carillon_run_step(
+    const struct carillon_confinement *confinement, const struct carillon_step *step, int *slots,
+    int rules);
+
+// Landlock rules that allow no write, and an exception to them for a file or directory.
+int carillon_sandbox_rules(void);
+int carillon_allow_writes(int rules, int file);
+
+// Applies the rules, changes the user, and gives up what `confinement` says.
+int carillon_drop_rights(const struct carillon_confinement *confinement, int rules);
+
+// Refuses the system calls that lead out of a sandbox's namespaces.
+int carillon_filter_calls(bool refuses_unix_sockets);
 
 #endif

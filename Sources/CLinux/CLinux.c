@@ -5,6 +5,8 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <poll.h>
+#include <sched.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,8 +23,8 @@
 #include <time.h>
 #include <unistd.h>
 
-// Why the child could not start the program; if execve succeeds, it writes nothing. A keeper also
-// writes one with stage 0, in which `error` is the handler's pid.
+// Why the child could not start the program; if execve succeeds, it writes nothing. Below a keeper
+// it first writes one with stage 0, in which `error` is its pid.
 struct failure {
   int32_t stage;
   int32_t error;
@@ -52,6 +54,37 @@ static void die_with(pid_t parent) {
   if (getppid() != parent) _exit(127);
 }
 
+// The pid by which the supervisor knows this process. Only the host's /proc tells it to a sandbox.
+static pid_t outer_pid(const carillon_spawn_t *spawn) {
+  if (!spawn->confinement.is_sandbox) return getpid();
+  char text[16];
+  ssize_t count = readlink("/proc/self", text, sizeof text);
+  pid_t pid = 0;
+  for (ssize_t i = 0; i < count; i++) pid = pid * 10 + (text[i] - '0');
+  return pid;
+}
+
+static void confine(const struct carillon_confinement *confinement, int channel) {
+  int rules = -1;
+  if (confinement->is_sandbox && (rules = carillon_sandbox_rules()) < 0) {
+    fail(channel, CARILLON_STAGE_LANDLOCK);
+  }
+  if (confinement->step_count > 0 && carillon_enter_namespaces(confinement) != 0) {
+    fail(channel, CARILLON_STAGE_NAMESPACE);
+  }
+  int slots[CARILLON_MAX_SLOTS];
+  memset(slots, -1, sizeof slots);
+  mode_t mask = umask(0);
+  for (int i = 0; i < confinement->step_count; i++) {
+    const struct carillon_step *step = confinement->steps + i;
+    if (carillon_run_step(confinement, step, slots, rules) >= 0 || step->may_fail) continue;
+    if (step->may_be_absent && errno == ENOENT) continue;
+    fail(channel, CARILLON_STAGE_FIRST_STEP + i);
+  }
+  umask(mask);
+  if (carillon_drop_rights(confinement, rules) != 0) fail(channel, CARILLON_STAGE_RIGHTS);
+}
+
 // Between fork and execve: only calls that are safe in a signal handler.
 static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t parent) {
   struct sigaction defaults;
@@ -63,20 +96,23 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
   sigprocmask(SIG_SETMASK, &none, NULL);
 
   setsid();
+  if (spawn->report >= 0) {
+    struct failure notice = {0, outer_pid(spawn)};
+    if (write(channel, &notice, sizeof notice) != sizeof notice) _exit(127);
+  }
   if (spawn->dies_with_parent) die_with(parent);
-  for (const char *const *group = spawn->groups; group && *group; group++) {
+  for (char *const *group = spawn->groups; group && *group; group++) {
     if (carillon_write_text(*group, "0") != 0) fail(channel, CARILLON_STAGE_GROUP);
   }
   if (spawn->adjusts_oom) carillon_write_text("/proc/self/oom_score_adj", "500");
-  if (spawn->hidden && *spawn->hidden) {
-    if (carillon_hide(spawn) != 0) fail(channel, CARILLON_STAGE_NAMESPACE);
-    // Gaining rights, as this process just did, may clear the signal for the parent's end.
-    if (spawn->dies_with_parent) die_with(parent);
-  }
+  confine(&spawn->confinement, channel);
+  // A change of rights clears the signal for the parent's end.
+  if (spawn->dies_with_parent) die_with(parent);
+  if (spawn->resets_umask) umask(022);
 
-  // Moves all sources above descriptor 5 first, so that none is overwritten before it is copied.
-  int sources[5];
-  for (int i = 0; i < 5; i++) {
+  // Moves all sources out of the way first, so that none is overwritten before it is copied.
+  int sources[CARILLON_DESCRIPTORS];
+  for (int i = 0; i < CARILLON_DESCRIPTORS; i++) {
     sources[i] = spawn->descriptors[i];
     if (sources[i] >= 0) sources[i] = fcntl(sources[i], F_DUPFD_CLOEXEC, 16);
     if (spawn->descriptors[i] >= 0 && sources[i] < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
@@ -84,16 +120,16 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
   int kept = fcntl(channel, F_DUPFD_CLOEXEC, 16);
   if (kept < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
   channel = kept;
-  for (int i = 0; i < 5; i++) {
+  for (int i = 0; i < CARILLON_DESCRIPTORS; i++) {
     if (sources[i] < 0) {
       close(i);
     } else if (dup2(sources[i], i) < 0) {
       fail(channel, CARILLON_STAGE_DESCRIPTORS);
     }
   }
-  if (dup3(channel, 5, O_CLOEXEC) < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
-  channel = 5;
-  if (carillon_close_from(6) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
+  if (dup3(channel, CARILLON_DESCRIPTORS, O_CLOEXEC) < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
+  channel = CARILLON_DESCRIPTORS;
+  if (carillon_close_from(channel + 1) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
 
   // This comes after hiding: from a directory that was entered before, `..` leads behind the cover.
   if (spawn->directory && chdir(spawn->directory) != 0) fail(channel, CARILLON_STAGE_DIRECTORY);
@@ -103,6 +139,7 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
       fail(channel, CARILLON_STAGE_LIMIT);
     }
   }
+  if (!spawn->path) _exit(0);
   execve(spawn->path, spawn->arguments, spawn->environment);
   fail(channel, CARILLON_STAGE_EXEC);
 }
@@ -143,11 +180,7 @@ static int64_t cpu_microseconds(const struct rusage *usage) {
          usage->ru_utime.tv_usec + usage->ru_stime.tv_usec;
 }
 
-// Runs the keeper: the parent of one handler, and of the processes that the handler leaves. It
-// stays until it is killed, so everything below it belongs to the attempt, whatever a program does
-// to its session, name and environment. Like `exec_program`, it makes only calls that are safe in a
-// signal handler.
-static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervisor) {
+static void watch_supervisor(pid_t supervisor) {
   supervisor_pid = supervisor;
   struct sigaction action;
   memset(&action, 0, sizeof action);
@@ -159,14 +192,36 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
   sigprocmask(SIG_UNBLOCK, &parent_death, NULL);
   prctl(PR_SET_PDEATHSIG, SIGUSR1, 0, 0, 0);
   if (getppid() != supervisor) _exit(127);
+}
+
+// Forks the keeper of a sandbox as the first process of a PID namespace. No process in there can
+// kill it, and when it ends the kernel kills them all.
+static pid_t fork_sandbox(const int channel[2]) {
+  uint32_t user = geteuid(), group = getegid();
+  long flags = SIGCHLD | CLONE_NEWPID | (user == 0 ? 0 : CLONE_NEWUSER);
+  pid_t child = (pid_t)syscall(SYS_clone, flags, NULL, NULL, NULL, NULL);
+  if (child != 0) return child;
+  close(channel[0]);
+  if (user != 0 && carillon_map_user(user, group) != 0) fail(channel[1], CARILLON_STAGE_NAMESPACE);
+  prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
+  // The parent has no pid here. If it has died already, the pipe has no reader.
+  struct pollfd reader = {channel[1], 0, 0};
+  if (poll(&reader, 1, 0) != 0) _exit(127);
+  return 0;
+}
+
+// Runs the keeper: the parent of one handler, and of the processes that the handler leaves. It
+// stays until it is killed, so everything below it belongs to the attempt, whatever a program does
+// to its session, name and environment. Like `exec_program`, it makes only calls that are safe in a
+// signal handler.
+static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervisor) {
+  if (!spawn->confinement.is_sandbox) watch_supervisor(supervisor);
   prctl(PR_SET_NAME, "carillon-keeper");
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) fail(channel, CARILLON_STAGE_FORK);
   pid_t own = getpid();
   pid_t handler = fork();
   if (handler == 0) exec_program(spawn, channel, own);
   if (handler < 0) fail(channel, CARILLON_STAGE_FORK);
-  struct failure notice = {0, handler};
-  ssize_t ignored = write(channel, &notice, sizeof notice);
   // Closes all inherited pipes: their readers wait until every copy is closed.
   if (dup2(spawn->report, 0) < 0 || carillon_close_from(1) != 0) _exit(127);
 
@@ -188,16 +243,20 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
     end.pid = handler;
     end.exit_code = ended.si_code == CLD_EXITED ? ended.si_status : -1;
     end.signal = ended.si_code == CLD_EXITED ? 0 : ended.si_status;
+    while (spawn->waits_for_all && (waitpid(-1, NULL, __WALL) > 0 || errno == EINTR)) {
+    }
     struct rusage orphans;
     memset(&orphans, 0, sizeof orphans);
     getrusage(RUSAGE_CHILDREN, &orphans);
     end.cpu_microseconds = cpu_microseconds(&usage);
     end.orphans_cpu_microseconds = cpu_microseconds(&orphans);
+    // Then the handler is among the reaped.
+    if (spawn->waits_for_all) end.orphans_cpu_microseconds -= end.cpu_microseconds;
     end.peak_kibibytes = usage.ru_maxrss > orphans.ru_maxrss ? usage.ru_maxrss : orphans.ru_maxrss;
-    ignored = write(0, &end, sizeof end);
+    ssize_t ignored = write(0, &end, sizeof end);
+    (void)ignored;
     break;
   }
-  (void)ignored;
   // It reaps no more, so the supervisor can still read what each remaining process has used.
   while (1) pause();
 }
@@ -210,14 +269,16 @@ pid_t carillon_spawn(const carillon_spawn_t *spawn, pid_t *keeper, int32_t *stag
     return -1;
   }
   pid_t parent = getpid();
-  pid_t child = fork();
+  bool is_sandbox = spawn->confinement.is_sandbox;
+  pid_t child = is_sandbox ? fork_sandbox(ends) : fork();
   if (child == 0) {
-    close(ends[0]);
+    if (!is_sandbox) close(ends[0]);
     if (spawn->report >= 0) run_keeper(spawn, ends[1], parent);
     exec_program(spawn, ends[1], parent);
   }
   close(ends[1]);
   if (child < 0) {
+    if (is_sandbox) *stage = CARILLON_STAGE_NAMESPACE;
     *error = errno;
     close(ends[0]);
     return -1;
@@ -269,7 +330,8 @@ pid_t carillon_reap(void) {
 
 int32_t carillon_become_supervisor(void) {
   if (prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0) != 0) return errno;
-  if (prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return errno;
+  // Secrets pass through its memory.
+  setrlimit(RLIMIT_CORE, &(struct rlimit){0, 0});
   // The supervisor ends when its worker closes the pipe, not by a signal.
   signal(SIGINT, SIG_IGN);
   signal(SIGTERM, SIG_IGN);

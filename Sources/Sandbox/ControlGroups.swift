@@ -15,6 +15,9 @@ struct ControlGroups {
     var limitsMemory: Bool
     var limitsProcesses: Bool
     var kills: Bool
+    var limitsCPU = false
+
+    var servesEveryAttempt: Bool { limitsMemory || limitsProcesses || kills }
   }
 
   private(set) var hierarchies: [Hierarchy] = []
@@ -24,9 +27,11 @@ struct ControlGroups {
 
   var limitsMemory: Bool { hierarchies.contains { $0.limitsMemory } }
   var limitsProcesses: Bool { hierarchies.contains { $0.limitsProcesses } }
+  var limitsCPU: Bool { hierarchies.contains { $0.limitsCPU } }
   var kills: Bool { hierarchies.contains { $0.kills } }
 
   static let prefix = "carillon."
+  private static let controllers = ["memory", "pids", "cpu"]
 
   /// Creates the supervisor's groups where it has permission to, and none if they are not wanted.
   init(supervisor: SupervisorID, wanted: Bool) {
@@ -44,12 +49,14 @@ struct ControlGroups {
         let controllers = ControlGroups.words(path + "/cgroup.subtree_control")
         own.limitsMemory = controllers.contains("memory")
         own.limitsProcesses = controllers.contains("pids")
+        own.limitsCPU = controllers.contains("cpu")
         own.kills = Kernel.isWritable(path + "/cgroup.kill")
       } else {
         own.limitsMemory = Kernel.isWritable(path + "/memory.limit_in_bytes")
         own.limitsProcesses = Kernel.isWritable(path + "/pids.max")
+        own.limitsCPU = Kernel.isWritable(path + "/cpu.cfs_quota_us")
       }
-      if own.limitsMemory || own.limitsProcesses || own.kills {
+      if own.servesEveryAttempt || own.limitsCPU {
         hierarchies.append(own)
       } else {
         _ = Kernel.removeDirectory(path)
@@ -63,14 +70,14 @@ struct ControlGroups {
     in groups: [String], put: (_ text: String, _ path: String) -> Int32 = Kernel.put
   ) {
     for group in groups {
-      for name in ["memory", "pids"] { _ = put("+" + name, group + "/cgroup.subtree_control") }
+      for name in controllers { _ = put("+" + name, group + "/cgroup.subtree_control") }
     }
   }
 
   /// Creates an attempt's groups with their limits. Returns the `cgroup.procs` files to enter.
   func make(_ attempt: UInt64, _ limits: HandlerLimits) throws(Kernel.Failure) -> [String] {
     var entries: [String] = []
-    for hierarchy in hierarchies {
+    for hierarchy in hierarchies where hierarchy.servesEveryAttempt || limits.cpuPermille > 0 {
       let path = "\(hierarchy.path)/\(attempt)"
       let made = Kernel.makeDirectory(path)
       guard made == 0 else {
@@ -95,6 +102,20 @@ struct ControlGroups {
       }
       if hierarchy.limitsProcesses, limits.processes != 0 {
         try set("pids.max", String(limits.processes))
+      }
+      if hierarchy.limitsCPU, limits.cpuPermille > 0 {
+        // In microseconds. The kernel takes no quota below a millisecond.
+        let period: UInt64 = limits.cpuPermille < 10 ? 1_000_000 : 100_000
+        let quota = min(limits.cpuPermille, 1_000_000) * period / 1_000
+        if hierarchy.isVersion2 {
+          try set("cpu.max", "\(quota) \(period)")
+        } else {
+          try set("cpu.cfs_period_us", "\(period)")
+          // Version 1 refuses more than the group above has, which then is the limit.
+          do { try set("cpu.cfs_quota_us", "\(quota)") } catch {
+            if error.number != EINVAL { throw error }
+          }
+        }
       }
       entries.append(path + "/cgroup.procs")
     }
@@ -179,7 +200,7 @@ struct ControlGroups {
       let fields = line.split(separator: ":", maxSplits: 2, omittingEmptySubsequences: false)
       guard fields.count == 3 else { continue }
       let version2 = fields[0] == "0" && fields[1].isEmpty
-      let wanted = fields[1].split(separator: ",").filter { $0 == "memory" || $0 == "pids" }
+      let wanted = fields[1].split(separator: ",").filter { controllers.contains(String($0)) }
       guard version2 || !wanted.isEmpty else { continue }
       let mount = mounts.first { mount in
         mount.isVersion2 == version2 && (version2 || wanted.contains { mount.options.contains($0) })

@@ -37,6 +37,21 @@ public struct HandlerStart: Hashable, Sendable {
   /// can still kill them, and as root it may look into other processes.
   public var isCommand = false
 
+  /// Why no supervisor of this user can start it.
+  var problem: String? {
+    if arguments.first?.hasPrefix("/") != true {
+      return "the program to start is not an absolute path"
+    }
+    if let user, !Kernel.isRoot { return "only a worker that runs as root can become \(user.name)" }
+    if !descriptors.keys.allSatisfy(HandlerStart.extraDescriptors.contains) {
+      return "a handler's own descriptors are 5 to 9"
+    }
+    return secretFiles.keys.first { $0.isEmpty || $0.split(separator: "/").contains("..") }
+      .map { "'\($0)' is no name for a secret file" }
+  }
+
+  var scratchDirectory: String { scratch ?? directory }
+
   public static let extraDescriptors: ClosedRange<Int32> = 5...9
 
   /// Where a handler finds its `secretFiles`. The supervisor creates it.

@@ -97,6 +97,17 @@ extension Kernel {
     unsafe symlink(target, path) == 0 ? 0 : errno
   }
 
+  /// Gives a tree that only this user has written to another one. Each directory follows its
+  /// contents, so that the new owner cannot exchange anything on the way.
+  static func give(_ path: String, to user: HostUser) throws(Failure) {
+    if (status(path)?.st_mode ?? 0) & S_IFMT == S_IFDIR {
+      for name in names(in: path) { try give("\(path)/\(name)", to: user) }
+    }
+    guard unsafe lchown(path, user.id, user.group) == 0 else {
+      throw Failure(what: "cannot give \(path) to \(user.name)", number: errno)
+    }
+  }
+
   /// Where a link leads; nil if it is none.
   static func target(ofLink path: String) -> String? {
     var bytes = [CChar](repeating: 0, count: Int(PATH_MAX))

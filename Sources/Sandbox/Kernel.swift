@@ -4,14 +4,15 @@ import SystemClock
 import Units
 
 /// The system calls of this target, each with its possible results. All unsafe code of Sandbox is
-/// in this file and in `Kernel+Files`.
+/// in this type and its extensions, but for the lookup of users.
 enum Kernel {
   /// An errno and the operation that failed.
   struct Failure: Error, CustomStringConvertible {
     let what: String
-    let number: Int32
+    /// 0 if `what` says it all.
+    var number: Int32 = 0
 
-    var description: String { "\(what): \(Kernel.describe(number))" }
+    var description: String { number == 0 ? what : "\(what): \(Kernel.describe(number))" }
   }
 
   static func describe(_ number: Int32) -> String {
@@ -112,6 +113,18 @@ enum Kernel {
     return bytes
   }
 
+  /// The first 8 KiB of a plain file that this user owns; empty for anything else, without waiting.
+  static func contents(ofOwnFile path: String) -> Bytes {
+    let descriptor = unsafe Glibc.open(path, O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOFOLLOW)
+    defer { close(descriptor) }
+    var (status, bytes) = (stat(), Bytes())
+    guard unsafe fstat(descriptor, &status) == 0, status.st_mode & S_IFMT == S_IFREG,
+      status.st_uid == geteuid()
+    else { return [] }
+    _ = read(descriptor, limit: 8_192, into: &bytes)
+    return bytes
+  }
+
   /// Writes into an existing file in one call. 0, or an errno.
   static func put(_ text: String, into path: String) -> Int32 {
     let descriptor = unsafe Glibc.open(path, O_WRONLY | O_CLOEXEC)
@@ -198,11 +211,11 @@ enum Kernel {
   static func isWritable(_ path: String) -> Bool { unsafe access(path, W_OK) == 0 }
 
   /// The names in a directory, in no order; empty if it cannot be read.
-  static func names(in path: String) -> [String] {
+  static func names(in path: String, limit: Int = .max) -> [String] {
     guard let stream = unsafe opendir(path) else { return [] }
     defer { _ = unsafe closedir(stream) }
     var names: [String] = []
-    while let entry = unsafe readdir(stream) {
+    while names.count < limit, let entry = unsafe readdir(stream) {
       let name = unsafe withUnsafePointer(to: &entry.pointee.d_name) { pointer in
         unsafe pointer.withMemoryRebound(to: CChar.self, capacity: 256) {
           unsafe String(cString: $0)
@@ -252,9 +265,18 @@ enum Kernel {
   /// Starts a child that measures the memory of these processes (`carillon_measure_memory`).
   /// Returns it with the reading end of a pipe, which does not block; nil if it cannot start.
   static func measureMemory(of pids: [Int32]) -> (pid: Int32, answer: Int32)? {
+    measure { unsafe carillon_measure_memory(pids, Int32(pids.count), $0) }
+  }
+
+  /// The same for a directory's disk space (`carillon_measure_space`).
+  static func measureSpace(_ directory: String, of pids: [Int32]) -> (pid: Int32, answer: Int32)? {
+    measure { unsafe carillon_measure_space(directory, pids, Int32(pids.count), $0) }
+  }
+
+  private static func measure(_ start: (Int32) -> Int32) -> (pid: Int32, answer: Int32)? {
     guard let pipe = try? pipe() else { return nil }
     defer { close(pipe.write) }
-    let pid = unsafe carillon_measure_memory(pids, Int32(pids.count), pipe.write)
+    let pid = start(pipe.write)
     guard pid > 0 else {
       close(pipe.read)
       return nil
@@ -298,154 +320,5 @@ enum Kernel {
   static func variable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe name + "=" + String(cString: value)
-  }
-
-  struct Spawn {
-    var arguments: [String]
-    var environment: [String]
-    var directory: String?
-    /// They become descriptors 0 to 4; -1 leaves one closed.
-    var descriptors: [Int32]
-    var groups: [String] = []
-    var limits: [Limit] = []
-    var diesWithParent = false
-    var adjustsMemoryKiller = false
-    /// The writing end of a pipe. With it, a keeper process reports how the process ended, and
-    /// adopts the processes that it leaves.
-    var report: Int32 = -1
-    /// Directories that it does not see.
-    var hidden: [String] = []
-    /// With hidden directories: those that it cannot rename, outer ones first.
-    var pinned: [String] = []
-    /// With hidden directories: what it sees even within one of them, but cannot change.
-    var kept = ""
-    /// With hidden directories: the part of `kept` that it can change.
-    var scratch = ""
-  }
-
-  /// Starts a process. Throws the reason if it cannot run, including a failed exec. Without a
-  /// keeper, `keeper` is the process itself.
-  static func spawn(_ request: Spawn) throws(Failure) -> (pid: Int32, keeper: Int32) {
-    precondition(request.descriptors.count == 5, "descriptors 0 to 4, no more and no less")
-    guard let path = request.arguments.first else {
-      throw Failure(what: "there is no program to start", number: EINVAL)
-    }
-    // The parent owns these copies. The child sees them in its copy of memory until execve.
-    let arguments = unsafe CStrings(request.arguments)
-    let environment = unsafe CStrings(request.environment)
-    let groups = unsafe CStrings(request.groups)
-    let limits = request.limits.map {
-      carillon_limit(resource: $0.resource, soft: $0.soft, hard: $0.hard)
-    }
-    let directory = unsafe CStrings(request.directory.map { [$0] } ?? [])
-    let hidden = unsafe CStrings(request.hidden)
-    let pinned = unsafe CStrings(request.pinned)
-    let kept = unsafe CStrings([request.kept])
-    let scratch = unsafe CStrings([request.scratch])
-    var stage: Int32 = 0
-    var number: Int32 = 0
-    var keeper: Int32 = 0
-    let pid = unsafe limits.withUnsafeBufferPointer { limits in
-      unsafe groups.readOnly.withUnsafeBufferPointer { groups in
-        unsafe hidden.readOnly.withUnsafeBufferPointer { hidden in
-          unsafe pinned.readOnly.withUnsafeBufferPointer { pinned in
-            var spawn = unsafe carillon_spawn_t()
-            unsafe spawn.path = UnsafePointer(arguments.pointers[0])
-            unsafe spawn.arguments = UnsafePointer(arguments.base)
-            unsafe spawn.environment = UnsafePointer(environment.base)
-            unsafe spawn.directory = UnsafePointer(directory.pointers[0])
-            let from = request.descriptors
-            unsafe spawn.descriptors = (from[0], from[1], from[2], from[3], from[4])
-            unsafe spawn.groups = groups.baseAddress
-            unsafe spawn.limits = limits.baseAddress
-            unsafe spawn.limit_count = Int32(limits.count)
-            unsafe spawn.dies_with_parent = request.diesWithParent ? 1 : 0
-            unsafe spawn.adjusts_oom = request.adjustsMemoryKiller ? 1 : 0
-            unsafe spawn.report = request.report
-            unsafe spawn.hidden = hidden.baseAddress
-            unsafe spawn.pinned = pinned.baseAddress
-            unsafe spawn.kept = UnsafePointer(kept.pointers[0])
-            unsafe spawn.scratch = UnsafePointer(scratch.pointers[0])
-            return unsafe carillon_spawn(&spawn, &keeper, &stage, &number)
-          }
-        }
-      }
-    }
-    guard pid < 0 else { return (pid, keeper) }
-    throw failure(stage, number, path, request.directory)
-  }
-
-  /// Tries in a child process whether directories can be hidden. Nil if they can.
-  static func failure(
-    hiding directories: [String], pinning movable: [String], keeping kept: String
-  ) -> Failure? {
-    let hidden = unsafe CStrings(directories)
-    let pinned = unsafe CStrings(movable)
-    let path = unsafe CStrings([kept])
-    let number = unsafe hidden.readOnly.withUnsafeBufferPointer { hidden in
-      unsafe pinned.readOnly.withUnsafeBufferPointer { pinned in
-        unsafe carillon_can_hide(
-          hidden.baseAddress, pinned.baseAddress, UnsafePointer(path.pointers[0]))
-      }
-    }
-    let stage = Int32(CARILLON_STAGE_NAMESPACE.rawValue)
-    return number == 0 ? nil : failure(stage, number, "", nil)
-  }
-
-  private static func failure(
-    _ stage: Int32, _ number: Int32, _ path: String, _ directory: String?
-  ) -> Failure {
-    switch UInt32(stage) {
-    case CARILLON_STAGE_GROUP.rawValue:
-      return Failure(what: "cannot enter the attempt's control group", number: number)
-    case CARILLON_STAGE_DESCRIPTORS.rawValue:
-      return Failure(what: "cannot hand over descriptors", number: number)
-    case CARILLON_STAGE_DIRECTORY.rawValue:
-      return Failure(what: "cannot enter \(directory ?? "")", number: number)
-    case CARILLON_STAGE_LIMIT.rawValue:
-      return Failure(what: "cannot set a resource limit", number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == EACCES:
-      return Failure(what: "\(path) is not executable (chmod +x it)", number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == ENOEXEC:
-      return Failure(
-        what: "\(path) is neither a program nor a script with a first line such as #!/bin/sh",
-        number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == ENOENT:
-      let what =
-        unsafe access(path, F_OK) == 0
-        ? "the interpreter in the first line of \(path) does not exist" : "\(path) does not exist"
-      return Failure(what: what, number: number)
-    case CARILLON_STAGE_EXEC.rawValue:
-      return Failure(what: "cannot run \(path)", number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue where number == ENOSPC:
-      return Failure(
-        what: "cannot make namespaces for the handler, as user.max_user_namespaces is reached",
-        number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue where number == ENOSYS:
-      return Failure(
-        what: "cannot make namespaces for the handler, which needs Linux 5.12", number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue:
-      return Failure(what: "cannot make namespaces for the handler", number: number)
-    default: return Failure(what: "cannot make a process", number: number)
-    }
-  }
-}
-
-/// Owned C strings in an array that ends with nil. They are freed with their owner.
-@unsafe private final class CStrings {
-  private(set) var pointers: [UnsafeMutablePointer<CChar>?]
-  let base: UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>
-
-  init(_ texts: [String]) {
-    unsafe pointers = texts.map { unsafe strdup($0) } + [nil]
-    unsafe base = .allocate(capacity: pointers.count)
-    unsafe base.initialize(from: pointers, count: pointers.count)
-  }
-
-  var readOnly: [UnsafePointer<CChar>?] { unsafe pointers.map { unsafe UnsafePointer($0) } }
-
-  deinit {
-    for place in unsafe pointers.indices { unsafe free(pointers[place]) }
-    unsafe base.deallocate()
   }
 }

@@ -9,6 +9,8 @@ struct MountTable {
     var root: Bytes
     /// Where it is mounted.
     var place: Bytes
+    /// Whether mounts below it reach other namespaces.
+    var isShared = false
   }
 
   /// A mount comes after the one that contains it.
@@ -24,7 +26,8 @@ struct MountTable {
       guard fields.count > 4 else { return nil }
       return Entry(
         device: Bytes(fields[2]), root: MountTable.path(fields[3]),
-        place: MountTable.path(fields[4]))
+        place: MountTable.path(fields[4]),
+        isShared: fields.count > 6 && fields[6].starts(with: "shared:".utf8))
     }
   }
 

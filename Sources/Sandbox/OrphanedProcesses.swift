@@ -59,7 +59,7 @@ enum OrphanedProcesses {
       && ProcessTable.arguments(of: entry.parent) != arguments
   }
 
-  private static func isDead(_ name: some StringProtocol, _ supervisor: SupervisorID) -> Bool {
+  static func isDead(_ name: some StringProtocol, _ supervisor: SupervisorID) -> Bool {
     guard let other = SupervisorID(name) else { return false }
     return other.owner == supervisor.owner && !other.isAlive
   }

@@ -25,8 +25,19 @@ struct RunningAttempt {
     var dropped: UInt64 = 0
   }
 
+  /// Follows the disk space of its scratch directory.
+  struct SpaceMeter {
+    /// The bytes that the worker has put there.
+    let initial: UInt64
+    var child: (pid: Int32, answer: Int32)?
+    /// When the next measurement may begin, or the running one began.
+    var dueAt = Monotonic.zero
+    var isFinal = false
+  }
+
   let start: HandlerStart
-  /// The handler's pid. It is not reused as long as the keeper lives.
+  /// The handler's pid. It is not reused as long as the keeper lives, unless the attempt waits for
+  /// its background processes.
   let pid: Int32
   /// The parent of the handler and of all processes that it leaves. Everything below it belongs to
   /// this attempt. 0 once it has ended.
@@ -51,8 +62,15 @@ struct RunningAttempt {
   var memory: MemoryMeter
   /// The child that measures its memory, and the pipe with the answer.
   var measurement: (pid: Int32, answer: Int32)?
+  var space: SpaceMeter?
+  var throttle: CPUThrottle?
+  /// From `SharedMemorySecrets`.
+  var secrets: String?
   /// The next time to check it for changes that the kernel does not report.
   var sampleAt: Monotonic
+
+  /// The children that measure it.
+  var measurements: [(pid: Int32, answer: Int32)] { [measurement, space?.child].compactMap { $0 } }
 
   static let samplingInterval = Timeout.milliseconds(100)
   static let cleanUpInterval = Timeout.milliseconds(5)

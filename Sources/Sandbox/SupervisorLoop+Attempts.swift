@@ -7,6 +7,8 @@ extension SupervisorLoop {
   // MARK: Start
 
   mutating func start(_ start: HandlerStart) {
+    var start = start
+    if start.user?.id == geteuid() { start.user = nil }
     func refuse(_ message: String) { report(.refused(attempt: start.attempt, message: message)) }
     guard place(start.attempt) == nil else {
       return refuse("attempt \(start.attempt) runs already")
@@ -15,9 +17,8 @@ extension SupervisorLoop {
       return refuse("\(SupervisorLoop.mostAttempts) attempts run already")
     }
     guard Kernel.now() < lease else { return refuse("the lease was over before the start") }
-    guard let program = start.arguments.first, program.hasPrefix("/") else {
-      return refuse("the program to start is not an absolute path")
-    }
+    if let problem = start.problem { return refuse(problem) }
+    var secrets: String?
     var childDescriptors: [Int32] = []
     var keeperReport: Int32 = -1
     var channels: [RunningAttempt.Channel] = []
@@ -29,6 +30,11 @@ extension SupervisorLoop {
         childDescriptors.append(pipe.write)
         channels.append(RunningAttempt.Channel(stream: stream, descriptor: pipe.read))
         Kernel.setNonblocking(pipe.read)
+        // Only its owner can open a pipe again, as `/dev/stdout`.
+        if let user = start.user { _ = fchown(pipe.write, user.id, user.group) }
+      }
+      for number in HandlerStart.extraDescriptors {
+        childDescriptors.append(try start.descriptors[number].map(Kernel.memoryFile) ?? -1)
       }
       var spawn = Kernel.Spawn(
         arguments: start.arguments, environment: start.environment, directory: start.directory,
@@ -38,10 +44,16 @@ extension SupervisorLoop {
       spawn.limits = limits(start.limits)
       spawn.diesWithParent = true
       spawn.adjustsMemoryKiller = true
-      spawn.hidden = hidden.paths
-      spawn.pinned = hidden.pinned
-      spawn.kept = hidden.kept
-      spawn.scratch = start.scratch ?? start.directory
+      spawn.waitsForAll = start.waitsForBackground
+      spawn.resetsUmask = start.isCommand
+      if !start.secretFiles.isEmpty, !isolation.hidesFiles(from: start) {
+        secrets = try SharedMemorySecrets.write(start, of: identity)
+      }
+      // The allowance is for the mount points in it.
+      let space =
+        start.limits.scratch == .zero
+        ? nil : HostFiles.diskSpace(start.scratchDirectory).rawValue + 65_536
+      spawn.confinement = try isolation.prepare(start, killsAnyUser: Kernel.isRoot || groups.kills)
       let pipe = try Kernel.pipe()
       childDescriptors.append(pipe.write)
       keeperReport = pipe.read
@@ -50,13 +62,20 @@ extension SupervisorLoop {
       let began = Kernel.now()
       let (pid, keeper) = try Kernel.spawn(spawn)
       let samplesMemory = start.limits.memory != .zero && !groups.limitsMemory
-      attempts.append(
-        RunningAttempt(
-          start: start, pid: pid, keeper: keeper, keeperReport: keeperReport, channels: channels,
-          memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
-          now: began))
+      (start.environment, start.secretFiles, start.descriptors) = ([], [:], [:])
+      var attempt = RunningAttempt(
+        start: start, pid: pid, keeper: keeper, keeperReport: keeperReport, channels: channels,
+        memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
+        now: began)
+      attempt.secrets = secrets
+      attempt.space = space.map { RunningAttempt.SpaceMeter(initial: $0) }
+      if start.limits.cpuPermille > 0, !groups.limitsCPU {
+        attempt.throttle = CPUThrottle(permille: start.limits.cpuPermille, now: began)
+      }
+      attempts.append(attempt)
       report(.started(attempt: start.attempt, pid: pid))
     } catch {
+      SharedMemorySecrets.remove(secrets)
       Kernel.close(keeperReport)
       for channel in channels { Kernel.close(channel.descriptor) }
       groups.remove(start.attempt)
@@ -152,7 +171,13 @@ extension SupervisorLoop {
     }
     attempts[place].reason = reason
     attempts[place].phase = .stopping(killAt: Kernel.now() + grace)
-    Kernel.killGroup(attempts[place].pid, SIGTERM)
+    stopThrottling(place)
+    if attempts[place].start.waitsForBackground {
+      // The handler may be gone, and its pid another process's.
+      for process in processes(of: place) { Kernel.kill(process.pid, SIGTERM) }
+    } else {
+      Kernel.killGroup(attempts[place].pid, SIGTERM)
+    }
   }
 
   /// Kills the whole attempt immediately.
@@ -176,7 +201,7 @@ extension SupervisorLoop {
     let pid = attempts[place].pid
     groups.kill(attempts[place].start.attempt)
     let all = processes(of: place).map(\.pid) + groups.members(attempts[place].start.attempt)
-    Kernel.killGroup(pid, SIGKILL)
+    if !attempts[place].start.waitsForBackground { Kernel.killGroup(pid, SIGKILL) }
     for process in all { Kernel.kill(process, SIGKILL) }
     attempts[place].sampleAt = now + RunningAttempt.samplingInterval
   }
@@ -217,35 +242,5 @@ extension SupervisorLoop {
     for pid in found { Kernel.kill(pid, SIGKILL) }
     attempts[place].survivors.formUnion(found)
     return found.isEmpty && !hasProcesses(place)
-  }
-}
-
-extension ControlGroups {
-  /// What this host can enforce and by which means, and what it cannot, as text for people.
-  func enforcement(
-    hiding hidden: HiddenDirectories
-  ) -> (enforced: [String], unenforced: [String]) {
-    var enforced = ["CPU time, open files and file size of each process"]
-    var unenforced: [String] = []
-    if limitsMemory {
-      enforced.append("\(SupervisorReport.memoryLimit) by control group")
-    } else {
-      unenforced.append(
-        "\(SupervisorReport.memoryLimit) (no writable control group; sampled every 10 to 100 ms)")
-    }
-    if limitsProcesses {
-      enforced.append("processes of the attempt by control group")
-    } else {
-      unenforced.append(
-        "processes of the attempt (no writable control group; sampled every 100 ms)")
-    }
-    enforced.append(kills ? "whole kill by control group" : "whole kill by process tree")
-    unenforced.append("own namespaces (file system and network are the worker's)")
-    if let problem = hidden.problem {
-      unenforced.append("\(SupervisorReport.hiddenFiles) (\(problem))")
-    } else if !hidden.paths.isEmpty {
-      enforced.append("\(SupervisorReport.hiddenFiles) by mount namespace")
-    }
-    return (enforced, unenforced)
   }
 }

@@ -19,10 +19,12 @@ extension SupervisorLoop {
     // An attempt that is only watched for its peak is sampled less often as it gets older.
     let age = now - attempts[place].began
     let interval =
-      limits.memory != .zero || countsProcesses
+      limits.memory != .zero || limits.scratch != .zero || countsProcesses
       ? RunningAttempt.samplingInterval
       : min(max(.microseconds(age.microseconds / 10), RunningAttempt.samplingInterval), .seconds(1))
     attempts[place].sampleAt = now + (attempts[place].memory.interval ?? interval)
+    throttle(place, tree, now)
+    measureSpace(place, tree, now)
     switch step {
     case .wait: break
     case .kill: kill(place, .memory)
@@ -38,6 +40,7 @@ extension SupervisorLoop {
   /// Reads the answers of measurements that have ended.
   mutating func readMeasurements() {
     for place in attempts.indices {
+      readSpace(place)
       guard let measurement = attempts[place].measurement else { continue }
       var bytes: Bytes = []
       if case .wouldBlock = Kernel.read(measurement.answer, limit: 8, into: &bytes) { continue }

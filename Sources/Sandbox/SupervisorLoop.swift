@@ -21,12 +21,12 @@ struct SupervisorLoop {
   let commands: Int32
   let reports: Int32
   let identity: SupervisorID
-  let hidden: HiddenDirectories
+  var isolation: HostIsolation
   private let signals: Int32
   private let timer: Int32
   var groups: ControlGroups
   var attempts: [RunningAttempt] = []
-  /// The children that measure memory, until they are reaped.
+  /// The children that measure memory or disk space, until they are reaped.
   var measurements: Set<Int32> = []
   /// The time at which all attempts are killed unless the lease is renewed. Nothing starts before
   /// the first lease.
@@ -39,12 +39,12 @@ struct SupervisorLoop {
 
   init(
     commands: Int32, reports: Int32, identity: SupervisorID, controlGroups: Bool,
-    hidden: HiddenDirectories
+    isolation: HostIsolation
   ) {
     self.commands = commands
     self.reports = reports
     self.identity = identity
-    self.hidden = hidden
+    self.isolation = isolation
     signals = Kernel.signalDescriptor()
     timer = Kernel.timerDescriptor()
     precondition(signals >= 0 && timer >= 0, "no descriptors for signals and time at the start")
@@ -54,8 +54,7 @@ struct SupervisorLoop {
   }
 
   mutating func run() {
-    let enforcement = groups.enforcement(hiding: hidden)
-    report(.ready(enforced: enforcement.enforced, unenforced: enforcement.unenforced))
+    report(readiness)
     while true {
       flush()
       if closing, attempts.isEmpty { break }
@@ -94,7 +93,7 @@ struct SupervisorLoop {
     watch(signals, POLLIN)
     watch(timer, POLLIN)
     for attempt in attempts where attempt.end == nil { watch(attempt.keeperReport, POLLIN) }
-    for measurement in attempts.compactMap(\.measurement) { watch(measurement.answer, POLLIN) }
+    for measurement in attempts.flatMap(\.measurements) { watch(measurement.answer, POLLIN) }
     if sent < outgoing.count { watch(reports, POLLOUT) }
     if hasRoom {
       for attempt in attempts {
@@ -249,6 +248,10 @@ struct SupervisorLoop {
         continue
       }
       attempts[place].goneAt = attempts[place].goneAt ?? Kernel.now()
+      guard closing || hasFinalSpace(place, now) else {
+        attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
+        continue
+      }
       let windowEnd = attempts[place].endedAt + RunningAttempt.terminationWindow
       if attempts[place].endedAsAsked, !attempts[place].wasAskedToEnd, now < windowEnd {
         attempts[place].sampleAt = windowEnd
@@ -290,7 +293,8 @@ struct SupervisorLoop {
   /// Ends the keeper of an attempt that has no live processes.
   private mutating func release(_ attempt: RunningAttempt) {
     Kernel.close(attempt.keeperReport)
-    if let measurement = attempt.measurement {
+    SharedMemorySecrets.remove(attempt.secrets)
+    for measurement in attempt.measurements {
       Kernel.close(measurement.answer)
       if measurements.contains(measurement.pid) { Kernel.kill(measurement.pid, SIGKILL) }
     }

@@ -33,9 +33,11 @@ public enum SupervisorMain {
     let identity = SupervisorID(directory: arguments[2])
     guard Kernel.becomeSupervisor() == 0 else { return 71 }
     _ = OrphanedProcesses.kill(of: identity)
+    SharedMemorySecrets.removeOrphans(of: identity)
     var loop = SupervisorLoop(
       commands: 0, reports: 1, identity: identity, controlGroups: options.controlGroups,
-      hidden: HiddenDirectories(options.hidden, keeping: arguments[2]))
+      isolation: HostIsolation(
+        HiddenPaths(options.hidden, worker: arguments[2]), isolates: options.isolates))
     loop.run()
     return 0
   }

@@ -58,13 +58,13 @@ struct NodeFiles {
 
   func path(_ name: String) -> String { "\(temporary.path)/\(name)" }
 
-  /// The worker's directory stays visible.
+  /// The worker's directory is that of its attempts. With nothing to hide, it isolates nothing.
   func supervisor(
     hiding hidden: [String], worker: String = "da ta/worker", controlGroups: Bool = true
   ) throws -> SupervisorFixture {
     try SupervisorFixture(
       program: program, controlGroups: controlGroups, in: temporary, directory: path(worker),
-      hiding: hidden.map { $0.hasPrefix("/") ? $0 : path($0) })
+      hiding: hidden.map { $0.hasPrefix("/") ? $0 : path($0) }, isolates: !hidden.isEmpty)
   }
 
   /// The files that a handler can read.

@@ -8,11 +8,15 @@ import Units
   @Test func firstReportNamesTheEnforcedLimits() throws {
     let fixture = try SupervisorFixture(controlGroups: false)
     let ready = try fixture.await { report -> ([String], [String])? in
-      if case .ready(let enforced, let unenforced) = report { (enforced, unenforced) } else { nil }
+      if case .ready(let enforced, let unenforced, _) = report {
+        (enforced, unenforced)
+      } else {
+        nil
+      }
     }
     #expect(ready.0.contains("whole kill by process tree"))
     #expect(ready.1.contains { $0.contains("memory of the attempt") && $0.contains("sampled") })
-    #expect(ready.1.contains { $0.contains("namespaces") })
+    #expect((ready.0 + ready.1).contains { $0.hasPrefix(SupervisorReport.sandbox) })
   }
 
   @Test func readsThePayloadAndWritesToFourDescriptors() throws {

@@ -1,4 +1,3 @@
-import Glibc
 import Testing
 
 @testable import Sandbox
@@ -22,12 +21,5 @@ import Testing
     #expect(throws: SupervisorProcess.Failure.self) {
       try SupervisorProcess(directory: "/tmp", hiding: ["pki/n1"])
     }
-  }
-
-  @Test(.enabled(if: getuid() == 0, "only root's handlers can undo it"))
-  func reportsThatRootSeesEverything() throws {
-    let fixture = try SupervisorFixture(hiding: ["/var/lib/carillon"])
-    #expect(try fixture.unenforced().contains("the node's files hidden (handlers run as root)"))
-    #expect(try fixture.run("true").exitCode == 0)
   }
 }

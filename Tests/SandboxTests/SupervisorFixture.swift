@@ -19,13 +19,14 @@ final class SupervisorFixture {
   init(
     program: String = Products.sandboxHost, controlGroups: Bool = true,
     in temporary: TemporaryDirectory? = nil, directory: String? = nil, hiding: [String] = [],
-    lease: Timeout = .seconds(60)
+    isolates: Bool = true, lease: Timeout = .seconds(60)
   ) throws {
     let temporary = try temporary ?? TemporaryDirectory()
     self.temporary = temporary
     self.directory = directory ?? temporary.path
     supervisor = try SupervisorProcess(
-      program: program, directory: self.directory, controlGroups: controlGroups, hiding: hiding)
+      program: program, directory: self.directory, controlGroups: controlGroups, hiding: hiding,
+      isolates: isolates)
     try supervisor.send(.lease(until: BootClock.now + lease))
   }
 
@@ -73,15 +74,19 @@ final class SupervisorFixture {
   /// What the supervisor enforces on this host, and by which means.
   func enforced() throws -> String {
     try self.await {
-      if case .ready(let enforced, _) = $0 { enforced.joined(separator: "\n") } else { nil }
+      if case .ready(let enforced, _, _) = $0 { enforced.joined(separator: "\n") } else { nil }
     }
   }
 
   /// What it cannot enforce.
   func unenforced() throws -> String {
     try self.await {
-      if case .ready(_, let unenforced) = $0 { unenforced.joined(separator: "\n") } else { nil }
+      if case .ready(_, let unenforced, _) = $0 { unenforced.joined(separator: "\n") } else { nil }
     }
+  }
+
+  func features() throws -> Set<WorkerFeature> {
+    try self.await { if case .ready(_, _, let features) = $0 { features } else { nil } }
   }
 
   func end(of attempt: UInt64) throws -> HandlerExit {

@@ -28,24 +28,71 @@ struct carillon_limit {
   uint64_t hard;
 };
 
+// What a step does in a new mount namespace. A slot holds a mount for later steps.
+enum carillon_action {
+  CARILLON_ISOLATE,       // no mount reaches the host; in a sandbox, none comes from it
+  CARILLON_TAKE,          // copies the mounts at `path` and below it into the slot
+  CARILLON_PUT,           // mounts the slot at `path`
+  CARILLON_TAKE_PEER,     // before ISOLATE: keeps the peer group of the mount at `path`
+  CARILLON_REJOIN,        // puts the mount at `path` back into that group
+  CARILLON_MOUNT,         // mounts a new file system of `type` with the options `data`, into the slot
+  CARILLON_COVER_FILE,    // nobody can open the file at `path`
+  CARILLON_SEAL,          // makes the slot's own mount read-only
+  CARILLON_SEAL_ALL,      // makes every mount read-only and closes its devices
+  CARILLON_WRITE,         // creates a file with `data`, which only the handler's user can read
+  CARILLON_LINK,          // creates a link to `data`
+  CARILLON_ALLOW_WRITES,  // lets a sandbox write below the slot
+};
+
+enum { CARILLON_MAX_SLOTS = 512 };
+
+struct carillon_step {
+  enum carillon_action action;
+  const char *path;
+  const char *type;
+  const char *data;  // `size` bytes and a zero
+  size_t size;
+  int32_t slot;
+  bool creates;        // makes `path` and its parents first
+  bool is_read_only;   // for TAKE
+  bool refuses_links;  // for TAKE and PUT
+  bool may_be_absent;  // it is no failure if there is nothing at `path`
+  bool may_fail;
+};
+
+// What a handler is kept from. All zero: nothing.
+struct carillon_confinement {
+  const struct carillon_step *steps;  // with any, it gets a mount namespace
+  int32_t step_count;
+  bool is_sandbox;  // needs a keeper, which becomes the first process of a PID namespace
+  bool has_network;
+  bool hides_processes;  // for root: it cannot look into processes that are not its own
+  bool forbids_privileges;
+  bool changes_user;
+  uint32_t user;
+  uint32_t group;
+  const uint32_t *groups;
+  int32_t group_count;
+};
+
+enum { CARILLON_DESCRIPTORS = 10 };
+
 // The process to start. All pointers are only read during the call.
 typedef struct carillon_spawn_t {
-  const char *path;
+  const char *path;          // NULL: it exits where it would start the program
   char *const *arguments;    // ends with NULL
   char *const *environment;  // ends with NULL
   const char *directory;     // NULL: the caller's
-  int32_t descriptors[5];    // become 0 to 4; all others are closed; -1: closed
-  const char *const *groups; // cgroup.procs files to enter, ends with NULL
+  const int32_t *descriptors; // become 0 to 9; all others are closed; -1: closed
+  char *const *groups;       // cgroup.procs files to enter, ends with NULL
   const struct carillon_limit *limits;
   int32_t limit_count;
   int32_t dies_with_parent;  // SIGKILL when the calling thread ends
   int32_t adjusts_oom;       // oom_score_adj of 500: the kernel kills it before the supervisor
   int32_t report;            // the writing end of a pipe for a keeper (see below); -1: no keeper
-  const char *const *hidden; // directories that it does not see, ends with NULL; NULL: none
-  // Only with hidden directories:
-  const char *const *pinned; // directories that it cannot rename, outer ones first, ends with NULL
-  const char *kept;          // what it sees even within a hidden one, but cannot change
-  const char *scratch;       // the part of `kept` that it can change
+  bool waits_for_all;        // the keeper reports once all processes have ended
+  bool resets_umask;         // to 022
+  struct carillon_confinement confinement;
 } carillon_spawn_t;
 
 // The step at which starting a process failed, for the error message.
@@ -57,6 +104,9 @@ enum carillon_stage {
   CARILLON_STAGE_LIMIT,
   CARILLON_STAGE_EXEC,
   CARILLON_STAGE_NAMESPACE,
+  CARILLON_STAGE_LANDLOCK,
+  CARILLON_STAGE_RIGHTS,
+  CARILLON_STAGE_FIRST_STEP,  // and one more for each further step
 };
 
 // Starts a process in its own session with default signal handling. Returns its pid once execve has
@@ -65,11 +115,6 @@ enum carillon_stage {
 // With a report, the process is started by a keeper, a child of the caller, whose pid is *keeper.
 // The keeper adopts all processes that the program leaves, and kills them if the caller dies.
 pid_t carillon_spawn(const carillon_spawn_t *spawn, pid_t *keeper, int32_t *stage, int32_t *error);
-
-// Whether a process of this user can be started with hidden directories: tries it in a child.
-// Returns 0 or an errno. Only for a process with one thread.
-int32_t carillon_can_hide(
-    const char *const *hidden, const char *const *pinned, const char *kept);
 
 // How a process with a keeper ended.
 struct carillon_end {
@@ -99,11 +144,16 @@ struct carillon_memory carillon_process_memory(pid_t pid);
 // process with one thread.
 pid_t carillon_measure_memory(const pid_t *pids, int32_t count, int32_t answer);
 
+// The same for the disk space below `directory`, with the removed files of its disk that these
+// processes hold open.
+pid_t carillon_measure_space(
+    const char *directory, const pid_t *pids, int32_t count, int32_t answer);
+
 // Reaps one ended child without waiting. Returns its pid, or 0 if none has ended.
 pid_t carillon_reap(void);
 
-// Makes the calling process a supervisor: it adopts orphaned descendants, can gain no privileges,
-// and ignores signals of the terminal and the service manager. Returns 0 or an errno.
+// Makes the calling process a supervisor: it adopts orphaned descendants, and
+// ignores signals of the terminal and the service manager. Returns 0 or an errno.
 int32_t carillon_become_supervisor(void);
 
 // Returns a close-on-exec, non-blocking descriptor that becomes readable when a child ends or when

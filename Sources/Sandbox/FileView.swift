@@ -1,0 +1,184 @@
+import CLinux
+import Glibc
+import Units
+
+/// Plans the mounts that turn the host's files into what one handler sees.
+///
+/// Everything to be shown is taken first. Then covers and shown paths are mounted from the outer
+/// ones inwards, so that a bundle appears within a hidden directory, and a hidden directory stays
+/// hidden within a writable one.
+struct FileView {
+  typealias Step = Confinement.Step
+
+  /// In a user namespace root's files seem to belong to nobody. ssh ignores that in its main file,
+  /// but refuses to run if there is one in this directory, so the handler gets its own copies.
+  private static let sshSettings = "/etc/ssh/ssh_config.d"
+
+  let start: HandlerStart
+  let hidden: Set<String>
+  /// The steps while the host's files are still in view.
+  var first = [Step(action: CARILLON_ISOLATE)]
+  var layers: [Step] = []
+  /// The steps after the layers, while those can still be written.
+  private var additions: [Step] = []
+  var last: [Step] = []
+  /// The directories whose contents are replaced.
+  private(set) var covered: [String] = []
+  private var shown: [String] = []
+  private var slots: Int32 = 0
+
+  /// - Parameter temporary: the directory that a sandbox sees as `/tmp`.
+  static func steps(
+    for start: HandlerStart, hiding hidden: HiddenPaths, temporary: String?
+  ) throws(Kernel.Failure) -> [Step] {
+    var view = FileView(start: start, hidden: hidden.paths)
+    let scratch = start.scratchDirectory.withoutLinks
+    let own = [start.scratchDirectory] + start.readable
+    view.shown = own.map(\.withoutLinks)
+    if let sandbox = start.sandbox { try view.addSandbox(sandbox, temporary: temporary) }
+    view.coverClosedDirectories()
+    for path in view.hidden.sorted() { view.hide(path) }
+    for path in start.readable { view.show(path.withoutLinks, isWritable: false) }
+    view.show(scratch, isWritable: true)
+    view.add(start.secretFiles, at: HandlerStart.secretsDirectory(in: scratch))
+    if !Kernel.isRoot { view.copySSHSettings() }
+    for path in own where path != path.withoutLinks { view.repeatMount(at: path) }
+    if let sandbox = start.sandbox {
+      let movable = hidden.movable.filter { sandbox.writablePaths.contains(where: $0.isWithin) }
+      view.pin(movable, behind: hidden.worker)
+      view.first.append(Step(action: CARILLON_SEAL_ALL))
+    } else if Kernel.isRoot {
+      view.share(hidden.sharedMounts)
+    } else {
+      view.pin(hidden.movable, behind: hidden.worker)
+    }
+    guard view.slots < CARILLON_MAX_SLOTS else {
+      throw Kernel.Failure(what: "the handler needs more than \(CARILLON_MAX_SLOTS) mounts")
+    }
+    // The sort is stable, so of two layers at one path the later is on top.
+    return view.first + view.layers.sorted { $0.path.utf8.count < $1.path.utf8.count }
+      + view.additions + view.last
+  }
+
+  mutating func newSlot() -> Int32 {
+    slots += 1
+    return slots
+  }
+
+  /// Mounts an empty file system, and returns its slot.
+  @discardableResult
+  mutating func mount(
+    _ type: String = "tmpfs", at path: String, _ options: String, creates: Bool = true,
+    isWritable: Bool = false
+  ) -> Int32 {
+    let slot = newSlot()
+    covered.append(path)
+    layers.append(
+      Step(
+        action: CARILLON_MOUNT, path: path, slot: slot, type: type, data: Bytes(options.utf8),
+        creates: creates, mayBeAbsent: !creates))
+    // If somebody removes the directory meanwhile, the mount goes with it.
+    if !isWritable {
+      last.append(Step(action: CARILLON_SEAL, path: path, slot: slot, mayFail: !creates))
+    }
+    return slot
+  }
+
+  /// Shows a file or directory of the host. One that is only to be read may be absent.
+  mutating func show(
+    _ path: String, at place: String? = nil, isWritable: Bool, refusesLinks: Bool = false
+  ) {
+    var step = Step(
+      action: CARILLON_TAKE, path: path, slot: newSlot(), isReadOnly: !isWritable,
+      refusesLinks: refusesLinks, mayBeAbsent: !isWritable)
+    first.append(step)
+    (step.action, step.path, step.creates) = (CARILLON_PUT, place ?? path, true)
+    layers.append(step)
+    if isWritable, start.sandbox != nil {
+      last.append(Step(action: CARILLON_ALLOW_WRITES, path: path, slot: step.slot))
+    }
+  }
+
+  mutating func hide(_ path: String) {
+    // Within a cover it is out of sight, unless something between the two is shown.
+    if let cover = covered.last(where: path.isWithin), hidden.contains(cover),
+      !shown.contains(where: { path.isWithin($0) && path != $0 })
+    {
+      return
+    }
+    switch Kernel.kind(path) {
+    case 0: break
+    case S_IFDIR:
+      // Without the right to read it, listing it fails instead of showing an empty directory.
+      mount(at: path, "size=64k,mode=0111", creates: shown.contains { $0.isWithin(path) })
+    default: additions.append(Step(action: CARILLON_COVER_FILE, path: path, mayBeAbsent: true))
+    }
+  }
+
+  /// The way to the attempt's files may lead through a directory that its user cannot enter. A
+  /// cover there takes nothing from that user, and has only this way in it.
+  private mutating func coverClosedDirectories() {
+    guard Kernel.isRoot, start.user != nil || start.sandbox != nil else { return }
+    let user = start.user ?? HostUser(name: "root", id: 0, group: getegid())
+    for folder in Set(shown.flatMap(\.ancestors)).sorted()
+    where !hidden.contains(where: folder.isWithin) {
+      guard let status = Kernel.status(folder) else { continue }
+      let isMember = (user.groups + [user.group]).contains(status.st_gid)
+      let right = status.st_uid == user.id ? S_IXUSR : isMember ? S_IXGRP : S_IXOTH
+      if status.st_mode & right == 0 { hide(folder) }
+    }
+  }
+
+  private mutating func add(_ files: [String: Bytes], at directory: String) {
+    if files.isEmpty { return }
+    mount(at: directory, "mode=0555")
+    layers += files.map {
+      Step(action: CARILLON_WRITE, path: "\(directory)/\($0.key)", data: $0.value, creates: true)
+    }
+  }
+
+  private mutating func copySSHSettings() {
+    let folder = FileView.sshSettings
+    if hidden.contains(where: folder.isWithin) { return }
+    var files: [String: Bytes] = [:]
+    for name in Kernel.names(in: folder) { files[name] = Kernel.contents("\(folder)/\(name)") }
+    add(files, at: folder)
+  }
+
+  /// The handler is told a path with a link in it, and that link may be hidden.
+  private mutating func repeatMount(at path: String) {
+    let slot = newSlot()
+    additions += [
+      Step(action: CARILLON_TAKE, path: path.withoutLinks, slot: slot),
+      Step(action: CARILLON_PUT, path: path, slot: slot, creates: true),
+    ]
+  }
+
+  /// The kernel renames no directory on which something is mounted, by whichever path. These mounts
+  /// are made on a copy that a cover hides, because no file can be moved across a visible one.
+  private mutating func pin(_ folders: [String], behind cover: String) {
+    guard hidden.contains(cover) else { return }
+    var pins: [Step] = []
+    for top in folders where !folders.contains(where: { $0 != top && top.isWithin($0) }) {
+      let (slot, parent) = (newSlot(), top.parentPath)
+      first.append(Step(action: CARILLON_TAKE, path: parent, slot: slot))
+      pins.append(Step(action: CARILLON_PUT, path: cover, slot: slot))
+      for folder in folders.reversed() where folder.isWithin(top) {
+        let rest = String(decoding: folder.utf8.dropFirst(parent.utf8.count), as: UTF8.self)
+        pins.append(
+          Step(action: CARILLON_MOUNT, path: "\(cover)/\(rest)", type: "tmpfs", mayBeAbsent: true))
+      }
+    }
+    first += pins
+  }
+
+  /// What root mounts has to reach the host, and the covers must not. So these mounts leave their
+  /// peer groups only while the covers are made.
+  private mutating func share(_ mounts: [String]) {
+    for path in mounts where !(covered + shown + hidden).contains(where: path.isWithin) {
+      let slot = newSlot()
+      first.insert(Step(action: CARILLON_TAKE_PEER, path: path, slot: slot, mayFail: true), at: 0)
+      last.append(Step(action: CARILLON_REJOIN, path: path, slot: slot, mayFail: true))
+    }
+  }
+}

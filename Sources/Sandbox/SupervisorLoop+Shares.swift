@@ -1,0 +1,60 @@
+import Glibc
+import Units
+
+/// Keeps attempts to their scratch space, and to their CPU share where no control group does.
+extension SupervisorLoop {
+  mutating func throttle(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    guard var throttle = attempts[place].throttle else { return }
+    let wasPaused = throttle.isPaused
+    let reaped = ProcessTable.entry(attempts[place].keeper)?.cpu ?? .zero
+    throttle.sampled(tree.reduce(reaped) { $0 + $1.cpu }, now: now)
+    attempts[place].throttle = throttle
+    attempts[place].sampleAt = min(attempts[place].sampleAt, now + CPUThrottle.interval)
+    guard throttle.isPaused || wasPaused else { return }
+    for process in tree { Kernel.kill(process.pid, throttle.isPaused ? SIGSTOP : SIGCONT) }
+  }
+
+  /// A paused handler could not use its grace time.
+  mutating func stopThrottling(_ place: Int) {
+    guard attempts[place].throttle.take()?.isPaused == true else { return }
+    for process in processes(of: place) { Kernel.kill(process.pid, SIGCONT) }
+  }
+
+  /// Starts a measurement if one is due. A child does it, because it waits for the disk.
+  mutating func measureSpace(_ place: Int, _ tree: [ProcessTable.Entry], _ now: Monotonic) {
+    guard var meter = attempts[place].space, meter.child == nil, now >= meter.dueAt else { return }
+    meter.child = Kernel.measureSpace(attempts[place].start.scratchDirectory, of: tree.map(\.pid))
+    meter.dueAt = now
+    if let child = meter.child { measurements.insert(child.pid) }
+    attempts[place].space = meter
+  }
+
+  mutating func readSpace(_ place: Int) {
+    guard let meter = attempts[place].space, let child = meter.child else { return }
+    var bytes: Bytes = []
+    if case .wouldBlock = Kernel.read(child.answer, limit: 8, into: &bytes) { return }
+    Kernel.close(child.answer)
+    let now = Kernel.now()
+    attempts[place].space?.child = nil
+    // Walking a large tree takes at most a tenth of the time.
+    attempts[place].space?.dueAt = now + max((now - meter.dueAt) * 9, .milliseconds(50))
+    var reader = ByteReader(bytes[...])
+    let used = reader.littleEndian(UInt64.self) ?? 0
+    if used - min(used, meter.initial) > attempts[place].start.limits.scratch.rawValue {
+      kill(place, .scratch)
+    }
+  }
+
+  /// Measures once more after the last process, so that the outcome does not depend on when the
+  /// samples fell. True when that is done.
+  mutating func hasFinalSpace(_ place: Int, _ now: Monotonic) -> Bool {
+    guard let meter = attempts[place].space, attempts[place].reason == nil, now < lease else {
+      return true
+    }
+    if meter.child == nil, !meter.isFinal {
+      attempts[place].space = RunningAttempt.SpaceMeter(initial: meter.initial, isFinal: true)
+      measureSpace(place, [], now)
+    }
+    return attempts[place].space?.child == nil
+  }
+}
