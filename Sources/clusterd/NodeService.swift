@@ -116,6 +116,8 @@ struct NodeService: Service {
     settings.worker.attach(to: &options)
     tracing.attach(to: &options)
     options.hidden += settings.privateDirectories
+    // A directory such as /etc stays visible.
+    options.hidden += settings.keyFiles.map { Daemon.absolute($0) }
     if let file = settings.metrics?.tokenFile { options.hidden.append(file) }
     options.hidesKeys = settings.hasKeys
     var client = ClientOptions()

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CLinux
 import Certificates
 import Client
 import GRPC
@@ -138,6 +139,8 @@ struct WorkerCommand: AsyncParsableCommand {
         HostFiles.isFile(path)
           && !["/dev/stdin", "/dev/fd/", "/proc/"].contains { path.hasPrefix($0) }
       }
+      // A handler could end this process by a signal, and find its token in the core dump.
+      carillon_forbid_dumps()
       var watch: CertificateWatch?
       if case .tls(let credentials, _, _) = client.security, let files {
         watch = CertificateWatch(files: files, credentials: credentials, logger: logger)

@@ -11,7 +11,7 @@ can() { if (eval "$2") >/dev/null 2>&1; then echo "can: $1"; else echo "cannot: 
 can "read the key" "cat /etc/carillon/tls/key.pem"
 can "list the data" "ls /var/lib/carillon"
 can "write in /etc" "touch /etc/open/file"
-can "make a network namespace" "unshare --user --net true"
+can "make a UTS namespace" "unshare --user --uts true"
 can "write in /srv" "touch /srv/open/file"
 can "write in its home" "mkdir -p ~carillon/.ssh"
 can "write in /tmp" "touch /tmp/file"
@@ -79,7 +79,7 @@ class ThreeMachines(unittest.TestCase):
         log = self.ctl("execution run probe --wait")
         self.assertEqual(
             [line.split("cannot: ")[1] for line in log.splitlines() if "cannot: " in line],
-            ["read the key", "list the data", "write in /etc", "make a network namespace"],
+            ["read the key", "list the data", "write in /etc", "make a UTS namespace"],
         )
         self.assertEqual(log.count("can: "), 8)
         self.assertRegex(log, r"0::/system.slice/carillon.service/carillon\.[^/]+/\d+")

@@ -21,6 +21,7 @@ import Units
       Facts.Worker(
         name: "n1",
         isolation: [
+          "the node's files hidden by mount namespace",
           "memory of the attempt by control group", "processes of the attempt by control group",
         ]),
       Facts.Worker(name: "python", isolation: []),
@@ -54,11 +55,23 @@ import Units
     #expect(words.isEmpty || text.contains(words), "\(text)", sourceLocation: sourceLocation)
   }
 
+  @Test func advisesASandboxForTheNodesSlots() {
+    expect(["/isolation warning"], saying: "--workers 0") { $0.workers[0].isolation.removeFirst() }
+    var facts = FindingsTests.healthy
+    facts.workers[0].isolation.append("sandbox by namespaces and Landlock")
+    #expect(Findings(facts: facts).isolation?.text.hasSuffix("--worker-isolation sandbox") == true)
+    facts.workers[0].isolation.append("sandbox for every job")
+    #expect(Findings(facts: facts).isolation?.text.hasPrefix("every handler") == true)
+    facts.workers[0].name = "separate"
+    #expect(Findings(facts: facts).isolation == nil)
+  }
+
   @Test func healthyClusterPassesEveryCheck() {
     expect([]) { _ in }
     #expect(
       Set(Findings(facts: FindingsTests.healthy).all.map(\.check)) == [
-        "quorum", "version", "cgroups", "member", "clock", "lag", "sync", "disk", "files",
+        "quorum", "version", "cgroups", "isolation", "member", "clock", "lag", "sync", "disk",
+        "files",
         "certificate",
         "zones",
       ])

@@ -11,6 +11,7 @@ FROM ${BASE}
 ARG PACKAGES="python3 ca-certificates"
 
 # The user has a fixed number, because volumes outlive images and Kubernetes checks only numbers.
+# An unprivileged container cannot make a sandbox, so the examples would wait for one.
 RUN --mount=type=bind,target=/mnt \
     set -eu; \
     set -- /mnt/dist/carillon_*_"$(dpkg --print-architecture)".deb; \
@@ -25,6 +26,7 @@ RUN --mount=type=bind,target=/mnt \
     DEBIAN_FRONTEND=noninteractive apt-get install --yes --no-install-recommends "$1" tini ${PACKAGES}; \
     apt-get clean; \
     rm -rf /var/lib/apt/lists/*; \
+    sed -i '/"isolation": "sandbox"/d' /usr/share/carillon/examples/*/module.json; \
     install -d /etc/carillon/tls; \
     install -m 0755 /mnt/bin/* /usr/local/bin/
 

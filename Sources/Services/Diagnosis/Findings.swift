@@ -13,7 +13,7 @@ struct Findings {
       quorum.of(cluster, "quorum"), version?.of("", "version"), groups?.of("", "cgroups"),
       keys?.of("", "keys"), secretKeys?.of("", "secrets"),
       SilentWorkers.finding(in: facts.leaderWarnings)?.of("", "workers"),
-      notices?.of("", "notices"),
+      notices?.of("", "notices"), isolation?.of("", "isolation"),
     ]
     for member in facts.members {
       found += [

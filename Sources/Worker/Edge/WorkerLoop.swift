@@ -143,6 +143,7 @@ public final class WorkerLoop {
       return feed(.report(report))
     }
     hello.isolation = enforced
+    if options.rules.isolation == .sandbox { hello.isolation.append("sandbox for every job") }
     for text in unenforced where WorkerLoop.isOptional(text) {
       logger.info("not enforced on this host: \(text)")
     }
