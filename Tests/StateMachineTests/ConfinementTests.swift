@@ -26,7 +26,7 @@ import Units
     #""events":{"listeners":[{"event":"theirs.**","handler":"l.sh"}]}"#,
     #""events":{"emitters":[{"event":"theirs.done"}]}"#,
     #""routes":[{"name":"r","event":"theirs.done"}]"#,
-    #""jobs":{"handlers":[{"handler":"h.sh","queue":"theirs"}]}"#,
+    #""jobs":{"handlers":[{"name":"h","handler":"h.sh","queue":"theirs"}]}"#,
   ])
   func manifestNeedsRights(capabilities: String) {
     var (open, node, approved) = (cluster(confines: false), cluster(), cluster())
