@@ -24,7 +24,7 @@ import Units
     "CARILLON_TOKEN=18446744073709551615", "Unexpected token: }", "secret: not found",
     "password_length=12",
     "/etc/passwd: Permission denied", #"{"password": {"min": 8}}"#, "token::parse_all",
-    "-----BEGIN RSA PRIVATE KEY-----\n«Proc-Type: 4»\n\n«\(data)»\r\n«AQ==»\n-----END RSA PRIVATE KEY-----",
+    "-----BEGIN EC PRIVATE KEY-----\n«Proc: 4»\n\n«\(data)»\r\n«AQ==»\n-----END EC PRIVATE KEY-----",
     #"{"k":"-----BEGIN PRIVATE KEY-----«\n\#(data)\n»-----END PRIVATE KEY-----\n"}"#,
     "-----BEGIN CERTIFICATE-----\n\(data)\n-----END CERTIFICATE-----",
     "no -----BEGIN PRIVATE KEY-----" + String(repeating: "\n«text»", count: 7) + "\ntext",

@@ -27,7 +27,7 @@ struct HiddenText: Sendable {
     } catch {
       throw .field(
         field, .fieldInvalid,
-        "\(Masker.marker) stands for a hidden value only where it was shown, with the same text around it: "
+        "\(Masker.marker) stands for a hidden value only where it was shown, in unchanged text: "
           + "type the value in its place")
     }
   }

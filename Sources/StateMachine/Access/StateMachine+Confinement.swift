@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The setting `confine_roles`. A module has the events and the queue that are named after it, and what its
+/// The setting `confine_roles`. A module has the events and the queue named after it, and what its
 /// manifest names. Adding to that takes a right over the event or queue itself.
 extension StateMachine {
   private typealias Item = CommandScope.Item
