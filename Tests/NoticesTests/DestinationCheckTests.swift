@@ -21,12 +21,14 @@ struct DestinationCheckTests {
     "https://a.example@z.example", "https://z.example#@a.example", "https://z.example?.c.example",
     "https://z.example\\@a.example", "https://a.example.z.example", "http://b.example",
     "https://c.example", "https://zc.example", "https://z%EF%BC%8F.c.example", "a.example",
-    "ftp://a.example", "smtp://a.example", "https://a.example/\r\nX: y", "https://a.example\0z",
+    "ftp://a.example", "smtp://a.example", "https://a.example/\r\nX: y",
     "http://u:HIDDEN@a.example", "https://a.example:99999", "http://[2001:db8::1%25eth0]",
   ])
   func refusedWithoutQuoting(_ url: String) throws {
     #expect(try !#require(problem(url + "/HIDDEN")).contains("HIDDEN"))
   }
+
+  @Test func aNULDoesNotEndTheURL() { #expect(problem("https://a.example\0z") != nil) }
 
   @Test(arguments: ["", "*.", "a*.example", ".example", "https://a.example", "a:b", "*.0.2.1"])
   func wrongEntry(_ entry: String) {

@@ -51,10 +51,14 @@ struct FormTests {
 
   @Test(arguments: [
     ("one\ntwo\nthree\nfour\n", "three\nfour"), ("one\nabc\ndefghijk", "abc\ndefghijk"),
-    ("ööööööö!", "ööööö!"), ("\u{1B}[31ma\r\nb\0", "a\nb\u{FFFD}"),
+    ("ööööööö!", "ööööö!"),
   ])
   func endOfALog(_ log: String, _ shown: String) {
     #expect(PlainText.end(of: Bytes(log.utf8), maxBytes: 12) == shown)
+  }
+
+  @Test func controlCharacters() {
+    #expect(PlainText.lines("\u{1B}[31ma\r\nb\0") == "a\nb\u{FFFD}")
   }
 
   @Test(arguments: texts.indices) func slackGetsNoMarkupAndTheLastLine(_ index: Int) {
