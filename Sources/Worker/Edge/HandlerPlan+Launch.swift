@@ -60,7 +60,7 @@ extension HandlerPlan {
     guard path.hasPrefix("/"), let resolved = HostFiles.resolved(path) else {
       return "\(path) does not exist on \(host), or is out of the worker's reach"
     }
-    guard HostFiles.isDirectory(resolved) else { return "\(path) is a file on \(host)" }
+    guard HostFiles.isDirectory(path) else { return "\(path) is a file on \(host)" }
     let hidden =
       hidesFiles ? (options.hidden + [options.directory]).compactMap(HostFiles.resolved) : []
     return hidden.contains(where: resolved.isPath(within:))
