@@ -93,7 +93,7 @@ def put(request, message, path, value):
     elif value is None:
         request.pop(name, None)
     else:
-        request[name] = value
+        request[name] = [value] if is_list(field) and isinstance(value, str) else value
 
 
 class API:
