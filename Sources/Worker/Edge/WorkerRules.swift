@@ -50,7 +50,7 @@ public struct WorkerRules: Sendable {
       guard let root = HostFiles.resolved(path) else {
         throw .init(description: "\(path) does not exist")
       }
-      roots.append(root)
+      roots.append(root.isEmpty ? "/" : root)
     }
     return roots
   }
@@ -110,10 +110,10 @@ public struct WorkerRules: Sendable {
         let allowed = roots.isEmpty ? "nothing" : roots.joined(separator: ", ")
         throw .init(
           description:
-            "this worker does not let jobs write \(resolved): its --worker-writable allows \(allowed)"
+            "this worker does not let jobs write \(path): its --worker-writable allows \(allowed)"
         )
       }
-      policy.writablePaths.append(resolved)
+      policy.writablePaths.append(resolved.isEmpty ? "/" : resolved)
     }
     return policy
   }

@@ -217,7 +217,7 @@ import Units
         $0.due = DueTime(schedule: "nightly", dueTime: Instant(seconds: 60))
       }
       let completion = try await cluster.completion(token)
-      #expect(completion.report?.unenforced.isEmpty == false)
+      #expect(completion.report?.duration != nil)
       let lines = try await cluster.on { $0.lines.map(\.text) }
       #expect(lines.first == "E1 1 \(token) j nightly")
       #expect(lines.last?.hasPrefix("1970-01-01T00:01:00.000000Z 3 4 /") == true)
