@@ -32,7 +32,7 @@ PAGES = [
     ("consumers", "/consumers", "until the month is closed"),
     ("consumer", "/consumers/cmdb", "belongs to another host"),
     ("notices", "/notices", "Not delivered to ops@example.org"),
-    ("notice-channels", "/notices/channels", "all jobs"),
+    ("notice-channels", "/notices/channels", "ops@example.org"),
     ("notice-channel", "/notices/channels/ops", "ops@example.org"),
     ("queues", "/queues", "until the tape library is repaired"),
     ("queue", "/queues/backups", "QUEUE_PAUSED"),
