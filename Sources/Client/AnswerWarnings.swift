@@ -11,6 +11,7 @@ extension WireMessage {
     case let answer as Operation: answer.warnings
     case let answer as Settings: answer.warnings
     case let answer as EventType: answer.warnings
+    case let answer as NoticeChannel: answer.warnings
     case let answer as Secret: answer.warnings
     case let answer as DeleteSecretResponse: answer.warnings
     case let answer as RotateSecretKeyResponse: answer.warnings

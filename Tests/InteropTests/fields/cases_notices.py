@@ -1,6 +1,6 @@
 """Notices. Nothing is sent: no host is allowed, and the mail server is only validated."""
 
-from .cases import STALE, Acts, Guards, Shown, Tested, method, pages, under, values
+from .cases import CASES, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 
 URL = "http://127.0.0.1:9/hook"
 KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS"
@@ -68,6 +68,16 @@ CHANNEL = (
     | values("format", Shown(), "JSON SLACK")
     | values("on", Shown(given={"modules": ["m"]}), KINDS)
 )
+TROUBLES = "StateMachineTests/TroubleTests.swift:"
+NOTIFY = {
+    "to": Acts(["no-channel"]),
+    "longer_than": Tested(TROUBLES + "restartDoesNotRepeatAnOverrun"),
+    "start_within": Tested("InteropTests/notices/test_delivery.py:test_the_other_kinds"),
+    "success_within": Tested(TROUBLES + "editsDoNotPutOffNoSuccess"),
+} | values("on", Shown(given={"longer_than": "3600s", "success_within": "3600s"}), KINDS)
+
+for name, field in [("CreateJob", "job"), ("UpdateJob", "job"), ("ApplyJobs", "jobs")]:
+    CASES.setdefault(name, {}).update(under(f"{field}.notify", NOTIFY))
 
 method(
     "UpdateNoticeSettings",
