@@ -7,8 +7,8 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// Delivers notices while this node leads: it seals a message, sends it, and records the result. The state
-/// machine says what is due, so a new leader continues at any of these steps.
+/// Delivers notices while this node leads: it seals a message, sends it, and records the result. The
+/// state machine says what is due, so a new leader continues at any of these steps.
 final class NoticeCourier {
   private static let interval = TimeAmount.milliseconds(500)
   /// Bounds the reads and entries of one round.

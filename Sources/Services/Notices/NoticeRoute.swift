@@ -4,7 +4,7 @@ internal import Notices
 internal import StateMachine
 internal import Units
 
-/// How a recipient is reached. It is made anew for each try, so that a corrected URL or secret takes effect.
+/// How a recipient is reached. Each try makes it anew, so a corrected URL or secret takes effect.
 struct NoticeRoute: Sendable {
   let destination: NoticeDestination
   private(set) var policy: SendPolicy

@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// The undelivered notices of one recipient. It has one message under way at a time, so they arrive in order.
+/// The undelivered notices of one recipient. One message at a time keeps them in order.
 struct Outbox: Sendable {
   /// Waiting notices with the same key are folded into one.
   struct FoldKey: Hashable, Sendable {

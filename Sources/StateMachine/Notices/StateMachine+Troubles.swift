@@ -1,7 +1,7 @@
 import Messages
 import Units
 
-/// Decides when a job's trouble begins and ends. Each change is one event, and one notice for each recipient.
+/// Decides when a job's trouble begins and ends. A change is an event, and a notice to each recipient.
 extension StateMachine {
   private static let maxNoticeErrorBytes = 512
 

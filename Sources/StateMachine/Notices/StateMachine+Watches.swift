@@ -116,7 +116,7 @@ extension StateMachine {
     return .distantFuture
   }
 
-  /// Of the job's executions that are first in their line, the one that has been free to start for longest.
+  /// Of the job's executions that are first in their line, the one that has waited longest.
   func longestWait(of job: Int32) -> (slot: Int32, since: Instant)? {
     var longest: TimerHeap.Item?
     let enabled = noticeState.watches[jobs[job: job].id].enabled
