@@ -77,7 +77,7 @@ import Units
   }
 
   @Test(arguments: [
-    (#""input":"a\u0000""#, "input"), (#""environment":{"A":"1","A":"2"}"#, "environment"),
+    (#""input":"a\u0000""#, "input"), (#""environment":{"":"1"}"#, "environment"),
     (#""handler":"a.sh""#, "command"), (#""writablePaths":[1]"#, "writablePaths/0"),
     (#""secrets":[{"name":"a","file":"F","descriptor":5}]"#, "secrets/0/descriptor"),
     (#""notify":{"on":["never"]}"#, "notify/on"), (#""placement":{"required":"("}"#, "placement"),

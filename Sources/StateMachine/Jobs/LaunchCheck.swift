@@ -50,7 +50,6 @@ enum LaunchCheck {
       try check(variable: variable.key, field)
       try check(variable.value, field, max: maxTextBytes)
     }
-    try refuseRepeats(in: variables.map(\.key), field)
   }
 
   static func writablePaths(_ paths: [String], _ field: String) throws(Refusal) {
