@@ -100,7 +100,7 @@ public struct Import: Sendable {
   }
 
   private static func signature(_ job: Job) -> String {
-    ([job.schedule, job.zone] + job.environment.map { "\($0.key)=\($0.value)" }.sorted())
+    ([job.schedule, job.zoneInForce] + job.environment.map { "\($0.key)=\($0.value)" }.sorted())
       .joined(separator: "\0")
   }
 }

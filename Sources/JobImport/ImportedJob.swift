@@ -50,7 +50,8 @@ public struct ImportedJob: Sendable {
     var new = stored
     (new.command, new.shell, new.input) = (job.command, job.shell, job.input)
     (new.user, new.directory, new.placement) = (job.user, job.directory, job.placement)
-    (new.schedule, new.zone, new.atBoot) = (job.schedule, job.zone, job.atBoot)
+    (new.schedule, new.atBoot) = (job.schedule, job.atBoot)
+    if stored.zoneInForce != job.zoneInForce { new.zone = job.zone }
     let environment = job.environment.filter { variable in
       !stored.secrets.contains {
         [.environment(variable.key), .file(variable.key)].contains($0.delivery)
@@ -78,6 +79,9 @@ public struct ImportedJob: Sendable {
 }
 
 extension Job {
+  /// The cluster leaves out the default.
+  var zoneInForce: String { zone.isEmpty ? "UTC" : zone }
+
   /// Nil if it was not imported.
   public var importSet: String? { labels.first { $0.key == ImportedJob.setLabel }?.value }
 }

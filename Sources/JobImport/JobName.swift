@@ -58,7 +58,8 @@ enum JobName {
         let base = file.parts(".").first { !$0.isEmpty } ?? ""
         if found.isEmpty {
           let isProgram =
-            !word.hasPrefix("-") && !wrappers.contains(base) && !file.hasSuffix(".lock")
+            !word.hasPrefix("-") && !base.hasPrefix("$") && !wrappers.contains(base)
+            && !file.hasSuffix(".lock")
             && base.unicodeScalars.contains { $0.isLetter } && String(base.dropLast()).number == nil
           if isProgram { found = [base] }
         } else if word.isAlphanumeric(or: "-_./:"), word != "2", !word.contains("://"),

@@ -51,7 +51,7 @@ private struct CrontabReader {
   private static let maxVariables = 256
   private static let commonUsers = Set("root www-data nobody apache ubuntu".words)
   private static let commonPrograms = Set(
-    "cd sh bash php python python3 perl curl wget echo test find rm sudo nice flock sleep run-parts"
+    "cd sh bash env php python python3 perl curl wget echo test find rm sudo nice flock sleep"
       .words)
 
   let set: String
@@ -122,7 +122,8 @@ private struct CrontabReader {
       }
       (job.user, rest) = (owner, text)
     case .system:
-      guard first.isAlphanumeric(or: "._-@$"), first != ".", !rest.isEmpty else {
+      guard first.isAlphanumeric(or: "._-@$"), first != ".", !first.hasPrefix("$"), !rest.isEmpty
+      else {
         throw Unimportable(
           "a user and a command have to follow the times; a file without users has --format user")
       }
