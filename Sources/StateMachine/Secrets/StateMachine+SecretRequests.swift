@@ -66,6 +66,7 @@ extension StateMachine {
     ]
     for path in mask.isEmpty ? isSet.filter(\.value).map(\.key) : mask {
       switch path {
+      case "name": break
       case "value": secret.value = try sealedValue(of: given)
       case "description": secret.definition.description = given.description
       case "modules": secret.definition.modules = given.modules

@@ -63,6 +63,9 @@ class Secrets(unittest.TestCase):
         self.addresses = {name: f"127.0.0.1:{PORT + place}" for place, name in enumerate(NODES)}
         self.environment = os.environ | {
             "HOME": str(self.folder),
+            # Less empty space to search.
+            "CARILLON_DISK_SEGMENT": str(9 << 20),
+            "CARILLON_DISK_RESERVE": "0",
             "CARILLON_ENDPOINTS": ",".join(self.addresses.values()),
         }
         self.printed, self.processes = [], {}
@@ -89,7 +92,7 @@ class Secrets(unittest.TestCase):
         command += ["--traces-endpoint", f"http://127.0.0.1:{self.collector.server_port}"]
         with open(self.folder / f"{name}.log", "a") as log:
             self.processes[name] = subprocess.Popen(
-                command, cwd=self.folder, stdout=log, stderr=log
+                command, cwd=self.folder, env=self.environment, stdout=log, stderr=log
             )
         self.addCleanup(self.processes[name].wait)
         self.addCleanup(self.processes[name].kill)
@@ -137,7 +140,7 @@ class Secrets(unittest.TestCase):
         self.assertRegex(self.run_job(), "no secret.*db/password")
         self.ctl("secret set db/password --module other", value + b"\n")
         self.assertIn("'db/password' is not for the module 'm'", self.run_job())
-        self.ctl("secret update db/password --module m")
+        self.api.ok("PATCH", "/secrets/db/password", {"modules": ["m"]})
         self.ctl("secret set Bad/Name", value, fails=True)
         self.ctl(f"secret set a {value.decode()}", fails=True)
         for mode, words in [("print", digest(value)), ("fail", "cannot log in with")]:

@@ -27,7 +27,7 @@ extension Secret: NamedResource {
   }
 
   private static func text(_ time: Instant?) -> String {
-    time.map { Instant(seconds: $0.seconds).description } ?? "–"
+    time.map { TimeText.moment($0, now: TimeText.now()) } ?? "–"
   }
 
   static func table(_ secrets: [Secret], wide: Bool) -> Table {
