@@ -7,7 +7,7 @@ import subprocess
 from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
-from nodes import BIN, PORT, Cluster, eventually, tar
+from nodes import API, BIN, PORT, Cluster, eventually, tar
 
 HANDLERS = {
     "report.sh": r"""#!/bin/sh
@@ -102,7 +102,42 @@ def module(name, version, jobs, listeners=(), folder=""):
     return manifest, tar({folder + path: text.encode() for path, text in files.items()})
 
 
-class Datacenter(Cluster):
+class Site:
+    """What tests ask of a node through its REST API."""
+
+    api: API
+
+    def get(self, path, **query):
+        return self.api.ok("GET", path + ("?" + urlencode(query) if query else ""))
+
+    def post(self, path, **body):
+        return self.api.ok("POST", path, body)
+
+    def has(self, path):
+        status = self.api.ask("GET", path).status
+        assert status in (200, 404), f"GET {path}: {status}"
+        return status == 200
+
+    def enqueue(self, job, until=None, **more):
+        """The id of a new execution, once it is in the state `until`."""
+        execution = self.post("/executions", job=job, **more)["execution"]
+        if until:
+            self.wait(execution, until)
+        return execution
+
+    def wait(self, execution, state, seconds=60):
+        def probe():
+            found = self.get(f"/executions/{execution}")
+            assert found["state"] == state or found["state"] not in ENDED, found
+            return found["state"] == state and found
+
+        return eventually(f"{execution} {state}", probe, seconds)
+
+    def executions(self, condition):
+        return self.get("/executions", filter=condition).get("executions", [])
+
+
+class Datacenter(Cluster, Site):
     """Handlers run in a worker of its own, so that they outlive any node."""
 
     def __init__(self):
@@ -156,17 +191,6 @@ class Datacenter(Cluster):
         command = [BIN / "clusterctl", *arguments, "--endpoint", f"127.0.0.1:{PORT}"]
         return subprocess.check_output(command, text=True, env=environment)
 
-    def get(self, path, **query):
-        return self.api.ok("GET", path + ("?" + urlencode(query) if query else ""))
-
-    def post(self, path, **body):
-        return self.api.ok("POST", path, body)
-
-    def has(self, path):
-        status = self.api.ask("GET", path).status
-        assert status in (200, 404), f"GET {path}: {status}"
-        return status == 200
-
     def apply(self, *description):
         manifest, archive = module(*description)
         digest = hashlib.sha256(archive).hexdigest()
@@ -178,24 +202,6 @@ class Datacenter(Cluster):
 
     def schedule(self, job, name, cron="30 2 * * *", **more):
         return self.post("/schedules", job=job, name=name, cron=cron, zone="Europe/Berlin", **more)
-
-    def enqueue(self, job, until=None, **more):
-        """The id of a new execution, once it is in the state `until`."""
-        execution = self.post("/executions", job=job, **more)["execution"]
-        if until:
-            self.wait(execution, until)
-        return execution
-
-    def wait(self, execution, state, seconds=60):
-        def probe():
-            found = self.get(f"/executions/{execution}")
-            assert found["state"] == state or found["state"] not in ENDED, found
-            return found["state"] == state and found
-
-        return eventually(f"{execution} {state}", probe, seconds)
-
-    def executions(self, condition):
-        return self.get("/executions", filter=condition).get("executions", [])
 
     def publish(self, name, count):
         """The offsets of new events with the payloads {"n": 0} and so on."""
