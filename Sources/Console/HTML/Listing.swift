@@ -12,6 +12,8 @@ struct Listing {
   /// For the API.
   let filter: String
   let pageToken: String
+  /// Of the switch, if this list obeys it.
+  private let module: String
   private var problem: Failure?
 
   /// - Parameter field: what a bare word is looked for in.
@@ -21,6 +23,7 @@ struct Listing {
     typed = visit.input["filter"].trimmed
     filter = FilterText.all(terms + [FilterText.search(typed, in: field)])
     pageToken = visit.input["page"]
+    module = terms.contains(visit.moduleTerm) ? visit.module : ""
   }
 
   var isRefused: Bool { problem != nil }
@@ -81,6 +84,9 @@ struct Listing {
   /// What an empty list says.
   func nothing(_ noun: String, otherwise hint: HTML) -> HTML {
     if isRefused { return "Correct the filter, or \(HTML.link("show all", here.withoutQuery))." }
+    if !module.isEmpty {
+      return "No \(noun) of the module \(module) matches. The switch above shows other modules."
+    }
     if typed.isEmpty && pageToken.isEmpty { return hint }
     return "No \(noun) on this page matches. \(HTML.link("Show all", here.withoutQuery))"
   }

@@ -77,12 +77,20 @@ extension BinaryInteger {
 }
 
 extension HTML {
-  /// In UTC; `time.js` rewrites it for `zone`, or for the viewer's.
+  /// In UTC; `time.js` rewrites it, to the minute, for `zone` or for that of the page.
   static func time(_ time: Instant?, zone: String = "") -> HTML {
+    self.time(time, attributes: zone.isEmpty ? "" : #" data-zone="\#(zone)""#)
+  }
+
+  /// With its seconds.
+  static func exactTime(_ time: Instant?) -> HTML {
+    self.time(time, attributes: #" data-format="exact""#)
+  }
+
+  private static func time(_ time: Instant?, attributes: HTML) -> HTML {
     guard let time else { return "" }
     let stamp = String(time.description.dropLast(4)) + "Z"
-    let place: HTML = zone.isEmpty ? "" : #" data-zone="\#(zone)""#
-    return #"<time datetime="\#(stamp)"\#(place)>\#(time.utc)</time>"#
+    return #"<time datetime="\#(stamp)"\#(attributes)>\#(time.utc)</time>"#
   }
 
   /// The next due time, marked if it will not run.

@@ -1,4 +1,4 @@
-/// A table of records. On a narrow screen each row becomes a card.
+/// A table of records, without the columns that are empty. On a narrow screen each row becomes a card.
 struct Table {
   struct Column: ExpressibleByStringLiteral {
     /// How its cells are laid out; `console.css` has a class for each.
@@ -17,22 +17,35 @@ struct Table {
 
     let title: String
     let kind: Kind
+    private(set) var sorting: (key: String, descendingFirst: Bool)?
 
     init(_ title: String, _ kind: Kind) { (self.title, self.kind) = (title, kind) }
     init(stringLiteral title: String) { self.init(title, .plain) }
 
     static let actions = Column("Actions", .actions)
+
+    /// Its title becomes a link, if the table has an `order`.
+    func sorted(by key: String, descendingFirst: Bool = false) -> Column {
+      var column = self
+      column.sorting = (key, descendingFirst)
+      return column
+    }
   }
 
   /// What happens to rows that come or go while somebody reads.
   enum Changes: String {
     case shown, held
+    /// A stream adds them, so empty columns stay.
+    case streamed
   }
 
   private let id: String
   private let columns: [Column]
   private let changes: Changes
-  private var rows = HTML()
+  private var rows: [(key: String, cells: [HTML], canTick: Bool)] = []
+  private var ticks: Ticks?
+  /// How the rows are sorted, and the page that sorts them.
+  var order: (current: String, link: Link)?
 
   var isEmpty: Bool { rows.isEmpty }
 
@@ -40,35 +53,56 @@ struct Table {
     (self.id, self.changes, self.columns) = (id, changes, columns)
   }
 
-  /// - Parameter key: identifies the record when the page is refreshed.
-  func row(_ key: String, _ cells: [HTML]) -> HTML {
-    var row: HTML = #"<tr data-key="\#(key)">"#
-    for (column, cell) in zip(columns, cells) {
-      switch column.kind {
-      case .plain: row += "<td>\(cell)</td>"
-      case .named, .number:
-        row += #"<td class="\#(column.kind.rawValue)" data-name="\#(column.title)">\#(cell)</td>"#
-      default: row += #"<td class="\#(column.kind.rawValue)">\#(cell)</td>"#
-      }
-    }
-    return row + "</tr>"
+  /// Gives each row a box. Each action leads to a form, which reads `Parameters.ticked(name)`.
+  mutating func ticks(
+    name: String, actions: [(label: String, target: Link)], kept: [Parameters.Pair] = []
+  ) {
+    ticks =
+      actions.isEmpty ? nil : Ticks(form: id + "-ticks", name: name, actions: actions, kept: kept)
   }
 
-  mutating func add(_ key: String, _ cells: [HTML]) { rows += row(key, cells) }
+  /// - Parameter key: identifies the record when the page is refreshed.
+  mutating func add(_ key: String, _ cells: [HTML], canTick: Bool = true) {
+    rows.append((key, cells, canTick))
+  }
+
+  /// A row with all columns, which a stream adds to the table in the browser.
+  func row(_ key: String, _ cells: [HTML]) -> HTML {
+    #"<tr data-key="\#(key)">\#(zip(columns, cells).map(Table.cell))</tr>"#
+  }
 
   func html(ifEmpty message: HTML) -> HTML {
     isEmpty ? #"<p class="empty">\#(message)</p>"# : html
   }
 
   var html: HTML {
-    let heads = columns.map { column -> HTML in
-      let title: HTML =
-        column.kind == .actions ? #"<span class="unseen">Actions</span>"# : .text(column.title)
-      return #"<th scope="col" class="\#(column.kind.rawValue)">\#(title)</th>"#
+    let shown = columns.indices.filter { place in
+      isEmpty || changes == .streamed
+        || rows.contains { $0.cells.dropFirst(place).first?.isEmpty == false }
+    }
+    let ticks = rows.contains(where: \.canTick) ? ticks : nil
+    var body = HTML()
+    for row in rows {
+      body += #"<tr data-key="\#(row.key)">"#
+      if let ticks { body += #"<td class="tick">\#(if: row.canTick, ticks.box(row.key))</td>"# }
+      for place in shown where place < row.cells.count {
+        body += Table.cell(columns[place], row.cells[place])
+      }
+      body += "</tr>"
     }
     return """
       <div class="table" id="\(id)" data-changes="\(changes.rawValue)"><table>\
-      <thead><tr>\(heads)</tr></thead><tbody>\(rows)</tbody></table></div>
+      <thead><tr>\(if: ticks != nil, Ticks.head)\(shown.map { head(columns[$0]) })</tr></thead>\
+      <tbody>\(body)</tbody></table>\(ticks?.html)</div>
       """
+  }
+
+  private static func cell(_ column: Column, _ content: HTML) -> HTML {
+    switch column.kind {
+    case .plain: "<td>\(content)</td>"
+    case .named, .number:
+      #"<td class="\#(column.kind.rawValue)" data-name="\#(column.title)">\#(content)</td>"#
+    default: #"<td class="\#(column.kind.rawValue)">\#(content)</td>"#
+    }
   }
 }

@@ -8,8 +8,17 @@ enum Assets {
   private static let version = String(
     ContentHash(of: AssetFiles.all.flatMap(\.text.utf8)).description.prefix(12))
 
-  private static let bodies = Dictionary(
-    uniqueKeysWithValues: AssetFiles.all.map { ($0.name, Body(Bytes($0.text.utf8))) })
+  private static let sheet = "console.css"
+
+  /// All styles are served as one sheet, which begins with the common ones.
+  private static let bodies: [String: Body] = {
+    var texts = Dictionary(uniqueKeysWithValues: AssetFiles.all.map { ($0.name, $0.text) })
+    for file in AssetFiles.all where file.name.hasSuffix(".css") && file.name != sheet {
+      texts[file.name] = nil
+      texts[sheet]? += file.text
+    }
+    return texts.mapValues { Body(Bytes($0.utf8)) }
+  }()
 
   private static let types: [Substring?: String] = [
     "css": "text/css; charset=utf-8", "js": "text/javascript; charset=utf-8",

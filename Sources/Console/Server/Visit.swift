@@ -23,6 +23,8 @@ struct Visit: Sendable {
   var purpose = Purpose.view
   var identity = WhoAmIResponse()
   var node: NodeCaller
+  /// The module that lists are limited to; empty for all.
+  var module = ""
   var now = Instant.now
   let warnings = WriteWarnings()
   /// Asks the members how they are, or shares a recent answer.
@@ -30,29 +32,8 @@ struct Visit: Sendable {
 
   var name: String { names.first ?? "" }
 
-  /// Whether a button is worth showing. The node decides whether the action is permitted.
-  func may(_ role: Access.Role) -> Bool {
-    !identity.accessEnabled || identity.role.covers(role)
-      || identity.bindings.contains { $0.role.covers(role) }
-  }
-
-  /// With only the roles that are not narrowed, which actions on the whole cluster need.
-  var overCluster: Visit {
-    guard !identity.bindings.isEmpty else { return self }
-    var visit = self
-    visit.identity.role = .unspecified
-    visit.identity.bindings.removeAll(where: \.isNarrowed)
-    return visit
-  }
-
-  /// Equal for visitors whom the node shows the same.
-  var rights: String {
-    guard identity.accessEnabled else { return "" }
-    let isNarrowed = identity.bindings.contains(where: \.isNarrowed)
-    let roles = ([identity.role] + identity.bindings.map(\.role)).map(\.word).sorted()
-    guard isNarrowed else { return roles.joined(separator: " ") }
-    return identity.principal + " " + identity.bindings.map(\.json).joined()
-  }
+  /// The filter term for the chosen module; empty for all.
+  var moduleTerm: String { FilterText.term("module", module) }
 
   @inline(never) @_semantics("optimize.sil.specialize.generic.never")
   func read<Answer: WireMessage>(_ method: Messages.Method, _ request: some WireMessage)
@@ -113,8 +94,4 @@ final class WriteWarnings: Sendable {
     let shown = text.prefix(bytes: WriteWarnings.maxBytes)
     return notice + shown + (shown.utf8.count < text.utf8.count ? "…" : "")
   }
-}
-
-extension Binding {
-  fileprivate var isNarrowed: Bool { !(modules + names + queues).isEmpty }
 }
