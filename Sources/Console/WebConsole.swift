@@ -15,7 +15,7 @@ package final class WebConsole: Pages {
   private let admission = Admission()
   private let views = Views()
 
-  package init() {}
+  package init(under base: BasePath = .root) { Link.base = base }
 
   package func respond(to request: Request, _ access: NodeAccess) async throws -> Response {
     var response: Response
@@ -48,6 +48,12 @@ package final class WebConsole: Pages {
     let here = try Link(target: request.head.path ?? "/")
     let isPost = request.method == .post
     guard isPost || request.head.isRead else { throw WebConsole.notAllowed(request) }
+    guard Link.base.removed(from: request.head.path ?? "/") != nil else {
+      // A redirect would go round in a circle behind a proxy that takes the path off.
+      throw Failure(
+        .notFound, .notFound,
+        "the console is at \(Link.overview.text), and a proxy has to pass that path on")
+    }
     if !isPost, let asset = Assets.response(to: here, request.headers) { return asset }
     let route = Routes.find(here.segments)
     let token = Cookie.session.value(in: request.headers).flatMap { try? AccessToken(checking: $0) }

@@ -13,6 +13,8 @@ public struct GatewayOptions: Sendable {
   public var certificate: ServerCertificate?
   /// Names that `Host` may have, beside those of loopback, `listen` and the certificate.
   public var hosts: [String] = []
+  /// The REST API answers under it and at the root.
+  public var base = BasePath.root
   public var limits = GatewayLimits()
 
   public init(listen: Address, node: Address) {

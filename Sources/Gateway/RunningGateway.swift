@@ -83,7 +83,7 @@ public final class RunningGateway: Sendable {
       browsers: BrowserGuard(
         hosts: options.hosts + [options.listen.host], certificate: options.certificate),
       api: RESTAPI(
-        routes: try RouteTable(in: .api),
+        routes: try RouteTable(in: .api), base: options.base,
         node: NodeAccess(calls: upstream.calls, streams: upstream.streams, limits: options.limits)),
       pages: pages)
     let connections = Connections(responder, options, on: loop)

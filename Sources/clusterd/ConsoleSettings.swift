@@ -7,6 +7,7 @@ import Node
 struct ConsoleSettings {
   static let keys = [
     "console", "consoleCertificate", "consoleKey", "consoleTlsMinimum", "consoleHosts",
+    "consolePath",
   ]
   /// The default port is this much above the API's.
   static let portOffset = 80
@@ -18,6 +19,7 @@ struct ConsoleSettings {
   var minimum: TLSMinimum
   /// Names of the node, the one that browsers most likely know first.
   var hosts: [String]
+  var base: BasePath
   var limits = GatewayLimits()
 
   /// Returns nil if the node serves no HTTP.
@@ -38,6 +40,11 @@ struct ConsoleSettings {
     hosts =
       try reader.strings("consoleHosts")
       + [node.advertise?.host, node.listen.host].compactMap { $0 }
+    let path = try reader.string("consolePath") ?? ""
+    guard let base = BasePath(path) else {
+      throw reader.invalid("consolePath", "'\(path.prefix(140))' is not \(BasePath.rule)")
+    }
+    self.base = base
     if let address, !address.isLoopback, files == nil, node.tls == nil {
       throw reader.invalid(
         "console",

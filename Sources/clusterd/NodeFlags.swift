@@ -110,6 +110,11 @@ struct NodeFlags: ParsableArguments {
       valueName: "name,..."))
   var consoleHosts: String?
 
+  @Option(
+    help: ArgumentHelp(
+      "Serve the console and the REST API under this path, such as /carillon.", valueName: "path"))
+  var consolePath: String?
+
   @OptionGroup var log: LogFlags
   @OptionGroup var metrics: MetricsFlags
   @OptionGroup var traces: TraceFlags

@@ -77,6 +77,7 @@ struct NodeSettings {
     set("consoleKey", flags.consoleKey)
     set("consoleTlsMinimum", flags.consoleTlsMinimum)
     set("consoleHosts", flags.consoleHosts)
+    set("consolePath", flags.consolePath)
     if let join = flags.join {
       let list = join.split(separator: ",").map(String.init)
       values["join"] = ConfigValue(.stringArray(list), isSecret: false)

@@ -21,6 +21,7 @@ struct RunningConsole: Sendable {
     let listen = try settings.address ?? ConsoleSettings.defaultAddress(beside: node.address)
     var options = GatewayOptions(listen: listen, node: reachable(node.address))
     options.hosts = settings.hosts
+    options.base = settings.base
     options.limits = settings.limits
     var authorities: CertificateWatch?
     if let tls = nodeOptions.tls {
@@ -44,7 +45,7 @@ struct RunningConsole: Sendable {
     logger.notice(
       "serving the REST API", metadata: ["url": "\(scheme)://\(gateway.address)/api/v1"])
     let shown = Address(host: settings.host(for: listen), port: gateway.address.port)
-    let url = "\(scheme)://\(reachable(shown))"
+    let url = "\(scheme)://\(reachable(shown))\(settings.base.text)"
     node.onLoop { $0.consoleURL = url }
     logger.notice("serving the console", metadata: ["url": "\(url)"])
     let watches = [
@@ -65,7 +66,8 @@ struct RunningConsole: Sendable {
     _ options: GatewayOptions, logger: Logger
   ) async throws(NodeEnd) -> RunningGateway {
     do {
-      return try await RunningGateway.start(options, pages: WebConsole(), logger: logger)
+      return try await RunningGateway.start(
+        options, pages: WebConsole(under: options.base), logger: logger)
     } catch {
       switch error {
       case .invalid(let why): throw NodeEnd(.configuration, "console: \(why)")

@@ -1,5 +1,7 @@
 // Keys, and the settings that this browser keeps.
 
+import { base } from "./base.js";
+
 const root = document.documentElement;
 const places = {
   o: "/", j: "/jobs", x: "/executions", s: "/schedules", e: "/events", q: "/queues", w: "/workers",
@@ -28,7 +30,7 @@ function onKey(event) {
   isGoing = event.key === "g";
   if (!place && !actions[event.key]) return;
   event.preventDefault();
-  if (place) location.assign(place);
+  if (place) location.assign(base + place);
   else actions[event.key]();
 }
 

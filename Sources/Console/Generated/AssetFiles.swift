@@ -4,6 +4,12 @@
 /// As strings, which compile in a fraction of the time that arrays of bytes take.
 enum AssetFiles {
   static let all: [(name: String, text: String)] = [
+("base.js", ###"""
+// The path under which the console is served, such as "/carillon"; empty at the root.
+
+export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
+
+"""###),
 ("console.css", ###"""
 /* Colours and sizes */
 :root {
@@ -556,6 +562,8 @@ form.querySelector("[aria-invalid]")?.focus();
 ("keys.js", ###"""
 // Keys, and the settings that this browser keeps.
 
+import { base } from "./base.js";
+
 const root = document.documentElement;
 const places = {
   o: "/", j: "/jobs", x: "/executions", s: "/schedules", e: "/events", q: "/queues", w: "/workers",
@@ -584,7 +592,7 @@ function onKey(event) {
   isGoing = event.key === "g";
   if (!place && !actions[event.key]) return;
   event.preventDefault();
-  if (place) location.assign(place);
+  if (place) location.assign(base + place);
   else actions[event.key]();
 }
 

@@ -1,8 +1,16 @@
 import Gateway
+import Synchronization
 import Units
 
 /// An address within the console. It cannot lead to another site or scheme.
 struct Link: Hashable, Sendable {
+  /// What every address begins with. A process has one console, which sets it before it serves.
+  static var base: BasePath {
+    get { sharedBase.withLock { $0 } }
+    set { sharedBase.withLock { $0 = newValue } }
+  }
+  private static let sharedBase = Mutex(BasePath.root)
+
   private(set) var segments: [String]
   private(set) var query = Parameters()
 
@@ -15,13 +23,13 @@ struct Link: Hashable, Sendable {
 
   /// Reads the path and query of a request.
   init(target text: String) throws {
-    let target = try RequestTarget(text)
+    let target = try RequestTarget(Link.base.removed(from: text) ?? text)
     self.init(segments: try target.segments(), query: try Parameters(target.parameters))
   }
 
   var text: String {
     let path = "/" + segments.map { RequestTarget.encode($0.utf8) }.joined(separator: "/")
-    return query.isEmpty ? path : path + "?" + query.encoded
+    return Link.base.text + (query.isEmpty ? path : path + "?" + query.encoded)
   }
 
   var withoutQuery: Link { Link(segments: segments) }

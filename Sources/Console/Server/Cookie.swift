@@ -5,7 +5,10 @@ import Units
 /// The two cookies of the console.
 struct Cookie {
   /// Holds a token from SignIn. `Lax`, since a link from a pager must open signed in.
-  static let session = Cookie(name: "__Host-carillon", seconds: 12 * 3_600, flags: "; Secure")
+  /// Browsers take the prefix `__Host-` only for the path `/`.
+  static let session = Cookie(
+    name: Link.base == .root ? "__Host-carillon" : "__Secure-carillon", seconds: 12 * 3_600,
+    flags: "; Secure")
   /// Carries a sentence across the redirect after an action. In the address, anybody could write one.
   static let notice = Cookie(name: "carillon-notice", seconds: 30, flags: "")
 
@@ -28,8 +31,9 @@ struct Cookie {
   func set(_ value: String?) -> HTTPField {
     let text = RequestTarget.encode((value ?? "").prefix(bytes: 600).utf8)
     let age = value == nil ? 0 : seconds
+    let path = Link.base == .root ? "/" : Link.base.text
     return HTTPField(
       name: .setCookie,
-      value: "\(name)=\(text); Max-Age=\(age); Path=/; HttpOnly; SameSite=Lax\(flags)")
+      value: "\(name)=\(text); Max-Age=\(age); Path=\(path); HttpOnly; SameSite=Lax\(flags)")
   }
 }

@@ -44,7 +44,7 @@ struct ConsoleLink {
     }
     do {
       if let ticket = try await ticket(from: source, hasLeader: !status.leader.isEmpty) {
-        let next = encoded(path, keeping: "")
+        let next = encoded(basePath(of: member) + path, keeping: "")
         link.url = "\(member.consoleUrl)/sign-in?next=\(next)#ticket=\(ticket.secret)"
       }
     } catch let problem as Problem {
@@ -97,12 +97,19 @@ struct ConsoleLink {
       status: .unavailable)
   }
 
-  /// Accepts only `http(s)://HOST:PORT`, because xdg-open hands other schemes to other programs.
+  /// What follows the port: the node's `consolePath`.
+  private static func basePath(of member: ClusterMember) -> String {
+    let parts = member.consoleUrl.split(separator: "/", omittingEmptySubsequences: false)
+    return parts.dropFirst(3).map { "/\($0)" }.joined()
+  }
+
+  /// Accepts only `http(s)://HOST:PORT[/PATH]`, because xdg-open hands other schemes to other programs.
   private static func consoleAddress(of member: ClusterMember) throws(Problem) -> Address {
     let url = member.consoleUrl
+    let base = basePath(of: member)
     guard let scheme = ["http://", "https://"].first(where: { url.hasPrefix($0) }),
-      let address = Address(String(url.dropFirst(scheme.count))),
-      encoded(address.host, keeping: ":") == address.host
+      let address = Address(String(url.dropFirst(scheme.count).dropLast(base.count))),
+      encoded(address.host, keeping: ":") == address.host, encoded(base, keeping: "/") == base
     else {
       throw Problem(
         "\(member.name) reports '\(url.prefix(100))' as its console, which is no address",

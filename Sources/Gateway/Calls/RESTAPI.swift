@@ -28,18 +28,26 @@ final class RESTAPI: Sendable {
   let schema = Schema.api
   let node: NodeAccess
   private let routes: RouteTable
+  private let base: BasePath
 
   var limits: GatewayLimits { node.limits }
   var streams: OpenStreams { node.streams }
 
-  init(routes: RouteTable, node: NodeAccess) {
+  init(routes: RouteTable, base: BasePath, node: NodeAccess) {
     self.routes = routes
+    self.base = base
     self.node = node
+  }
+
+  /// The path and query of a request, without the base path if it has that.
+  func target(of head: HTTPRequest) -> String {
+    let target = head.path ?? ""
+    return base.removed(from: target) ?? target
   }
 
   /// Refuses what can be refused before the body is read.
   func plan(_ head: HTTPRequest) throws -> Plan {
-    let target = try RequestTarget(head.path ?? "")
+    let target = try RequestTarget(self.target(of: head))
     if target.path.elementsEqual(RESTAPI.documentPath.utf8) {
       guard head.isRead else { throw RESTAPI.notAllowed(head, ["GET", "HEAD"]) }
       return .document
@@ -66,7 +74,7 @@ final class RESTAPI: Sendable {
 
   func respond(to request: Request, _ plan: Plan) async throws -> Response {
     guard case .call(let call) = plan else {
-      return Response(json: OpenAPIDocument.json, headers: HTTPFields())
+      return Response(json: OpenAPIDocument.served(under: base), headers: HTTPFields())
     }
     if call.route.transfer == .upload { return try await upload(request, call) }
     return try await node.withBody(of: request) { body in
@@ -158,7 +166,9 @@ final class RESTAPI: Sendable {
     }
     if let field = route.nextPageToken {
       let token = WireView(answer.message).text(field.number)
-      if !token.isEmpty { headers[.link] = "<\(call.target.link(toPage: token))>; rel=\"next\"" }
+      if !token.isEmpty {
+        headers[.link] = "<\(base.text)\(call.target.link(toPage: token))>; rel=\"next\""
+      }
     }
     return Response(
       json: AnswerWriter.json(answer.message, as: route.response, in: schema), headers: headers)

@@ -10,6 +10,11 @@ struct OpenAPIDocument {
     return Bytes(document.make(routes).encoded.utf8)
   }()
 
+  static func served(under base: BasePath) -> Bytes {
+    guard base != .root else { return json }
+    return Bytes(#"{"servers":[{"url":"\#(base.text)"}],"#.utf8) + Bytes(json.dropFirst())
+  }
+
   private let schema: Schema
   private var catalog: SchemaCatalog
 

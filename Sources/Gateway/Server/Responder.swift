@@ -26,7 +26,7 @@ struct Responder: Sendable {
   {
     var response: Response
     var isBodyUnread = request.head.hasBody
-    let pages = request.head.path?.hasPrefix("/api/") == true ? nil : pages
+    let pages = api.target(of: request.head).hasPrefix("/api/") ? nil : pages
     do {
       try browsers.check(request.head)
       let plan = pages == nil ? try api.plan(request.head) : nil
