@@ -1,0 +1,115 @@
+"""Makes an estate through the API, and serves it on loopback until Ctrl-C or SIGTERM.
+
+One node has 500 jobs in ten modules, from minutely to monthly, and 30 days of history. 40 jobs are
+failing, 6 have succeeded since, 3 wait for a host and 7 are disabled. DIR/estate.json names them,
+and has the tokens of an admin, an operator of `billing` and a viewer. A later start with the same
+DIR serves that estate again.
+
+The history is thinned: jobs that run hourly or more often have their last twelve runs, and only
+failed and recent runs have logs. Schedules fired the runs of the last day, or of the last two
+minutes for frequent jobs; earlier ones were enqueued at their due times. The five workers are
+scripted and run nothing: a job that you add completes after a second.
+"""
+
+import argparse
+import json
+import re
+import signal
+import sys
+import time
+from pathlib import Path
+from typing import Any
+
+from nodes import BIN
+
+from .catalog import MODULES
+from .history import History
+from .node import EstateError, Node
+from .plan import Plan
+from .worker import Worker, connect
+
+GRANTS = {
+    "operator": "grant billing-team operator --module billing",
+    "viewer": "grant auditor viewer",
+    "admin": "enable",
+}
+
+
+def make(node: Node) -> tuple[dict[str, Any], list[Worker]]:
+    plan = Plan(int(time.time() - 30) // 60 * 60)
+    history = History(node, plan)
+    history.play()
+    node.stop()
+    node.start()
+    node.post("/noticeChannels", name="on-call", addresses=["on-call@example.org"])
+    node.post("/consumers", name="bookkeeping", filter={"names": ["billing.**"]}, startOffset=1)
+    facts: dict[str, Any] = {"end": plan.end, "modules": [module.name for module in MODULES]}
+    for kind in "failing", "recovered", "stuck", "disabled":
+        facts[kind] = sorted(job.name for job in getattr(plan, kind))
+    facts["tokens"] = {
+        role: re.findall(r"cl_\w+", node.ctl("access", *words.split()))[0]
+        for role, words in GRANTS.items()
+    }
+    node.token = facts["tokens"]["admin"]
+    return facts, list(history.workers.values())
+
+
+def work(workers: list[Worker]) -> None:
+    while True:
+        for worker in workers:
+            try:
+                worker.lease(time.time(), "0.4s")
+                for run in [run for run in worker.runs if run.end <= time.time()]:
+                    worker.finish(run)
+            except EstateError as refusal:
+                # A visitor may have taken the execution or the worker away.
+                print(f"{worker.host}: {refusal}", file=sys.stderr)
+                time.sleep(1)
+
+
+def serve(node: Node) -> None:
+    record = node.directory / "estate.json"
+    if record.exists():
+        facts = json.loads(record.read_text())
+        node.token = facts["tokens"]["admin"]
+        node.start()
+        workers = list(connect(node, Plan(facts["end"])).values())
+    elif any(node.directory.iterdir()):
+        raise EstateError(f"{node.directory} has files but no finished estate; name an empty one")
+    else:
+        facts, workers = make(node)
+    facts["url"] = f"http://127.0.0.1:{node.connection.port}"
+    record.touch(0o600)
+    record.write_text(json.dumps(facts, indent=2))
+    print(f"the console is at {facts['url']}, and its tokens are in {record}", flush=True)
+    try:
+        work(workers)
+    except KeyboardInterrupt:
+        node.connection.close()
+        for worker in workers:
+            worker.close()
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(
+        "tools/estate", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    parser.add_argument("--dir", type=Path, required=True, help="for the data and the node's log")
+    parser.add_argument("--bin", type=Path, default=BIN, help="the programs (default .build/debug)")
+    parser.add_argument("--port", type=int, default=7611, help="the console's is 80 above (7611)")
+    options = parser.parse_args()
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    node = Node(options.dir.resolve(), options.bin.resolve(), options.port)
+    try:
+        node.directory.mkdir(parents=True, exist_ok=True)
+        serve(node)
+    except (EstateError, OSError) as error:
+        sys.exit(f"tools/estate: {error}")
+    except KeyboardInterrupt:
+        sys.exit(130)
+    finally:
+        node.stop()
+
+
+if __name__ == "__main__":
+    main()
