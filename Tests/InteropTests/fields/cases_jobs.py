@@ -106,7 +106,7 @@ RETENTION = {
     "keep_last": Tested(KEEPING + "defaultOfKeepLastGivesWayAndAChosenOneDoesNot"),
 }
 LIMITS = "SandboxTests/LimitTests.swift:"
-COMMAND = {"handler": None, "command": "true"}
+COMMAND = {"handler": None, "command": "true", "timeouts.attempt": "60s"}
 SANDBOX = {"isolation": "SANDBOX"}
 SECRET = {"secrets.name": "db/password"}
 LAUNCH = {
