@@ -30,11 +30,11 @@ struct HostIsolation {
       spawn.confinement = Confinement(
         steps: try FileView.steps(for: start, hiding: hidden, temporary: nil), sandbox: sandbox,
         hidesProcesses: Kernel.isRoot, forbidsPrivileges: true)
-      let keeper = try Kernel.spawn(spawn).keeper
+      let (pid, keeper) = try Kernel.spawn(spawn)
       // A filter of system calls may kill instead of refusing.
       let signal = Kernel.readEnd(pipe.read)?.signal ?? 0
       Kernel.kill(keeper, SIGKILL)
-      _ = Kernel.wait(keeper)
+      for child in [keeper, pid] { _ = Kernel.wait(child) }
       return signal == 0 ? nil : "signal \(signal) ended the attempt to make namespaces"
     } catch {
       return error.description
