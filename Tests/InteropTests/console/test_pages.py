@@ -42,7 +42,8 @@ PAGES = [
     ("module", "/modules/datacenter", "2.3.0"),
     ("cluster", "/cluster", "3 of 3 up"),
     ("access", "/cluster/access", "night-shift"),
-    ("secrets", "/cluster/secrets", "Secrets"),
+    ("secrets", "/cluster/secrets", "db/password"),
+    ("secret", "/cluster/secrets/db%2Fpassword", "the jobs of datacenter"),
     ("audit", "/cluster/audit", "Audit"),
 ]
 FORMS = [
@@ -105,6 +106,11 @@ FORMS = [
     ("member-lead", "/cluster/members/n3/lead", "clusterctl leader transfer n3"),
     ("member-promote", "/cluster/members/n3/promote", "clusterctl member promote n3"),
     ("member-remove", "/cluster/members/n3/remove", "has 2 voters"),
+    ("secret-new", "/cluster/secrets/-/new", "clusterctl secret set"),
+    ("secret-rotate", "/cluster/secrets/-/rotate", "clusterctl secret key rotate"),
+    ("secret-set", "/cluster/secrets/db%2Fpassword/set", "clusterctl secret set"),
+    ("secret-edit", "/cluster/secrets/db%2Fpassword/edit", "clusterctl secret update"),
+    ("secret-delete", "/cluster/secrets/db%2Fpassword/delete", "clusterctl secret delete"),
     ("access-grant", "/cluster/access/grant", "clusterctl access grant"),
     ("access-revoke", "/cluster/access/tokens/{token}/revoke", "night-shift"),
     ("access-remove", "/cluster/access/bindings/{binding}/remove", "night-shift"),

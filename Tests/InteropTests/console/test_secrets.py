@@ -5,8 +5,6 @@ from browser import ConsoleTest
 
 class Secrets(ConsoleTest):
     def test_the_life_of_a_secret(self):
-        # Chromium takes any form with a password for a login.
-        self.tolerated.append(r"\[DOM\] .*username")
         self.open("/cluster/secrets")
         self.press("New secret…")
         self.fill({"Name": "db/password", "Value": "hunter2", "Modules that may use it": "billing"})
