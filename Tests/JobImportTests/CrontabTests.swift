@@ -39,7 +39,8 @@ struct CrontabTests {
     ("@daily root a", "--format system"), ("PATH=$PATH:/a", "not expanded"), ("# a", "no jobs"),
     ("0 0 * * 1#2 a", "misreads"), ("0 0 * * sat-sun a", "misreads"), ("MAILTO=root", "no address"),
     ("PGPASSWORD=hunter22", "secret set"), ("@daily a --password=hunter22", "secret set"),
-    ("CRON_TZ=Mars\n@daily a", "no time zone"), ("SHELL=bash\n@daily a", "not imported"),
+    ("CRON_TZ=Mars\n@daily a", "no time zone"),
+    ("SHELL=bash\n@daily a", "'bash' is no absolute path"),
   ])
   func warnings(_ text: String, _ expected: String) {
     let result = Import(crontab: text)

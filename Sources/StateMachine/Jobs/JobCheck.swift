@@ -9,7 +9,20 @@ public enum JobCheck {
       _ = try ScheduleReading.ofJob(job, "job")
       return nil
     } catch {
-      return error.failure().message
+      // The full sentences are in Services, which clients do not link.
+      let reason =
+        switch error {
+        case .badLaunch(_, .relativePath, let text): "'\(text)' is no absolute path"
+        case .badLaunch(_, .userName, _): "a user's name has up to 64 letters, digits and '._-@$'"
+        case .badLaunch(_, .variableName, _): "a name has 1 to 255 bytes, and no control characters"
+        case .badName(_, .recipient, let name): "'\(name)' is neither a mail address nor a channel"
+        case .badName(_, _, let name): "'\(name)' is no name of small letters, digits and '._-'"
+        case .textTooLong(_, let bytes, let max): "it has \(bytes) bytes, and may have \(max)"
+        case .tooMany(_, let count, let max): "it has \(count) items, and may have \(max)"
+        case .spanOutOfRange(_, let span, let max): "\(span) is more than \(max)"
+        default: "it is not valid (\(error.reason.rawValue))"
+        }
+      return error.failure(reason).message
     }
   }
 

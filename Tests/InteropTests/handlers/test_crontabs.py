@@ -124,6 +124,7 @@ class CrontabTests(NodeCase):
         self.load("@daily root e\n", "--format", "system")
         self.load(text + "@rebot c\n", "--prune", "--yes", status=65)
         self.load(text, "--prune", status=64)
+        self.load("", "--prune", "--yes", status=65)
         self.assertIn("c", self.jobs())
         self.load(text, "--prune", "--yes")
         self.ctl("import", "disable", job["labels"]["import"])

@@ -47,6 +47,12 @@ struct ImportCrontab: AsyncParsableCommand {
         throw Problem("there is no file \(path)", status: .missing)
       }
       let name = path == "-" ? "stdin" : path
+      // A `crontab -l` that failed leaves such a file.
+      if bytes.isEmpty, flags.prune {
+        throw Problem(
+          "\(name) is empty, and --prune would delete all its jobs",
+          hint: "if that is meant, give it a comment", status: .data)
+      }
       let kind: CrontabFormat =
         format == .system ? .system : .user(owner: try owner(of: name, &result))
       result.read(crontab: bytes, path: name, format: kind)

@@ -56,6 +56,12 @@ struct ImportFlags: ParsableArguments {
     options.overlap = overlap.map { $0 == .allow ? .allow : .skip }
     options.catchUp = catchUp.map { $0 == .latest ? .latest : .nothing }
     // A wrong flag is said once, and not for every line.
+    for text in [selector, options.placement?.preferred ?? ""] where !text.isEmpty {
+      if let problem = LabelSelector.problem(of: text) {
+        throw Problem(
+          "'\(text)' selects no workers: \(problem)", hint: "as in host=db1", status: .usage)
+      }
+    }
     var probe = Job(name: "probe", queue: options.queue)
     (probe.command, probe.placement, probe.notify) = (
       "true", options.placement, NotifyPolicy(to: notify)

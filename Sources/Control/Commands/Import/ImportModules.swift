@@ -22,7 +22,9 @@ enum ImportModules {
       let text = JSONLayout.indented(Bytes(tree.encoded.utf8))
       if let refusal = ManifestCheck(text).refusals.first {
         throw Problem(
-          "\(directory) would be no valid module: \(refusal.failure().message)", status: .data)
+          "a manifest in \(directory) would be refused at '\(ManifestCheck.pointer(refusal))'",
+          hint: "the module is named after its folder; for other limits, import without --out",
+          code: refusal.reason.rawValue, status: .data)
       }
       let path = "\(root)\(inner)/\(ModuleManifest.fileName)"
       let old = try ImportHost.contents(path)
