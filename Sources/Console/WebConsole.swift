@@ -60,6 +60,7 @@ package final class WebConsole: Pages {
     var visit = Visit(
       here: here, names: route?.names ?? [], input: here.query,
       node: NodeCaller(access: access, token: token))
+    visit.module = ModuleSwitch.chosen(in: request.headers)
 
     switch route?.handler {
     case .upload(let receive) where isPost:
@@ -76,6 +77,9 @@ package final class WebConsole: Pages {
     case nil where here.segments == Link.signIn.segments:
       if isPost { visit.input = try await WebConsole.fields(of: request, here, access) }
       return try await signIn(visit, isPost: isPost, request.headers)
+    case nil where here.segments == ModuleSwitch.address.segments:
+      guard isPost else { return .redirect(to: SignIn.next(here.query)) }
+      return try ModuleSwitch.choose(await WebConsole.fields(of: request, here, access))
     case nil where here.segments == ["sign-out"] && isPost: return try await signOut(visit)
     default:
       guard !isPost else { throw WebConsole.notAllowed(request) }
@@ -193,6 +197,7 @@ package final class WebConsole: Pages {
       // The session had ended already.
     }
     response.headers.append(Cookie.session.set(nil))
+    response.headers.append(Cookie.module.set(nil))
     return response
   }
 
@@ -200,7 +205,7 @@ package final class WebConsole: Pages {
     -> Parameters
   {
     // Forms are read before their sender is known. The largest has a manifest or a payload of 1 MiB.
-    let most = here.segments == Link.signIn.segments ? 8 << 10 : 3 << 20
+    let most = [.signIn, ModuleSwitch.address].contains(here.withoutQuery) ? 8 << 10 : 3 << 20
     let type = request.headers[.contentType]?.lowercased() ?? ""
     guard type.hasPrefix("application/x-www-form-urlencoded") else {
       throw HTTPProblem(

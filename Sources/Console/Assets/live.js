@@ -1,50 +1,81 @@
 // The page fetches itself again and patches what has changed.
 
-import { announce, element, keyOf, parse, patch, patchChildren, sleep } from "./dom.js";
+import { base } from "./base.js";
+import { announce, element, keyOf, parse, patch, sleep } from "./dom.js";
+import { reasonToHold, watchAim } from "./hold.js";
+import { countTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
 const main = document.querySelector("main");
 const connection = document.getElementById("connection");
+const held = document.getElementById("held");
+const module = document.getElementById("module-switch")?.dataset.module ?? "";
 // A page whose content stands still, such as a form, takes only the lines above it from this one.
-const stripOnly = "/search";
+const stripOnly = `${base}/search`;
+// The newest content, while it is held back.
+let waiting;
 let tag;
 
-// Rows stay put while somebody reads. Those that come and go wait behind a button.
+const titlesOf = (table) => [...table.querySelectorAll("thead th")].map((head) => head.textContent);
+
+// In a long list, rows stay put while somebody reads. Those that come and go wait behind a button.
 function holdRows(old, fresh) {
   if (old.dataset.changes !== "held") return false;
-  const [body, freshBody] = [old.querySelector("tbody"), fresh.querySelector("tbody")];
-  const rows = new Map([...body.rows].map((row) => [keyOf(row), row]));
-  let arrived = 0;
-  for (const row of freshBody.rows) {
-    const key = keyOf(row);
-    if (rows.has(key)) patch(rows.get(key), row.cloneNode(true));
-    else arrived += 1;
-    rows.delete(key);
+  const rows = new Map([...old.querySelector("tbody").rows].map((row) => [keyOf(row), row]));
+  const freshRows = [...fresh.querySelector("tbody").rows];
+  const staying = freshRows.filter((row) => rows.has(keyOf(row)));
+  const [arrived, gone] = [freshRows.length - staying.length, rows.size - staying.length];
+  if (arrived + gone === 0) return false;
+  // Empty columns are left out, so the two tables may have different ones.
+  const places = titlesOf(old).map((title) => titlesOf(fresh).indexOf(title));
+  for (const row of staying) {
+    for (const cell of rows.get(keyOf(row)).cells) {
+      patch(cell, row.cells[places[cell.cellIndex]]?.cloneNode(true) ?? cell.cloneNode());
+    }
   }
   let button = old.querySelector(".arrivals");
-  if (arrived + rows.size === 0) {
-    button?.remove();
-    return true;
+  if (!button) {
+    old.prepend((button = element("button", { className: "arrivals main" })));
+    button.dataset.key = "arrivals";
   }
-  if (!button) old.prepend((button = element("button", { className: "arrivals main" })));
-  const more = arrived === freshBody.rows.length && arrived >= 50 ? "+" : "";
-  button.textContent = arrived ? `${arrived}${more} new` : `${rows.size} gone`;
+  const more = arrived === freshRows.length && arrived >= 50 ? "+" : "";
+  button.textContent = arrived ? `${arrived}${more} new` : `${gone} gone`;
   button.onclick = () => {
-    patchChildren(body, freshBody);
-    button.remove();
-    body.querySelector("a")?.focus();
+    patch(old, localize(fresh));
+    countTicks();
+    old.querySelector("tbody a")?.focus();
   };
   return true;
 }
 
-function apply(fresh) {
-  patch(document.getElementById("strip"), fresh.getElementById("strip"));
+function change(page, fresh) {
+  patch(page.querySelector("#strip"), fresh.getElementById("strip"));
   if (main.dataset.refresh === "0") return;
+  patch(page.querySelector("main"), fresh.querySelector("main"), holdRows);
+}
+
+function apply() {
   const state = () => main.querySelector("[data-state]")?.dataset.state;
   const before = state();
-  patch(main, fresh.querySelector("main"), holdRows);
+  change(document, localize(waiting));
+  waiting = undefined;
+  held.hidden = true;
+  countTicks();
   document.title = `${main.dataset.title} · Carillon`;
   if (state() !== before) announce(main.querySelector("[data-state]")?.textContent ?? "");
+}
+
+function offer() {
+  // The note's own button must not vanish under the pointer either.
+  if (!waiting || (!held.hidden && held.matches(":hover"))) return;
+  const reason = reasonToHold((page) => change(page, localize(waiting).cloneNode(true)));
+  if (!reason) return apply();
+  // What stops all work is said at once.
+  const alarm = waiting.querySelector("#strip .callout b")?.textContent ?? "";
+  const text = `The page is held ${reason}. ${alarm}`;
+  if (held.hidden) announce(text);
+  held.firstChild.textContent = text;
+  held.hidden = false;
 }
 
 function report(kind, ...content) {
@@ -53,7 +84,7 @@ function report(kind, ...content) {
 }
 
 function reportLoss() {
-  const here = location.pathname + location.search + location.hash;
+  const here = location.pathname.slice(base.length) + location.search + location.hash;
   const links = [...document.querySelectorAll("#strip data")]
     .filter((node) => /^https?:\/\//.test(node.value))
     .flatMap((node) => [" ", element("a", { href: node.value + here }, node.textContent)]);
@@ -64,16 +95,18 @@ function reportLoss() {
 // Returns whether the node answered.
 async function refresh() {
   const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
-  const headers = { "Carillon-Refresh": "1", ...(tag && { "If-None-Match": tag }) };
+  const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
+  if (tag) headers["If-None-Match"] = tag;
   const signal = AbortSignal.timeout(20000);
   const response = await fetch(address, { headers, cache: "no-store", signal });
   if (response.status === 401) {
     const next = encodeURIComponent(location.pathname + location.search);
-    const link = element("a", { href: `/sign-in?next=${next}` }, "Sign in again");
+    const link = element("a", { href: `${base}/sign-in?next=${next}` }, "Sign in again");
     const isForm = main.querySelector("[data-form]");
     report("out", "Your session has ended. ", isForm ? "Send the form to sign in again." : link);
   } else if (response.ok || response.status === 304) {
-    if (response.ok) apply(localize(parse(await response.text())));
+    if (response.ok) waiting = parse(await response.text());
+    offer();
     tag = response.headers.get("ETag");
     report("");
     return true;
@@ -85,6 +118,15 @@ async function refresh() {
 }
 
 export async function keepCurrent() {
+  watchAim();
+  held.querySelector("button").onclick = apply;
+  let timer;
+  for (const type of ["pointerout", "focusout", "change"]) {
+    addEventListener(type, () => {
+      clearTimeout(timer);
+      timer = setTimeout(offer, 400);
+    });
+  }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
     await sleep(1000 * Math.max(seconds, Math.min(failures, 10)));

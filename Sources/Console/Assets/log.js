@@ -2,6 +2,7 @@
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
+import { offsetAt } from "./time.js";
 
 const log = document.getElementById("log");
 const lines = document.getElementById("lines");
@@ -10,7 +11,8 @@ const blockLines = 500;
 const lineHeight = 18;
 // A log of 16 MiB has fewer lines unless they are very short. The download has them all.
 const mostLines = 400000;
-const offset = -new Date(log.dataset.time || Date.now()).getTimezoneOffset();
+const start = new Date(log.dataset.time || Date.now());
+let offset = offsetAt(start);
 const arrived = [];
 let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
@@ -19,11 +21,11 @@ let connection = "";
 const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
-function shiftTimes(root) {
-  if (offset === 0) return root;
+function shiftTimes(root, by = offset) {
+  if (by === 0) return root;
   const two = (number) => String(number).padStart(2, "0");
   for (const { firstChild: text } of root.querySelectorAll("time")) {
-    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + offset + 1440) % 1440;
+    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + by + 2880) % 1440;
     text.replaceData(0, 5, `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`);
   }
   return root;
@@ -121,6 +123,10 @@ if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.
   location.replace(`?attempt=${wanted}${location.hash}`);
 }
 shiftTimes(lines);
+document.addEventListener("zonechange", () => {
+  shiftTimes(lines, offsetAt(start) - offset);
+  offset = offsetAt(start);
+});
 for (const block of lines.children) sized(block);
 showTarget();
 const wrap = document.getElementById("wrap");

@@ -1,7 +1,9 @@
 // Starts what the page has use for. Every page can be read without any of it.
 
+import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
 import { keepCurrent } from "./live.js";
+import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
 // `clusterctl console` puts a ticket after the `#`, which browsers send to no server and no log.
@@ -38,7 +40,14 @@ function keepPlace() {
 
 localize(document);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
+try {
+  keepPlace();
+} catch {
+  // Without storage, the page begins at its top.
+}
 if (document.getElementById("strip")) {
+  startHeader();
+  listenToTicks();
   listenToKeys();
   keepCurrent();
   document.addEventListener("click", copyLink);
@@ -46,8 +55,3 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
-try {
-  keepPlace();
-} catch {
-  // Without storage, the page begins at its top.
-}

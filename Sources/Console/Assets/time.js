@@ -1,6 +1,40 @@
-// The node writes times in UTC. Here they become the viewer's, or a schedule's own.
+// The node writes times in UTC. Here they become those of the page's zone, which this browser remembers.
 
 const formats = new Map();
+export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+let chosen = rememberedZone();
+
+export const zone = () => chosen;
+
+function rememberedZone() {
+  try {
+    const name = localStorage.getItem("zone") ?? browserZone;
+    partsOf(new Date(), name);
+    return name;
+  } catch {
+    // There is no storage, or the browser does not know that zone.
+    return browserZone;
+  }
+}
+
+export function chooseZone(name) {
+  chosen = name;
+  try {
+    if (name === browserZone) localStorage.removeItem("zone");
+    else localStorage.setItem("zone", name);
+  } catch {
+    // Without storage, the choice lasts as long as the page.
+  }
+  localize(document);
+  document.dispatchEvent(new Event("zonechange"));
+}
+
+// By how many minutes the page's zone is ahead of UTC at that time.
+export function offsetAt(date) {
+  const format = new Intl.DateTimeFormat("en", { timeZone: chosen, timeZoneName: "longOffset" });
+  const [, sign, hours, minutes] = format.format(date).match(/GMT(.)(\d+):(\d+)/) ?? [0, "+", 0, 0];
+  return (sign === "+" ? 1 : -1) * (hours * 60 + Number(minutes));
+}
 
 function partsOf(date, timeZone) {
   if (!formats.has(timeZone)) {
@@ -13,20 +47,24 @@ function partsOf(date, timeZone) {
   return Object.fromEntries(parts.map(({ type, value }) => [type, value]));
 }
 
-// `02:30:12` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them.
-export function timeText(date, zone, now = new Date()) {
-  const [at, today] = [partsOf(date, zone), partsOf(now, zone)];
-  const clock = `${at.hour}:${at.minute}${date % 60000 ? `:${at.second}` : ""}`;
+// `02:30` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them. Another zone than the
+// page's is named. The formats are `exact`, with seconds, and `clock` and `day`, which are only that part.
+export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
+  const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
+  const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
+  if (format === "clock") return clock;
+  if (format === "day") return `${at.day} ${at.month}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
-  return day + clock + (zone ? ` ${at.timeZoneName}` : "");
+  return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }
 
 export function localize(root) {
-  for (const time of root.querySelectorAll("time[datetime]:not([title])")) {
-    time.title = time.textContent;
+  const now = new Date();
+  for (const time of root.querySelectorAll("time[datetime]")) {
+    time.title ||= time.textContent;
     try {
-      time.textContent = timeText(new Date(time.dateTime), time.dataset.zone);
+      time.textContent = timeText(new Date(time.dateTime), time.dataset.zone, now, time.dataset.format);
     } catch {
       // The browser does not know the zone, and UTC is not wrong.
     }

@@ -14,8 +14,9 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
 /* Colours and sizes */
 :root {
   color-scheme: light dark;
-  --page: light-dark(#fff, #101418);
-  --panel: light-dark(#f5f6f8, #1a2027);
+  --canvas: light-dark(#f7f8fa, #0d1115);
+  --page: light-dark(#fff, #151a20);
+  --panel: light-dark(#eff2f6, #1e252d);
   --line: light-dark(#e1e4e9, #2a323c);
   --edge: light-dark(#7d8793, #6c7784);
   --text: light-dark(#1b2026, #e7ebf0);
@@ -25,7 +26,8 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
   --waiting: light-dark(#805000, #edb95a);
   --done: light-dark(#2b6a41, #86cb9c);
   --mono: ui-monospace, Menlo, Consolas, "DejaVu Sans Mono", monospace;
-  --row: 32px;
+  --radius: 8px;
+  --row: 36px;
   --gutter: max(24px, 50% - 680px);
 }
 :root[data-compact] { --row: 24px }
@@ -38,11 +40,11 @@ export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
 /* Text */
 * { box-sizing: border-box }
 body {
-  margin: 0; background: var(--page); color: var(--text);
+  margin: 0; background: var(--canvas); color: var(--text);
   font: 14px/20px system-ui, sans-serif; font-variant-numeric: tabular-nums; overflow-wrap: anywhere;
 }
 h1, h2, p, pre, dl, dd, ol, ul { margin: 0 }
-h1 { font-size: 20px; line-height: 28px; font-weight: 600 }
+h1 { font-size: 22px; line-height: 28px; font-weight: 600 }
 h2 { font-size: 16px; line-height: 24px; font-weight: 600 }
 a { color: var(--link); text-underline-offset: 3px; text-decoration-thickness: 1px }
 a:not(:hover) { text-decoration-color: color-mix(in srgb, currentColor 35%, transparent) }
@@ -64,36 +66,69 @@ main:focus-visible { outline: none }
 @media (scripting: enabled) { .scriptless { display: none !important } }
 
 /* The frame */
-.bar, #strip, main, footer { padding-inline: var(--gutter) }
+.bar, .context, main, footer { padding-inline: var(--gutter) }
 .bar {
   display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; min-height: 48px;
-  background: var(--panel); border-bottom: 1px solid var(--line);
+  color-scheme: dark; background: #14233a; color: var(--text);
 }
+.bar :is(input, button) { background: none }
 .brand { display: flex; gap: 8px; color: inherit; font-weight: 600; text-decoration: none }
-.bar nav { display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
+.bar nav { position: relative; display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
 .bar nav a {
   padding: 14px 8px; color: var(--muted); text-decoration: none; white-space: nowrap; outline-offset: -4px;
 }
 .bar nav a:hover { color: var(--text) }
-.bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -2px var(--link) }
+.bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -3px var(--link) }
 #search { width: 160px }
-.health { display: flex; flex-wrap: wrap; justify-content: space-between; gap: 0 16px; padding-top: 8px }
-.health, .health .badge { font-size: 12px }
-#notice, #connection {
-  margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; background: var(--panel);
-  border-left: 4px solid var(--done);
+.context { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; padding-top: 8px }
+#strip { display: contents }
+.health { display: flex; flex: 1 1 auto; flex-wrap: wrap; gap: 0 16px }
+.health, .switches { font-size: 12px }
+.switches { display: flex; flex-wrap: wrap; align-items: center; gap: 4px 16px; color: var(--muted) }
+#page-zone, #module-switch summary {
+  min-height: 28px; padding: 3px 8px; border: 1px solid var(--edge); border-radius: 6px;
+  background: var(--page); color: var(--text); font-weight: 400;
 }
-#connection { border-color: var(--failed) }
+#page-zone { width: 152px; margin-left: 4px }
+#module-switch { position: relative; margin: 0 }
+#module-switch:not([data-module=""]) summary { background: var(--link); color: var(--page) }
+.menu, .floating > *, .ticks {
+  border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page); color: var(--text);
+  box-shadow: 0 4px 16px #0003;
+}
+.menu { position: absolute; z-index: 4; top: 32px; width: 220px; max-height: 70vh; overflow: auto }
+.menu form { display: grid; padding: 4px; font-size: 14px }
+.menu button { border: 0; text-align: left; white-space: normal; outline-offset: -2px }
+.menu [aria-current] { background: var(--panel); font-weight: 600 }
+#notice {
+  margin: 8px var(--gutter) 0; padding: 8px 12px; border-radius: 6px; border-left: 4px solid var(--done);
+  background: color-mix(in srgb, var(--done) 9%, var(--page));
+}
+/* What a script has to say floats, so that the page does not move. */
+.floating {
+  position: fixed; z-index: 5; inset: auto 12px 12px; display: grid; justify-items: center; gap: 4px;
+  pointer-events: none;
+}
+.floating > * { pointer-events: auto }
+#connection { padding: 8px 12px; border-color: var(--failed); border-left-width: 4px }
+#held:not([hidden]) { display: flex; align-items: center; gap: 12px; padding: 3px 3px 3px 12px }
+#held { font-size: 12px }
+.trial { position: fixed; top: 0; width: 100%; visibility: hidden }
 header:has([data-kind="404"]) ~ main .actions { display: none }
 header:has([data-kind=lost]) .health > :first-child { visibility: hidden }
-main { padding-block: 16px }
-footer { padding-block: 8px 24px }
+main { padding-block: 8px 16px }
+footer { padding-block: 8px 96px }
 #keys { padding: 24px; max-width: 440px; border: 1px solid var(--edge); border-radius: 8px }
 #keys { background: var(--page); color: inherit }
 #keys label { display: block; margin-top: 8px }
 #keys .facts { margin-bottom: 16px }
 
 /* Parts of pages */
+.card, .table, .empty, .figures .facts div, section > .facts {
+  border: 1px solid var(--line); border-radius: var(--radius); background: var(--page);
+}
+.card, section > .facts { padding: 12px 16px }
+.note { margin-top: 12px; color: var(--muted) }
 section { margin-top: 24px; min-width: 0 }
 .heading, .actions { display: flex; flex-wrap: wrap; align-items: center; gap: 8px }
 .heading { justify-content: space-between; min-height: 32px }
@@ -103,11 +138,12 @@ section > .heading { margin-bottom: 4px }
 .verdict .badge { font-size: 14px; line-height: 22px }
 .callout {
   display: flex; flex-wrap: wrap; align-items: center; gap: 8px 16px; margin: 12px 0; padding: 8px 12px;
-  border-left: 4px solid var(--tone); border-radius: 6px; background: var(--panel);
+  border-left: 4px solid var(--tone); border-radius: 6px;
+  background: color-mix(in srgb, var(--tone) 9%, var(--page));
 }
 .callout > :first-child { flex: 1 1 240px; min-width: 0 }
 .callout p + p { margin-top: 4px }
-#strip .callout { margin-bottom: 0 }
+#strip .callout { order: 1; flex-basis: 100%; margin: 4px 0 0 }
 .badge {
   display: inline-flex; align-items: baseline; gap: 4px; color: var(--tone);
   font-size: 12px; font-weight: 600; white-space: nowrap;
@@ -125,13 +161,13 @@ section > .heading { margin-bottom: 4px }
 .heading .tabs { margin: 0 }
 .tabs a { padding: 4px 10px; border-radius: 6px; color: inherit; text-decoration: none; white-space: nowrap }
 .tabs a:hover, .tabs [aria-current] { background: var(--panel) }
-.tabs [aria-current] { box-shadow: inset 0 0 0 1px var(--edge) }
+.tabs [aria-current] { background: var(--page); box-shadow: inset 0 0 0 1px var(--edge) }
 .facts { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 4px 24px; margin-top: 8px }
 .facts div { display: grid; grid-column: span 2; grid-template-columns: subgrid }
 dt { color: var(--muted) }
-.figures .facts { display: flex; flex-wrap: wrap; gap: 12px 32px; margin-top: 16px }
-.figures .facts { padding: 12px 16px; border-radius: 8px; background: var(--panel) }
-.figures .facts div { display: block }
+.figures .facts { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 16px }
+.figures .facts div { display: block; flex: 1 1 140px; padding: 10px 16px }
+.figures dd { font-size: 18px; line-height: 28px }
 .figures dt { font-size: 12px }
 details { margin-top: 12px }
 summary { width: fit-content; padding: 4px 0; font-weight: 600; cursor: pointer }
@@ -142,7 +178,7 @@ summary { width: fit-content; padding: 4px 0; font-weight: 600; cursor: pointer 
 del, ins { text-decoration: none }
 del { color: var(--failed) }
 ins { color: var(--done) }
-.empty { padding: 12px 0; border-top: 1px solid var(--line) }
+.empty { margin-top: 8px; padding: 20px 16px; text-align: center }
 #stream:has(tbody tr) .empty, #stream:not(:has(tbody tr)) .table { display: none }
 .pager { display: flex; flex-wrap: wrap; gap: 16px; margin-top: 12px }
 progress, meter { width: 80px; height: 8px; vertical-align: 1px }
@@ -174,15 +210,21 @@ progress::-moz-progress-bar { background: var(--link) }
 /* Tables */
 .table { position: relative; margin-top: 8px }
 table { width: 100%; border-collapse: collapse }
-th { color: var(--muted); font-size: 12px; font-weight: 400; text-align: left }
+th { color: var(--muted); font-size: 12px; font-weight: 600; text-align: left }
 th, td { padding: 0 16px 0 0; white-space: nowrap }
-th { height: 28px }
+th { height: 34px }
+th a { display: inline-block; padding-block: 2px; color: inherit; text-decoration: none }
+th a::after { content: " ↕" / ""; font-weight: 400 }
+th a:hover, th[aria-sort] { color: var(--text) }
+[aria-sort=ascending] a::after { content: " ↑" / "" }
+[aria-sort=descending] a::after { content: " ↓" / "" }
 td { height: var(--row); border-top: 1px solid var(--line); unicode-bidi: isolate }
 td:not(.wide, .actions) { max-width: 320px; overflow: clip; overflow-clip-margin: 4px; text-overflow: ellipsis }
-tr > :last-child { padding-right: 0 }
+tr > :first-child { padding-left: 12px }
+tr > :last-child { padding-right: 12px }
 tbody tr:hover, tbody tr:focus-within { background: var(--panel) }
 .wide { width: 100%; min-width: 120px; white-space: normal }
-td.wide { padding-block: 2px }
+td.wide { padding-block: 4px }
 .number { text-align: right }
 :is(th, td).actions { display: table-cell; text-align: right }
 td.actions > * { display: inline-block; margin-left: 4px }
@@ -190,7 +232,16 @@ td :is(button, .button) { min-height: 24px; padding: 1px 8px; font-size: 12px }
 .narrow { display: inline-block; padding: 2px 6px; color: var(--muted) }
 @media (hover: hover) { tr:not(:hover, :focus-within) .narrow { opacity: 0 } }
 #events td.wide { max-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
-.arrivals { position: absolute; top: 0; right: 0; min-height: 26px; padding-block: 2px }
+.arrivals { position: absolute; top: -16px; left: 50%; translate: -50%; min-height: 24px; padding-block: 1px }
+.tick { width: 36px; padding-right: 8px }
+.tick input[type=checkbox] { width: 16px; height: 16px; margin: 0; vertical-align: -3px }
+tbody tr:has(> .tick :checked) { background: color-mix(in srgb, var(--link) 9%, var(--page)) }
+.ticks {
+  position: fixed; z-index: 3; inset: auto 12px 68px; display: flex; flex-wrap: wrap; align-items: center;
+  gap: 8px; width: fit-content; margin: auto; padding: 8px 8px 8px 16px;
+}
+.ticks output { margin-right: 8px; font-weight: 600 }
+.table:not(:has(td.tick :checked)) .ticks { display: none }
 
 /* Controls */
 button, .button, input, select, textarea {
@@ -271,14 +322,23 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 }
 @media (max-width: 860px) {
   :root { --gutter: 12px }
-  .bar nav { flex-wrap: wrap; padding-block: 4px }
-  .bar nav a { padding-block: 8px }
+  .bar { column-gap: 8px }
+  .bar nav { padding-right: 24px; mask: linear-gradient(to left, transparent, #000 40px) }
+  .bar nav a { padding-block: 12px }
   .bar form + form .muted { display: none }
   #search { width: 140px }
   table, tbody { display: block }
-  thead { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%) }
+  /* Of the titles, those stay that sort or tick. */
+  thead, thead tr { display: flex; flex-wrap: wrap; align-items: center }
+  thead tr:has(a, input) { padding-left: 12px }
+  th:not(:has(a, input)) { position: absolute; width: 1px; min-width: 0; overflow: hidden; opacity: 0 }
+  th:has(a, input) { display: flex; align-items: center; width: auto; min-width: 0 }
+  thead:not(:has(a, input)) + tbody > :first-child { border: 0 }
+  tr > :first-child { padding-left: 0 }
+  tr > :last-child { padding-right: 0 }
+  td.tick { width: auto; padding: 0 }
   tbody tr {
-    display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; padding: 8px 0;
+    display: flex; flex-wrap: wrap; align-items: center; gap: 4px 12px; padding: 8px 12px;
     border-top: 1px solid var(--line);
   }
   td, td.wide { height: auto; padding: 0; border: 0 }
@@ -288,7 +348,6 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   #events td.wide { max-width: 100% }
   td.actions { order: 2; margin-left: auto }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
-  .arrivals { position: static; margin-bottom: 8px }
   .facts { column-gap: 12px }
   .heading :is(button, .button), #strip .button { padding-inline: 8px; font-size: 12px }
   .about { margin-top: 8px }
@@ -555,6 +614,118 @@ form.addEventListener("submit", () => clearTimeout(timer));
 form.querySelector("[aria-invalid]")?.focus();
 
 """###),
+("header.js", ###"""
+// The switches for zone and module, and the navigation on a narrow screen.
+
+import { element } from "./dom.js";
+import { browserZone, chooseZone, zone } from "./time.js";
+
+function offerZones(select) {
+  const first = [...new Set([browserZone, "UTC", zone()])];
+  const add = (names) => select.append(...names.map((name) => element("option", {}, name)));
+  add(first);
+  select.value = zone();
+  const addOthers = () => add(Intl.supportedValuesOf("timeZone").filter((name) => !first.includes(name)));
+  select.addEventListener("focus", addOthers, { once: true });
+  select.addEventListener("pointerdown", () => select.focus());
+  select.addEventListener("change", () => chooseZone(select.value));
+}
+
+export function startHeader() {
+  offerZones(document.getElementById("page-zone"));
+  const current = document.querySelector(".bar nav [aria-current]");
+  current?.parentNode.scrollTo(current.offsetLeft - (innerWidth - current.offsetWidth) / 2, 0);
+  const menu = document.getElementById("module-switch");
+  if (!menu) return;
+  addEventListener("click", ({ target }) => (menu.open &&= menu.contains(target)));
+  menu.addEventListener("keydown", ({ key }) => {
+    if (key !== "Escape") return;
+    menu.open = false;
+    menu.firstChild.focus();
+  });
+}
+
+"""###),
+("hold.js", ###"""
+// Keeps still what somebody may be about to press. A change is tried on an invisible copy of the page,
+// and waits if it would move such an element, take it away, or give it another target.
+
+import { element } from "./dom.js";
+
+const buttons = "button:not(.arrivals), .button, [type=checkbox]";
+const groups = "tbody, .actions";
+const all = (selector, root = document) => [...root.querySelectorAll(selector)];
+let isTouch = matchMedia("(hover: none) and (pointer: coarse)").matches;
+let hasMoved = false;
+let focused;
+
+export function watchAim() {
+  for (const type of ["pointermove", "pointerdown"]) {
+    addEventListener(type, ({ pointerType }) => {
+      isTouch = pointerType === "touch";
+      hasMoved = true;
+    });
+  }
+  addEventListener("focusin", ({ target }) => (focused = target));
+}
+
+function isInView(part) {
+  const { top, bottom } = part.getBoundingClientRect();
+  return bottom > 0 && top < innerHeight;
+}
+
+function around(target) {
+  if (!target?.closest("main, #strip") || target.closest("#log, .arrivals")) return [];
+  const [group, control] = [target.closest(groups), target.closest(`a, ${buttons}`)];
+  return [...(group ? all(`tr, ${buttons}`, group) : []), ...(control ? [control] : [])];
+}
+
+function pointedAt() {
+  // A finger is not seen before it lands, so it may be above any button of a row.
+  if (isTouch) return all(`main td :is(${buttons})`).filter(isInView);
+  const target = all(":hover").at(-1);
+  // Where the previous page has left the pointer is mostly chance.
+  return hasMoved || target?.closest("td.actions") ? around(target) : [];
+}
+
+function describe(part, page) {
+  if (!part.isConnected) return "";
+  const [box, origin] = [part.getBoundingClientRect(), page.getBoundingClientRect()];
+  const target = part.getAttribute("href") ?? part.closest("form")?.getAttribute("action");
+  return [Math.round(box.left - origin.left), Math.round(box.top - origin.top), target].join();
+}
+
+// The lines of a log are many, and no refresh changes them.
+function copyOf(node, twins) {
+  const copy = node.cloneNode();
+  twins.set(node, copy);
+  if (node.id !== "lines") for (const child of node.childNodes) copy.append(copyOf(child, twins));
+  return copy;
+}
+
+// Why `change`, which takes the root of a page, has to wait; undefined if it need not.
+export function reasonToHold(change) {
+  const aims = [
+    ["while rows are ticked", all("td.tick :checked")],
+    [isTouch ? "so that no button moves" : "while you point at it", pointedAt()],
+    ["while it has the focus", focused?.matches(":focus-visible") ? around(focused) : []],
+  ].filter(([, parts]) => parts.length);
+  if (!aims.length) return undefined;
+  const twins = new Map();
+  const copies = all("body > :is(header, main)").map((part) => copyOf(part, twins));
+  const page = element("div", { className: "trial", inert: true }, ...copies);
+  const measure = () => aims.map(([, parts]) => parts.map((p) => describe(twins.get(p), page)).join());
+  document.body.append(page);
+  try {
+    const before = measure();
+    change(page);
+    return aims[measure().findIndex((after, place) => after !== before[place])]?.[0];
+  } finally {
+    page.remove();
+  }
+}
+
+"""###),
 ("icon.svg", ###"""
 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 20 20"><rect width="20" height="20" rx="5" fill="#0a58b0"/><path d="M10 3.5c-2.5 0-3.7 2-3.7 4.5 0 3-1.1 4-2 5h11.4c-.9-1-2-2-2-5 0-2.5-1.2-4.5-3.7-4.5zM8.2 14.3a1.8 1.8 0 0 0 3.6 0z" fill="#fff"/></svg>
 
@@ -616,51 +787,82 @@ export function listenToKeys() {
 ("live.js", ###"""
 // The page fetches itself again and patches what has changed.
 
-import { announce, element, keyOf, parse, patch, patchChildren, sleep } from "./dom.js";
+import { base } from "./base.js";
+import { announce, element, keyOf, parse, patch, sleep } from "./dom.js";
+import { reasonToHold, watchAim } from "./hold.js";
+import { countTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
 const main = document.querySelector("main");
 const connection = document.getElementById("connection");
+const held = document.getElementById("held");
+const module = document.getElementById("module-switch")?.dataset.module ?? "";
 // A page whose content stands still, such as a form, takes only the lines above it from this one.
-const stripOnly = "/search";
+const stripOnly = `${base}/search`;
+// The newest content, while it is held back.
+let waiting;
 let tag;
 
-// Rows stay put while somebody reads. Those that come and go wait behind a button.
+const titlesOf = (table) => [...table.querySelectorAll("thead th")].map((head) => head.textContent);
+
+// In a long list, rows stay put while somebody reads. Those that come and go wait behind a button.
 function holdRows(old, fresh) {
   if (old.dataset.changes !== "held") return false;
-  const [body, freshBody] = [old.querySelector("tbody"), fresh.querySelector("tbody")];
-  const rows = new Map([...body.rows].map((row) => [keyOf(row), row]));
-  let arrived = 0;
-  for (const row of freshBody.rows) {
-    const key = keyOf(row);
-    if (rows.has(key)) patch(rows.get(key), row.cloneNode(true));
-    else arrived += 1;
-    rows.delete(key);
+  const rows = new Map([...old.querySelector("tbody").rows].map((row) => [keyOf(row), row]));
+  const freshRows = [...fresh.querySelector("tbody").rows];
+  const staying = freshRows.filter((row) => rows.has(keyOf(row)));
+  const [arrived, gone] = [freshRows.length - staying.length, rows.size - staying.length];
+  if (arrived + gone === 0) return false;
+  // Empty columns are left out, so the two tables may have different ones.
+  const places = titlesOf(old).map((title) => titlesOf(fresh).indexOf(title));
+  for (const row of staying) {
+    for (const cell of rows.get(keyOf(row)).cells) {
+      patch(cell, row.cells[places[cell.cellIndex]]?.cloneNode(true) ?? cell.cloneNode());
+    }
   }
   let button = old.querySelector(".arrivals");
-  if (arrived + rows.size === 0) {
-    button?.remove();
-    return true;
+  if (!button) {
+    old.prepend((button = element("button", { className: "arrivals main" })));
+    button.dataset.key = "arrivals";
   }
-  if (!button) old.prepend((button = element("button", { className: "arrivals main" })));
-  const more = arrived === freshBody.rows.length && arrived >= 50 ? "+" : "";
-  button.textContent = arrived ? `${arrived}${more} new` : `${rows.size} gone`;
+  const more = arrived === freshRows.length && arrived >= 50 ? "+" : "";
+  button.textContent = arrived ? `${arrived}${more} new` : `${gone} gone`;
   button.onclick = () => {
-    patchChildren(body, freshBody);
-    button.remove();
-    body.querySelector("a")?.focus();
+    patch(old, localize(fresh));
+    countTicks();
+    old.querySelector("tbody a")?.focus();
   };
   return true;
 }
 
-function apply(fresh) {
-  patch(document.getElementById("strip"), fresh.getElementById("strip"));
+function change(page, fresh) {
+  patch(page.querySelector("#strip"), fresh.getElementById("strip"));
   if (main.dataset.refresh === "0") return;
+  patch(page.querySelector("main"), fresh.querySelector("main"), holdRows);
+}
+
+function apply() {
   const state = () => main.querySelector("[data-state]")?.dataset.state;
   const before = state();
-  patch(main, fresh.querySelector("main"), holdRows);
+  change(document, localize(waiting));
+  waiting = undefined;
+  held.hidden = true;
+  countTicks();
   document.title = `${main.dataset.title} · Carillon`;
   if (state() !== before) announce(main.querySelector("[data-state]")?.textContent ?? "");
+}
+
+function offer() {
+  // The note's own button must not vanish under the pointer either.
+  if (!waiting || (!held.hidden && held.matches(":hover"))) return;
+  const reason = reasonToHold((page) => change(page, localize(waiting).cloneNode(true)));
+  if (!reason) return apply();
+  // What stops all work is said at once.
+  const alarm = waiting.querySelector("#strip .callout b")?.textContent ?? "";
+  const text = `The page is held ${reason}. ${alarm}`;
+  if (held.hidden) announce(text);
+  held.firstChild.textContent = text;
+  held.hidden = false;
 }
 
 function report(kind, ...content) {
@@ -669,7 +871,7 @@ function report(kind, ...content) {
 }
 
 function reportLoss() {
-  const here = location.pathname + location.search + location.hash;
+  const here = location.pathname.slice(base.length) + location.search + location.hash;
   const links = [...document.querySelectorAll("#strip data")]
     .filter((node) => /^https?:\/\//.test(node.value))
     .flatMap((node) => [" ", element("a", { href: node.value + here }, node.textContent)]);
@@ -680,16 +882,18 @@ function reportLoss() {
 // Returns whether the node answered.
 async function refresh() {
   const address = main.dataset.refresh === "0" ? stripOnly : location.pathname + location.search;
-  const headers = { "Carillon-Refresh": "1", ...(tag && { "If-None-Match": tag }) };
+  const headers = { "Carillon-Refresh": "1", "Carillon-Module": module };
+  if (tag) headers["If-None-Match"] = tag;
   const signal = AbortSignal.timeout(20000);
   const response = await fetch(address, { headers, cache: "no-store", signal });
   if (response.status === 401) {
     const next = encodeURIComponent(location.pathname + location.search);
-    const link = element("a", { href: `/sign-in?next=${next}` }, "Sign in again");
+    const link = element("a", { href: `${base}/sign-in?next=${next}` }, "Sign in again");
     const isForm = main.querySelector("[data-form]");
     report("out", "Your session has ended. ", isForm ? "Send the form to sign in again." : link);
   } else if (response.ok || response.status === 304) {
-    if (response.ok) apply(localize(parse(await response.text())));
+    if (response.ok) waiting = parse(await response.text());
+    offer();
     tag = response.headers.get("ETag");
     report("");
     return true;
@@ -701,6 +905,15 @@ async function refresh() {
 }
 
 export async function keepCurrent() {
+  watchAim();
+  held.querySelector("button").onclick = apply;
+  let timer;
+  for (const type of ["pointerout", "focusout", "change"]) {
+    addEventListener(type, () => {
+      clearTimeout(timer);
+      timer = setTimeout(offer, 400);
+    });
+  }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
     await sleep(1000 * Math.max(seconds, Math.min(failures, 10)));
@@ -719,6 +932,7 @@ export async function keepCurrent() {
 
 import { element, parse } from "./dom.js";
 import { follow } from "./stream.js";
+import { offsetAt } from "./time.js";
 
 const log = document.getElementById("log");
 const lines = document.getElementById("lines");
@@ -727,7 +941,8 @@ const blockLines = 500;
 const lineHeight = 18;
 // A log of 16 MiB has fewer lines unless they are very short. The download has them all.
 const mostLines = 400000;
-const offset = -new Date(log.dataset.time || Date.now()).getTimezoneOffset();
+const start = new Date(log.dataset.time || Date.now());
+let offset = offsetAt(start);
 const arrived = [];
 let count = lines.querySelectorAll("time").length;
 let attempt = `a${log.dataset.attempt}:`;
@@ -736,11 +951,11 @@ let connection = "";
 const viewLines = () => Math.ceil(Math.max(320, innerHeight - 400) / lineHeight) + 2;
 const nextFrame = () => new Promise(requestAnimationFrame);
 
-function shiftTimes(root) {
-  if (offset === 0) return root;
+function shiftTimes(root, by = offset) {
+  if (by === 0) return root;
   const two = (number) => String(number).padStart(2, "0");
   for (const { firstChild: text } of root.querySelectorAll("time")) {
-    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + offset + 1440) % 1440;
+    const minutes = (text.data.slice(0, 2) * 60 + Number(text.data.slice(3, 5)) + by + 2880) % 1440;
     text.replaceData(0, 5, `${two(Math.floor(minutes / 60))}:${two(minutes % 60)}`);
   }
   return root;
@@ -838,6 +1053,10 @@ if (wanted && wanted !== log.dataset.attempt && !new URL(location).searchParams.
   location.replace(`?attempt=${wanted}${location.hash}`);
 }
 shiftTimes(lines);
+document.addEventListener("zonechange", () => {
+  shiftTimes(lines, offsetAt(start) - offset);
+  offset = offsetAt(start);
+});
 for (const block of lines.children) sized(block);
 showTarget();
 const wrap = document.getElementById("wrap");
@@ -865,8 +1084,10 @@ if (earlier) loadEarlier(earlier).catch(() => {});
 ("main.js", ###"""
 // Starts what the page has use for. Every page can be read without any of it.
 
+import { startHeader } from "./header.js";
 import { listenToKeys } from "./keys.js";
 import { keepCurrent } from "./live.js";
+import { listenToTicks } from "./ticks.js";
 import { localize } from "./time.js";
 
 // `clusterctl console` puts a ticket after the `#`, which browsers send to no server and no log.
@@ -903,7 +1124,14 @@ function keepPlace() {
 
 localize(document);
 document.querySelectorAll("[data-sign-in]").forEach(signIn);
+try {
+  keepPlace();
+} catch {
+  // Without storage, the page begins at its top.
+}
 if (document.getElementById("strip")) {
+  startHeader();
+  listenToTicks();
   listenToKeys();
   keepCurrent();
   document.addEventListener("click", copyLink);
@@ -911,11 +1139,6 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
-try {
-  keepPlace();
-} catch {
-  // Without storage, the page begins at its top.
-}
 
 """###),
 ("stream.js", ###"""
@@ -994,10 +1217,78 @@ export async function follow(holder, { receive, onState, isWanted = () => true }
 }
 
 """###),
+("ticks.js", ###"""
+// Ticked rows: the box that ticks all, a range with Shift, and the count beside the actions.
+
+const boxesOf = (table) => [...table.querySelectorAll("td.tick input")];
+let last;
+
+export function countTicks() {
+  for (const output of document.querySelectorAll(".ticks output")) {
+    const table = output.closest(".table");
+    const boxes = boxesOf(table);
+    const count = boxes.filter((box) => box.checked).length;
+    const head = table.querySelector("th.tick input");
+    head.checked = count > 0 && count === boxes.length;
+    head.indeterminate = count > 0 && count < boxes.length;
+    if (output.value !== `${count} ticked`) output.value = `${count} ticked`;
+  }
+}
+
+export function listenToTicks() {
+  addEventListener("pageshow", countTicks);
+  addEventListener("click", ({ target, shiftKey }) => {
+    if (!target.matches(".tick input")) return;
+    let boxes = boxesOf(target.closest(".table"));
+    if (target.closest("td")) {
+      const ends = [target, shiftKey && boxes.includes(last) ? last : target].map((b) => boxes.indexOf(b));
+      boxes = boxes.slice(Math.min(...ends), Math.max(...ends) + 1);
+      last = target;
+    }
+    for (const box of boxes) box.checked = target.checked;
+    countTicks();
+  });
+}
+
+"""###),
 ("time.js", ###"""
-// The node writes times in UTC. Here they become the viewer's, or a schedule's own.
+// The node writes times in UTC. Here they become those of the page's zone, which this browser remembers.
 
 const formats = new Map();
+export const browserZone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+let chosen = rememberedZone();
+
+export const zone = () => chosen;
+
+function rememberedZone() {
+  try {
+    const name = localStorage.getItem("zone") ?? browserZone;
+    partsOf(new Date(), name);
+    return name;
+  } catch {
+    // There is no storage, or the browser does not know that zone.
+    return browserZone;
+  }
+}
+
+export function chooseZone(name) {
+  chosen = name;
+  try {
+    if (name === browserZone) localStorage.removeItem("zone");
+    else localStorage.setItem("zone", name);
+  } catch {
+    // Without storage, the choice lasts as long as the page.
+  }
+  localize(document);
+  document.dispatchEvent(new Event("zonechange"));
+}
+
+// By how many minutes the page's zone is ahead of UTC at that time.
+export function offsetAt(date) {
+  const format = new Intl.DateTimeFormat("en", { timeZone: chosen, timeZoneName: "longOffset" });
+  const [, sign, hours, minutes] = format.format(date).match(/GMT(.)(\d+):(\d+)/) ?? [0, "+", 0, 0];
+  return (sign === "+" ? 1 : -1) * (hours * 60 + Number(minutes));
+}
 
 function partsOf(date, timeZone) {
   if (!formats.has(timeZone)) {
@@ -1010,20 +1301,24 @@ function partsOf(date, timeZone) {
   return Object.fromEntries(parts.map(({ type, value }) => [type, value]));
 }
 
-// `02:30:12` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them.
-export function timeText(date, zone, now = new Date()) {
-  const [at, today] = [partsOf(date, zone), partsOf(now, zone)];
-  const clock = `${at.hour}:${at.minute}${date % 60000 ? `:${at.second}` : ""}`;
+// `02:30` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them. Another zone than the
+// page's is named. The formats are `exact`, with seconds, and `clock` and `day`, which are only that part.
+export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
+  const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
+  const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
+  if (format === "clock") return clock;
+  if (format === "day") return `${at.day} ${at.month}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
   if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
-  return day + clock + (zone ? ` ${at.timeZoneName}` : "");
+  return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }
 
 export function localize(root) {
-  for (const time of root.querySelectorAll("time[datetime]:not([title])")) {
-    time.title = time.textContent;
+  const now = new Date();
+  for (const time of root.querySelectorAll("time[datetime]")) {
+    time.title ||= time.textContent;
     try {
-      time.textContent = timeText(new Date(time.dateTime), time.dataset.zone);
+      time.textContent = timeText(new Date(time.dateTime), time.dataset.zone, now, time.dataset.format);
     } catch {
       // The browser does not know the zone, and UTC is not wrong.
     }

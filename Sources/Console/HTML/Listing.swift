@@ -48,7 +48,7 @@ struct Listing {
   }
 
   func box(example: String) -> HTML {
-    let kept = here.query.pairs.filter { $0.name != "filter" && $0.name != "page" }
+    let kept = here.query.pairs.filter { $0.name != "filter" && !$0.name.hasPrefix("page") }
     return """
       <form class="filter" id="filter" action="\(here.withoutQuery)" data-keep>\(Form.hidden(kept))\
       \(input(example: example))<button>Filter</button></form>\(refusal)
@@ -68,17 +68,21 @@ struct Listing {
     return #"<div class="problem" id="filter-problem">\#(HTML.failure(problem, in: filter))</div>"#
   }
 
-  func pager(_ next: String, _ note: ListNote? = nil) -> HTML {
+  /// - Parameter parameter: another that begins with `page`, for a page's second list.
+  func pager(_ next: String, _ note: ListNote? = nil, parameter: String = "page") -> HTML {
     var parts: [HTML] = []
-    if !pageToken.isEmpty { parts.append(.link("First page", here.with("page", ""))) }
+    if !here.query[parameter].isEmpty {
+      parts.append(.link("First page", here.with(parameter, "")))
+    }
     if !next.isEmpty {
       let hasStopped = note?.stoppedEarly == true
       if let note, hasStopped {
         parts.append(.muted("The search stopped after examining \(note.scanned.grouped)."))
       }
-      parts.append(.link(hasStopped ? "Search further" : "Next page", here.with("page", next)))
+      parts.append(.link(hasStopped ? "Search further" : "Next page", here.with(parameter, next)))
     }
-    return #"<p class="pager" id="pager">\#(HTML(parts, separator: " "))</p>"#
+    let id = parameter == "page" ? "pager" : parameter
+    return #"<p class="pager" id="\#(id)">\#(HTML(parts, separator: " "))</p>"#
   }
 
   /// What an empty list says.

@@ -44,7 +44,7 @@ extension Page {
     #"<main id="main" tabindex="-1" data-title="\#(title)" data-refresh="\#(refresh)">\#(content)</main>"#
   }
 
-  func document(for visit: Visit, strip: HTML, notice: String) -> HTML {
+  func document(for visit: Visit, strip: HTML, modules: HTML, notice: String) -> HTML {
     let top = Link(segments: Array(visit.here.segments.prefix(1)))
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     let links = Page.places.map { place -> HTML in
@@ -53,16 +53,19 @@ extension Page {
         #"<a href="\#(place.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(place.name)</a>"#
     }
     let person: HTML = """
-      <form method="post" action="/sign-out"><span class="muted">\(visit.identity.principal)</span> \
+      <form method="post" action="\(Link("sign-out"))"><span class="muted">\(visit.identity.principal)</span> \
       <button>Sign out</button></form>
       """
     return frame(
       """
       <header><a class="skip" href="#main">Skip to the content</a><div class="bar">\(Page.brand)\
-      <nav aria-label="Pages">\(links)</nav><form role="search" action="/search">\
+      <nav aria-label="Pages">\(links)</nav><form role="search" action="\(Link("search"))">\
       <input id="search" name="q" type="search" aria-label="Search" placeholder="Search  /"></form>\
-      \(if: visit.identity.accessEnabled, person)</div>\(strip)\
-      <div id="connection" role="alert"></div><div id="notice" role="status">\(notice)</div></header>\
+      \(if: visit.identity.accessEnabled, person)</div><div class="context">\(strip)\
+      <div class="switches">\(modules)\(Page.zoneSwitch)</div></div>\
+      <div class="floating"><div id="connection" role="alert"></div>\
+      <div id="held" hidden><span></span><button>Update</button></div></div>\
+      <div id="notice" role="status">\(notice)</div></header>\
       \(main)\(Page.footer)
       """)
   }
@@ -92,12 +95,19 @@ extension Page {
   }
 
   /// What `main.js` imports, so that a browser need not find it out one request after the other.
-  private static let imports = ["dom.js", "keys.js", "live.js", "time.js"].map { name -> HTML in
-    #"<link rel="modulepreload" href="\#(Assets.link(name))">"#
-  }
+  private static let imports = ["base", "dom", "header", "hold", "keys", "live", "ticks", "time"]
+    .map { name -> HTML in
+      #"<link rel="modulepreload" href="\#(Assets.link(name + ".js"))">"#
+    }
+
+  private static let zoneSwitch: HTML = """
+    <span class="scriptless">Times in UTC</span>\
+    <label class="scripted">Times in <select id="page-zone" autocomplete="off"></select></label>
+    """
 
   private static let brand: HTML = """
-    <a class="brand" href="/"><img src="\(Assets.link("icon.svg"))" alt="" width="20" height="20">\
+    <a class="brand" href="\(Link.overview)">\
+    <img src="\(Assets.link("icon.svg"))" alt="" width="20" height="20">\
     Carillon</a>
     """
 

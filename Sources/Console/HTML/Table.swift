@@ -84,7 +84,9 @@ struct Table {
     var body = HTML()
     for row in rows {
       body += #"<tr data-key="\#(row.key)">"#
-      if let ticks { body += #"<td class="tick">\#(if: row.canTick, ticks.box(row.key))</td>"# }
+      if let ticks {
+        body += #"<td class="tick" data-key="tick">\#(if: row.canTick, ticks.box(row.key))</td>"#
+      }
       for place in shown where place < row.cells.count {
         body += Table.cell(columns[place], row.cells[place])
       }

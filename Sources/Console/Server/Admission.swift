@@ -25,6 +25,9 @@ final class Admission: Sendable {
     } catch let problem as HTTPProblem where problem.failure.code == .unauthenticated {
       // Access control may have been switched off since the cookie was set.
       return caller.token == nil ? nil : try await admit(NodeCaller(access: caller.access))
+    } catch let problem as HTTPProblem where problem.failure.code == .deadlineExceeded {
+      // A node refuses an unknown caller only after it has heard from a leader.
+      throw SignIn.noMajority
     }
   }
 

@@ -2,7 +2,7 @@ import Gateway
 import HTTPTypes
 import Units
 
-/// The two cookies of the console.
+/// The cookies of the console.
 struct Cookie {
   /// Holds a token from SignIn. `Lax`, since a link from a pager must open signed in.
   /// Browsers take the prefix `__Host-` only for the path `/`.
@@ -11,6 +11,7 @@ struct Cookie {
     flags: "; Secure")
   /// Carries a sentence across the redirect after an action. In the address, anybody could write one.
   static let notice = Cookie(name: "carillon-notice", seconds: 30, flags: "")
+  static let module = Cookie(name: "carillon-module", seconds: 365 * 86_400, flags: "")
 
   let name: String
   let seconds: Int

@@ -111,6 +111,7 @@ enum Routes {
     ("cluster/access", .page(AccessPages.access)),
     ("cluster/access/grant", .form(AccessForms.grant)),
     ("cluster/access/tokens/*/revoke", .form(AccessForms.revoke)),
+    ("cluster/access/tokens/*/rotate", .form(AccessForms.rotate)),
     ("cluster/access/bindings/*/remove", .form(AccessForms.unbind)),
     ("cluster/secrets", .page(SecretPages.list)),
     ("cluster/secrets/-/new", .form(SecretPages.create)),

@@ -8,6 +8,16 @@ import Units
 enum SignIn {
   static let tokenName = "_token"
 
+  static let noMajority: HTTPProblem = {
+    var failure = Failure(
+      .unavailable, .notReady,
+      "This node reaches no majority of the cluster, and signing in needs one.")
+    failure.hint =
+      "'clusterctl status' shows which nodes are down, also without a majority. Start them and load "
+      + "this page again, or open the console of another node."
+    return HTTPProblem(.serviceUnavailable, failure)
+  }()
+
   static func exchange(_ typed: String, _ access: NodeAccess) async throws -> AccessToken {
     let own: AccessToken
     do {
@@ -17,8 +27,14 @@ enum SignIn {
     }
     var random = SystemRandomNumberGenerator()
     let made = AccessToken(using: &random)
-    let _: Token = try await NodeCaller(access: access, token: own).write(
-      Methods.AccessService.signIn, SignInRequest(secretHash: made.hash.bytes))
+    do {
+      let _: Token = try await NodeCaller(access: access, token: own).write(
+        Methods.AccessService.signIn, SignInRequest(secretHash: made.hash.bytes))
+    } catch let problem as HTTPProblem
+      where [.unavailable, .deadlineExceeded].contains(problem.failure.code)
+    {
+      throw noMajority
+    }
     return made
   }
 

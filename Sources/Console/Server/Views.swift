@@ -11,6 +11,8 @@ final class Views: Sendable {
   private let refreshed = SharedResults<Body>(fresh: .seconds(1), unchanged: .seconds(3), most: 256)
   private let statuses = SharedResults<ClusterStatus>(
     fresh: .seconds(1), unchanged: .seconds(2), most: 256)
+  private let switches = SharedResults<ModuleSwitch>(
+    fresh: .seconds(2), unchanged: .seconds(2), most: 256)
 
   func complete(_ visit: Visit, _ admitted: Admission.Admitted) -> Visit {
     var visit = visit
@@ -38,7 +40,9 @@ final class Views: Sendable {
     // Otherwise the first refresh could go back in time.
     refreshed.forget(Views.key(visit))
     let notice = Cookie.notice.value(in: headers)
-    let document = page.document(for: visit, strip: await Views.strip(visit), notice: notice ?? "")
+    let document = page.document(
+      for: visit, strip: await Views.strip(visit), modules: await moduleSwitch(visit),
+      notice: notice ?? "")
     var response = Body(document.bytes, compresses: visit.purpose == .view)
       .response(status: page.status, to: headers)
     if notice != nil { response.headers.append(Cookie.notice.set(nil)) }
@@ -65,9 +69,20 @@ final class Views: Sendable {
   func forgetAll() {
     refreshed.forgetAll()
     statuses.forgetAll()
+    switches.forgetAll()
   }
 
-  private static func key(_ visit: Visit) -> String { visit.here.text + " " + visit.rights }
+  private static func key(_ visit: Visit) -> String {
+    "\(visit.here.text) \(visit.module) \(visit.rights)"
+  }
+
+  private func moduleSwitch(_ visit: Visit) async -> HTML {
+    guard ModuleSwitch.isShown(at: visit.here), visit.may(.viewer) else { return "" }
+    let known = try? await switches.value(visit.rights, at: .now, index: "") {
+      try await ModuleSwitch.read(visit.node)
+    }
+    return (known ?? ModuleSwitch()).html(visit)
+  }
 
   private static func strip(_ visit: Visit) async -> HTML {
     StatusStrip.html(visit.may(.viewer) ? try? await visit.status() : nil, visit)

@@ -113,6 +113,7 @@ FORMS = [
     ("secret-delete", "/cluster/secrets/db%2Fpassword/delete", "clusterctl secret delete"),
     ("access-grant", "/cluster/access/grant", "clusterctl access grant"),
     ("access-revoke", "/cluster/access/tokens/{token}/revoke", "night-shift"),
+    ("access-rotate", "/cluster/access/tokens/{token}/rotate", "clusterctl access rotate"),
     ("access-remove", "/cluster/access/bindings/{binding}/remove", "night-shift"),
 ]
 # What is no page: the method, the address, and the status and a part of the answer.

@@ -35,35 +35,74 @@ enum AccessForms {
           Methods.AccessService.createBinding, CreateBindingRequest(binding: binding))
         return .done("Granted.", at: .access)
       }
-      var random = SystemRandomNumberGenerator()
-      let token = AccessToken(using: &random)
-      let request = CreateTokenRequest(
-        token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
-        secretHash: token.hash.bytes, binding: binding)
-      do {
-        let _: CreateTokenResponse = try await visit.node.write(
-          Methods.AccessService.createToken, request, form: visit.input[Form.keyName], isDrawn: true
-        )
-      } catch let problem as HTTPProblem where problem.failure.reason == .idempotencyKeyReused {
-        return .done(
-          "That form has made its token already. If you do not have it, revoke it.", at: .access)
+      return try await issue(Methods.AccessService.createToken, to: binding.principal, visit) {
+        CreateTokenRequest(
+          token: Token(principal: binding.principal), lifetime: .hours(24 * Int64(days)),
+          secretHash: $0, binding: binding)
       }
-      let shown: HTML = """
-        <div class="form"><h1>The token of \(binding.principal)</h1>\
-        <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
-        <pre class="command" id="secret">\(token.secret)</pre>\
-        <p>\(HTML.link("Back to Access", .access))</p></div>
-        """
-      return .show(Page("New token", refresh: 0, [shown]))
     }
   }
 
-  static func revoke(_ visit: Visit) async throws -> Form {
+  static func rotate(_ visit: Visit) async throws -> Form {
+    let token = try await token(visit)
+    let overlaps = [
+      ("0s", "No longer"), ("1h", "For an hour"), ("24h", "For a day"), ("168h", "For a week"),
+    ]
+    let fields = [
+      Field("overlap", "The old token still serves", .choice(overlaps), "1h"),
+      Field(
+        "lifetime", "The new one is valid for so many days", .number,
+        hint: "Empty is as long as the old one was."),
+    ]
+    var form = Form("Rotate a token of \(token.principal)", fields, visit, back: .access)
+    form.about = "\(HTML.code(token.id)) gets a new secret. Its sign-ins end with the old one."
+    form.command = Command("access rotate", token.id).option("overlap", form["overlap"])
+      .option("days", form["lifetime"])
+    return form.submits("Rotate") { values in
+      let overlap = try values.span("overlap")
+      let days: UInt16? = try values.number("lifetime")
+      return try await issue(Methods.AccessService.rotateToken, to: token.principal, visit) {
+        RotateTokenRequest(
+          token: token.id, overlap: overlap, lifetime: days.map { .hours(24 * Int64($0)) },
+          secretHash: $0)
+      }
+    }
+  }
+
+  /// Draws a secret, sends the request with its hash, and shows the secret.
+  private static func issue(
+    _ method: Messages.Method, to principal: String, _ visit: Visit,
+    request: (Bytes) -> some WireMessage
+  ) async throws -> Form.Outcome {
+    var random = SystemRandomNumberGenerator()
+    let token = AccessToken(using: &random)
+    do {
+      let _: CreateTokenResponse = try await visit.node.write(
+        method, request(token.hash.bytes), form: visit.input[Form.keyName], isDrawn: true)
+    } catch let problem as HTTPProblem where problem.failure.reason == .idempotencyKeyReused {
+      return .done(
+        "That form has made its token already. If you do not have it, revoke it.", at: .access)
+    }
+    let shown: HTML = """
+      <div class="form"><h1>The token of \(principal)</h1>\
+      <p>Copy it now. It is shown only this once: the cluster keeps just its hash.</p>\
+      <pre class="command" id="secret">\(token.secret)</pre>\
+      <p>\(HTML.link("Back to Access", .access))</p></div>
+      """
+    return .show(Page("New token", refresh: 0, [shown]))
+  }
+
+  private static func token(_ visit: Visit) async throws -> Token {
     let list: ListTokensResponse = try await visit.read(
       Methods.AccessService.listTokens, ListTokensRequest(pageSize: 1_000, filter: owner(visit)))
     guard let token = list.tokens.first(where: { $0.id == visit.name }) else {
       throw Failure.notFound("token", visit.name)
     }
+    return token
+  }
+
+  static func revoke(_ visit: Visit) async throws -> Form {
+    let token = try await token(visit)
     var form = Form("Revoke a token of \(token.principal)", [], visit, back: .access)
     form.about = "\(HTML.code(token.id)) stops working at once, with its open streams."
     if token.parent.isEmpty { form.about += " So do the sign-ins that were made with it." }

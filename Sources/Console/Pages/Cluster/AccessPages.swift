@@ -7,9 +7,13 @@ enum AccessPages {
     var listing = Listing(visit, searching: "principal")
     let bindings: ListBindingsResponse = try await listing.read(
       Methods.AccessService.listBindings,
-      ListBindingsRequest(pageSize: 200, filter: listing.filter), visit)
+      ListBindingsRequest(
+        pageSize: Listing.pageSize, pageToken: visit.input["page.roles"], filter: listing.filter),
+      visit)
     let tokens: ListTokensResponse = try await listing.read(
-      Methods.AccessService.listTokens, ListTokensRequest(pageSize: 200, filter: listing.filter),
+      Methods.AccessService.listTokens,
+      ListTokensRequest(
+        pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter),
       visit)
     var roles = Table(
       "bindings", ["Principal", "Role", .init("Over", .wide), .init("Granted", .minor), .actions])
@@ -30,11 +34,14 @@ enum AccessPages {
         !token.subject.isEmpty
         ? "certificate \(HTML.code(token.subject))" : token.parent.isEmpty ? "token" : "sign-in"
       let revoke = Link.access / "tokens" / token.id / "revoke"
+      let rotate = (Link.access / "tokens" / token.id / "rotate").with("of", token.principal)
+      let canRotate = token.subject.isEmpty && token.parent.isEmpty
       proofs.add(
         token.id,
         [
           principal(token.principal), .code(token.id), kind, .time(token.expireTime),
-          visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
+          (canRotate ? visit.button("Rotate…", rotate, for: .admin) : "")
+            + visit.button("Revoke…", revoke.with("of", token.principal), for: .admin),
         ])
     }
     let open = HTML.callout(
@@ -43,7 +50,6 @@ enum AccessPages {
       Access control is off: whoever reaches a node may do anything. Grant everybody a role, then run \
       <code>clusterctl access enable</code>.
       """)
-    let isCut = !bindings.nextPageToken.isEmpty || !tokens.nextPageToken.isEmpty
     return Page(
       "Access", refresh: 5,
       [
@@ -53,12 +59,13 @@ enum AccessPages {
         visit.identity.accessEnabled ? "" : open,
         listing.box(example: "A part of a principal's name"),
         .section(
-          "Roles", roles.html(ifEmpty: listing.nothing("role", otherwise: "Nobody has one yet."))),
+          "Roles",
+          roles.html(ifEmpty: listing.nothing("role", otherwise: "Nobody has one yet."))
+            + listing.pager(bindings.nextPageToken, parameter: "page.roles")),
         .section(
           "Tokens", proofs.html(ifEmpty: listing.nothing("token", otherwise: "There are none yet."))
         ),
-        isCut
-          ? #"<p class="pager">These are the newest 200. The filter finds the others.</p>"# : "",
+        listing.pager(tokens.nextPageToken),
       ])
   }
 
@@ -80,7 +87,7 @@ enum AccessPages {
       table.add(
         event.id,
         [
-          .time(event.time), narrowing("principal", event.principal),
+          .exactTime(event.time), narrowing("principal", event.principal),
           narrowing("method", event.method),
           .line(
             .excerpt(event.subject), .muted(.excerpt(event.note)),

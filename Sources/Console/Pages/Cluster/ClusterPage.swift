@@ -58,7 +58,7 @@ enum ClusterPage {
             ("Committed entries", .text(status.committed.grouped)),
             ("Machine version", "\(status.machineVersion)"),
             ("Time zone data", .text(status.zones)),
-            ("REST API", #"<a href="/api/v1/openapi.json">openapi.json</a>"#),
+            ("REST API", .link("openapi.json", Link("api", "v1", "openapi.json"))),
           ])),
       ])
   }

@@ -13,8 +13,11 @@ enum FreezePages {
   }
 
   static func list(_ visit: Visit) async throws -> Page {
+    let listing = Listing(visit, searching: "")
     let list: ListFreezesResponse = try await visit.read(
-      Methods.QueueService.listFreezes, ListFreezesRequest(pageSize: 100, includeEnded: true))
+      Methods.QueueService.listFreezes,
+      ListFreezesRequest(
+        pageSize: Listing.pageSize, pageToken: listing.pageToken, includeEnded: true))
     var table = Table(
       "freezes",
       [
@@ -39,7 +42,7 @@ enum FreezePages {
       "Freezes",
       [
         .heading("Freezes", actions: [button(visit)]),
-        table.html(ifEmpty: "Nothing was frozen so far."),
+        table.html(ifEmpty: "Nothing was frozen so far."), listing.pager(list.nextPageToken),
       ])
   }
 

@@ -42,13 +42,18 @@ enum QueuePages {
         table.html(
           ifEmpty: listing.nothing(
             "queue",
-            otherwise: "There is none that you may see. A queue appears with its first job.")),
+            otherwise: visit.overCluster.may(.viewer)
+              ? "A queue appears with its first job."
+              : "Your role covers no queue. "
+                + .link("See which of your executions wait", .executions(where: FilterText.waiting))
+          )),
         listing.pager(list.nextPageToken, list.note),
       ])
   }
 
   static func one(_ visit: Visit) async throws -> Page {
     let queue = try await visit.queue()
+    let own = visit.over(queue: queue.name)
     let (link, scope) = (Link.queue(queue.name), FilterText.term("queue", queue.name))
     var depths = Table(
       "depths", ["Reason", .init("Executions", .number), .init("The oldest waits since", .wide)])
@@ -61,9 +66,9 @@ enum QueuePages {
     let front = ExecutionsPage.table(
       try await visit.withReasons(oldest), within: scope, changes: .shown, visit)
     let actions = [
-      queue.pause == nil ? pauseButton(queue, visit) : "", visit.button("Edit…", link / "edit"),
-      visit.button("Change priorities…", link / "reprioritize"),
-      visit.button("Purge…", link / "purge"),
+      queue.pause == nil ? pauseButton(queue, visit) : "", own.button("Edit…", link / "edit"),
+      own.button("Change priorities…", link / "reprioritize"),
+      own.button("Purge…", link / "purge"),
     ]
     let figures = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
@@ -79,7 +84,12 @@ enum QueuePages {
         #"<div class="figures">\#(figures)</div>"#,
         .section("Why they wait", depths.isEmpty ? "" : depths.html),
         .section(
-          "Waiting longest", aside: .link("All", .executions(where: scope, FilterText.waiting)),
+          "Waiting longest",
+          aside: front.isEmpty
+            ? ""
+            : .link(
+              "All \((queue.pending + queue.delayed).grouped)",
+              .executions(where: scope, FilterText.waiting)),
           front.html(ifEmpty: "Nothing waits.")),
       ])
   }
@@ -101,7 +111,7 @@ enum QueuePages {
   }
 
   private static func pauseButton(_ queue: Queue, _ visit: Visit) -> HTML {
-    let link = Link.queue(queue.name)
+    let (link, visit) = (Link.queue(queue.name), visit.over(queue: queue.name))
     return queue.pause == nil
       ? visit.button("Pause…", link / "pause") : visit.post("Resume", link / "resume")
   }

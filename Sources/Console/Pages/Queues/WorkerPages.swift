@@ -24,14 +24,15 @@ enum WorkerPages {
       let leases = HTML(worker.leases.prefix(3).map { .execution($0.execution) }, separator: " ")
       let host = worker.labels.last { $0.key == "host" }?.value ?? worker.host
       table.add(
-        worker.id.isEmpty ? String(place) : worker.id,
+        worker.id.isEmpty ? "\(worker.name) \(place)" : worker.id,
         [
           .excerpt(worker.name), Badge.html(worker.state),
           slots,
           .line(
-            idle, worker.drain.map { .excerpt($0.note) }, serves(worker), abilities(worker),
-            .labels(Array(worker.labels.prefix(6)))),
-          leases + "\(if: worker.leases.count > 3, " and \(worker.leases.count - 3) more")",
+            idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
+            .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
+            + abilities(worker),
+          leases + rest(worker.leases.count - 3),
           .muted(.excerpt(host)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
@@ -41,6 +42,13 @@ enum WorkerPages {
     let free = list.workers.filter { $0.state == .active }.reduce(0) {
       $0 + max(0, Int($1.capacity) - Int($1.busy))
     }
+    let isWhole = listing.pageToken.isEmpty && list.nextPageToken.isEmpty
+    let summary =
+      "\(list.workers.count.of("worker")) with \(free.of("idle slot"))\(isWhole ? "" : " on this page")"
+    let joining: HTML = """
+      <p class="note">To add a host, run on it what <code>clusterctl worker join-command HOST</code> \
+      prints.</p>
+      """
     let nothing = listing.nothing(
       "worker",
       otherwise:
@@ -48,23 +56,28 @@ enum WorkerPages {
     return Page(
       "Workers",
       [
-        .heading("Workers", about: table.isEmpty ? "" : "\(free.of("idle slot")) among these"),
+        .heading("Workers", about: table.isEmpty ? "" : .text(summary)),
         listing.box(example: "A part of the name, or draining = true"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken, list.note),
-        "<p>To add a host, run on it what <code>clusterctl worker join-command HOST</code> prints.</p>",
+        visit.overCluster.may(.admin) ? joining : "",
       ])
   }
 
+  private static func rest(_ count: Int) -> HTML { count > 0 ? " and \(count.grouped) more" : "" }
+
+  /// The API writes `…` for each name that the visitor may not see.
   private static func some(_ names: [String], limit: Int = 5) -> HTML {
-    HTML(names.prefix(limit).map { .code($0.prefix(bytes: 80)) }, separator: ", ")
-      + (names.count > limit ? ", …" : "")
+    let shown = names.filter { $0 != "…" }.prefix(limit)
+    guard !shown.isEmpty else { return "outside your role" }
+    return HTML(shown.map { "<code>\(HTML.excerpt($0, bytes: 80))</code>" }, separator: ", ")
+      + rest(names.count - shown.count)
   }
 
-  private static func abilities(_ worker: Worker) -> HTML? {
-    guard let found = worker.capabilities, !found.features.isEmpty else { return nil }
+  private static func abilities(_ worker: Worker) -> HTML {
+    guard let found = worker.capabilities, !found.features.isEmpty else { return "" }
     let users: HTML = found.users.isEmpty ? "" : "as \(some(found.users)); "
-    return users + "features \(some(found.features, limit: 12))"
+    return #"<p class="hint">\#(users)features \#(some(found.features, limit: 12))</p>"#
   }
 
   static func serves(_ worker: Worker) -> HTML {
@@ -76,7 +89,8 @@ enum WorkerPages {
     let runtimes = worker.capabilities?.runtimes ?? []
     let functions: HTML = runtimes.isEmpty ? "" : "; functions in \(some(runtimes))"
     if named == ["*"] { return queues + ", the handlers of modules" + functions }
-    return queues + (named.isEmpty ? "" : "; handlers \(some(named))") + functions
+    // A narrowed role is not shown `*` either, so nothing is known about these handlers.
+    return queues + (named.allSatisfy { $0 == "…" } ? "" : "; handlers \(some(named))") + functions
   }
 
   static func drain(_ visit: Visit) async throws -> Form {
