@@ -15,8 +15,8 @@ from playwright.sync_api import expect, sync_playwright
 
 SCREENSHOTS = Path(os.environ.get("CARILLON_SCREENSHOTS", ROOT / ".build/screenshots"))
 WIDE, PHONE = {"width": 1280, "height": 800}, {"width": 390, "height": 844}
-# A name that leads to loopback, as after DNS rebinding. No other name resolves.
-FOREIGN_HOST = "rebound.test"
+# Names that lead to loopback: one as after DNS rebinding, and the proxy's. No other name resolves.
+FOREIGN_HOST, PROXY_HOST = "rebound.test", "ops.test"
 PATIENCE = 20_000
 AXE_TAGS = ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "wcag22aa", "best-practice"]
 # A form's script comes after the page has loaded, and a test types sooner than anybody could.
@@ -36,7 +36,8 @@ expect.set_options(timeout=PATIENCE)
 def chromium():
     playwright = sync_playwright().start()
     atexit.register(playwright.stop)
-    names = f"MAP {FOREIGN_HOST} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
+    names = "".join(f"MAP {host} 127.0.0.1, " for host in (FOREIGN_HOST, PROXY_HOST))
+    names += "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"
     browser = playwright.chromium.launch(
         executable_path=shutil.which("chromium"),
         args=["--no-sandbox", "--no-proxy-server", f"--host-resolver-rules={names}"],

@@ -49,6 +49,8 @@ class Answer:
 class API:
     """The REST API of one node. Each request has a connection of its own."""
 
+    base = ""
+
     def __init__(self, port, tls=None, headers=None):
         self.port, self.tls, self.headers = port, tls, headers or {}
 
@@ -64,7 +66,7 @@ class API:
             body = json.dumps(body).encode()
         path = path if path.startswith("/api/") else "/api/v1" + path
         headers = {"Connection": "close"} | kind | self.headers | (headers or {})
-        connection.request(method, path, body, headers)
+        connection.request(method, self.base + path, body, headers)
         response = connection.getresponse()
         # A stream that is dropped has to close its socket too.
         response.connection = connection
