@@ -2,6 +2,7 @@
 
 import atexit
 import functools
+import http.client
 import json
 import os
 import shutil
@@ -13,6 +14,12 @@ from urllib.parse import urlsplit
 from browser import ConsoleTest
 from datacenter import Site
 from nodes import API, BIN, PORT, ROOT
+from walk import Walk
+
+# What a page of the estate may cost, with an empty cache.
+MAX_KIBIBYTES, MAX_MILLISECONDS = 100, 500
+# The overview, and large pages that no link leads to.
+STARTS = ["/", "/search?q=report", "/executions?filter=quota", "/jobs/refund-sync", "/freezes"]
 
 
 class Estate(Site):
@@ -23,6 +30,10 @@ class Estate(Site):
         self.stuck, self.disabled = facts["stuck"], facts["disabled"]
         bearer = {"Authorization": f"Bearer {self.tokens['admin']}"}
         self.api = API(urlsplit(self.url).port, headers=bearer)
+
+    def walk(self, role):
+        connection = http.client.HTTPConnection("127.0.0.1", self.api.port, timeout=60)
+        return Walk(connection, f"__Host-carillon={self.tokens[role]}")
 
     def sign_in(self, context, role):
         cookie = {"name": "__Host-carillon", "value": self.tokens[role], "secure": True}

@@ -13,6 +13,7 @@ import time
 import grpc
 from browser import WIDE, chromium, count_lines
 from datacenter import Datacenter
+from estate_case import MAX_KIBIBYTES, MAX_MILLISECONDS, STARTS, shared_estate
 from nodes import PORT, eventually
 
 MOST_MILLISECONDS, MOST_KIBIBYTES, MOST_FRAME, MOST_RATIO = 300, 60, 50, 1.2
@@ -40,11 +41,13 @@ WATCH_FRAMES = """() => {
 ENQUEUE = b"\x0a\x06steady"
 
 
-def first_view(url):
+def first_view(url, estate=None):
     """The median milliseconds until the page is usable with an empty cache, and its KiB."""
     costs = []
     for _ in range(7):
         with chromium().new_context(viewport=WIDE) as context:
+            if estate:
+                estate.sign_in(context, "admin")
             page = context.new_page()
             page.add_init_script(WATCH_LOG)
             page.goto(url)
@@ -162,6 +165,29 @@ def enqueues_beside_people(site, ids, seconds):
     return alone, beside, statuses
 
 
+def estate_is_within_budget():
+    """Asks for each page three times, and opens the ten slowest in the browser."""
+    estate = shared_estate()
+    walk = estate.walk("admin")
+    answered = {
+        page.address: statistics.median(walk.fetch(page.address).milliseconds for _ in range(3))
+        for page in walk.pages(*STARTS, each=2)
+    }
+    print(
+        f"the slowest of {len(answered)} pages of the estate, with an empty cache (at most "
+        f"{MAX_MILLISECONDS} ms and {MAX_KIBIBYTES} KiB):"
+    )
+    within = []
+    for address in sorted(answered, key=answered.get, reverse=True)[:10]:
+        usable, size = first_view(estate.url + address, estate)
+        within += [usable <= MAX_MILLISECONDS, size <= MAX_KIBIBYTES]
+        print(
+            f"  answered after {answered[address]:.0f} ms, usable after {usable:.0f} ms, "
+            f"{size:.1f} KiB: {address}"
+        )
+    return all(within)
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=float, default=10)
@@ -201,9 +227,9 @@ def main():
             f"{len(statuses)} requests {len(failed)} failed",
             *set(failed),
         )
-        return 0 if all(within) else 1
     finally:
         site.stop()
+    return 0 if estate_is_within_budget() and all(within) else 1
 
 
 if __name__ == "__main__":

@@ -12,6 +12,7 @@ scripted and run nothing: a job that you add completes after a second.
 """
 
 import argparse
+import base64
 import json
 import re
 import signal
@@ -41,6 +42,7 @@ def make(node: Node) -> tuple[dict[str, Any], list[Worker]]:
     history.play()
     node.stop()
     node.start()
+    node.post("/secrets", name="db-password", value=base64.b64encode(b"an example").decode())
     node.post("/noticeChannels", name="on-call", addresses=["on-call@example.org"])
     node.post("/consumers", name="bookkeeping", filter={"names": ["billing.**"]}, startOffset=1)
     facts: dict[str, Any] = {"end": plan.end, "modules": [module.name for module in MODULES]}

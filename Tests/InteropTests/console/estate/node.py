@@ -35,6 +35,8 @@ class Node:
                 "FAKETIME_TIMESTAMP_FILE": str(self.directory / "clock"),
                 "FAKETIME_NO_CACHE": "1",
                 "FAKETIME_DONT_FAKE_MONOTONIC": "1",
+                # Otherwise timed waits end at once, and the thread of the log spins.
+                "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                 "TZ": "UTC",
             }
         key = self.directory / "keys/secret.key"
