@@ -1,6 +1,7 @@
 """Signing in, and what each role sees, on a cluster with access control."""
 
 import re
+import subprocess
 import time
 from urllib.parse import quote
 
@@ -149,6 +150,27 @@ class Access(ConsoleTest):
         self.assertEqual(self.ask_as(token).status, 403)
         self.press("Revoke…", "Revoke", within=self.row("dana", "#tokens"))
         self.assertEqual(self.ask_as(token).status, 401)
+
+    def test_rotate_a_token(self):
+        old = token_in(self.site.ctl("access", "grant", "fred", "viewer", token=self.admin))
+        self.sign_in(self.admin, "/cluster/access")
+        self.press("Rotate…", within=self.row("fred", "#tokens"))
+        self.field("The old token still serves").select_option("0s")
+        self.press_twice("Rotate")
+        self.assertEqual(self.ask_as(self.page.locator("#secret").inner_text()).status, 200)
+        self.assertEqual(self.ask_as(old).status, 401)
+
+    def test_without_a_majority_a_stranger_is_told_what_to_do(self):
+        self.tolerate(503)
+        self.addCleanup(self.site.roles)
+        for name in "n2", "n3":
+            self.site.tool("kill", name)
+            self.addCleanup(self.site.tool, "restart", name)
+        self.assertEqual(self.page.goto(self.site.url_of("n1") + "/cluster").status, 503)
+        self.sees("no majority", "signing in needs one", "clusterctl status")
+        with self.assertRaises(subprocess.CalledProcessError) as status:
+            self.site.ctl("status", token=self.viewer)
+        self.assertRegex(status.exception.output, "(?i)n2.*down")
 
     def test_a_grant_sent_twice_makes_one_token(self):
         self.tolerate(400, 409)
