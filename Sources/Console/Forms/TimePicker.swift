@@ -1,0 +1,34 @@
+import Messages
+import Units
+
+extension HTML {
+  /// For a form that narrows a page. `Parameters.moment` reads it.
+  static func timePicker(_ name: String, _ label: String, _ time: Instant?) -> HTML {
+    let input = timeInput(
+      name, #"id="time-\#(name)" name="\#(name)""#, FormValues.text(of: time), offset: "")
+    return #"<span class="picker"><label for="time-\#(name)">\#(label)</label> \#(input)</span>"#
+  }
+
+  /// `moments.js` moves it to the page's zone, and keeps the offset current.
+  static func timeInput(_ name: String, _ attributes: HTML, _ value: String, offset: String) -> HTML
+  {
+    """
+    <input type="datetime-local" step="1" \(attributes) value="\(value: value)"> <span>UTC</span>\
+    <input type="hidden" name="\(name).offset" value="\(value: offset)">
+    """
+  }
+}
+
+extension Parameters {
+  /// A browser's `2027-03-28T06:00`, in a zone that is `NAME.offset` minutes ahead of UTC, or a stamp.
+  func moment(_ name: String) throws(Failure) -> Instant? {
+    let text = self[name].trimmed
+    guard !text.isEmpty else { return nil }
+    guard let time = Instant(stamp: text) else {
+      throw .field(
+        name, .fieldInvalid,
+        "'\(text.prefix(bytes: 60))' is not a date and time, such as 2027-03-28T06:00")
+    }
+    return text.hasSuffix("Z") ? time : time - .minutes(Int64(Int16(self[name + ".offset"]) ?? 0))
+  }
+}
