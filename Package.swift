@@ -172,7 +172,10 @@ let package = Package(
       ] + http + nio + tls, exclude: ["DESIGN.md"]),
     module(
       "Console",
-      ["Gateway", "Client", "Archives", "GRPC", "Masking", "Messages", "SystemClock", "Units"]
+      [
+        "Gateway", "Client", "Archives", "Cron", "GRPC", "Masking", "Messages", "SystemClock",
+        "Units",
+      ]
         + http + nio,
       exclude: ["DESIGN.md", "Assets"]),
     module(

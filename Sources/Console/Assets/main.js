@@ -27,10 +27,14 @@ async function copyLink({ target }) {
 
 // A button in a row leads back to this page, which should be where it was.
 function keepPlace() {
-  addEventListener("submit", ({ target }) => {
+  // The way back may lead through a form that asks first.
+  if (document.querySelector("[data-form]")) return;
+  const remember = ({ target }) => {
     const key = target.closest("tr")?.dataset.key;
     if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
-  });
+  };
+  addEventListener("submit", remember);
+  addEventListener("click", (event) => event.target.matches("a.button") && remember(event));
   const place = JSON.parse(sessionStorage.getItem("place"));
   sessionStorage.removeItem("place");
   if (place?.address !== location.href) return;

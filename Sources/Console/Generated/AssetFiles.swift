@@ -361,33 +361,153 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
 
 """###),
 ("cron.js", ###"""
-// Five boxes and the expression edit each other. What it means is for the node to say.
+// The cron builder. It follows the expression, and writes it only when somebody uses a control. What an
+// expression means is for the node to say.
 
 import { element } from "./dom.js";
+import { allDays, dayNames, read, write } from "./presets.js";
+import { zone } from "./time.js";
 
-const names = ["Minute", "Hour", "Day", "Month", "Weekday"];
+const presets = ["Minutes", "Hourly", "Daily", "Weekly", "Monthly", "Custom"];
+const boxNames = ["Minute", "Hour", "Day", "Month", "Weekday"];
+
+const number = (min, max, value) => element("input", { type: "number", min, max, value, required: true });
+const label = (...children) => element("label", {}, ...children);
+
+function buttons(legend, inputs, names) {
+  const labels = inputs.map((input, place) => label(input, element("span", {}, names[place])));
+  return element("fieldset", { className: "cron-buttons" }, element("legend", {}, legend), ...labels);
+}
+
+class Builder {
+  every = number(1, 999, 5);
+  minute = number(0, 59, 0);
+  time = element("input", { type: "time", value: "02:00", required: true });
+  day = element("select", { ariaLabel: "Day of the month" });
+  days = allDays.map(() => element("input", { type: "checkbox", checked: true }));
+  boxes = boxNames.map(() => element("input", { spellcheck: false, autocapitalize: "off" }));
+  hint = element("p", { className: "hint", role: "status" });
+
+  constructor(expression) {
+    this.expression = expression;
+    this.once = expression.form.elements.at_time;
+    this.zone = expression.form.elements.zone;
+    for (let day = 1; day <= 31; day += 1) this.day.add(new Option(day));
+    this.day.add(new Option("Last", "L"));
+    const names = expression.required ? presets : [this.once ? "Once" : "No schedule", ...presets];
+    this.radios = names.map((name) => {
+      const value = presets.includes(name) ? name.toLowerCase() : "none";
+      return element("input", { type: "radio", name: "_repeat", value });
+    });
+    const boxes = boxNames.map((name, place) => label(name, this.boxes[place]));
+    this.parts = new Map([
+      [label("Minutes between runs", this.every), ["minutes"]],
+      [label("Minutes past the hour", this.minute), ["hourly"]],
+      [buttons("Days", this.days, dayNames), ["daily", "weekly"]],
+      [label("Day of the month", this.day), ["monthly"]],
+      [label("Time", this.time), ["daily", "weekly", "monthly"]],
+      [element("div", { className: "cron" }, ...boxes), ["custom"]],
+    ]);
+    this.root = element("div", { className: "cron-builder" }, buttons("Repeat", this.radios, names));
+    this.root.append(...this.parts.keys(), this.hint);
+  }
+
+  get preset() {
+    return this.radios.find(({ checked }) => checked).value;
+  }
+
+  set preset(name) {
+    (this.radios.find(({ value }) => value === name) ?? this.radios.at(-1)).checked = true;
+  }
+
+  get chosenDays() {
+    return allDays.filter((day) => this.days[day - 1].checked);
+  }
+
+  set chosenDays(days) {
+    this.days.forEach((box, place) => (box.checked = days.includes(place + 1)));
+  }
+
+  // Six fields begin with the seconds, which have no box.
+  get fields() {
+    const fields = this.expression.value.trim().split(/\s+/);
+    return fields.length === 6 ? [fields.slice(0, 1), fields.slice(1)] : [[], fields];
+  }
+
+  follow() {
+    const { preset, days, ...values } = read(this.expression.value.trim());
+    this.preset = preset;
+    if (days) this.chosenDays = days;
+    for (const [name, value] of Object.entries(values)) this[name].value = value;
+    this.custom = preset === "custom" ? this.expression.value : undefined;
+    this.fillBoxes();
+    this.show();
+  }
+
+  fillBoxes() {
+    const [, fields] = this.fields;
+    this.boxes.forEach((box, place) => (box.value = fields.length === 5 ? fields[place] : ""));
+  }
+
+  use(control) {
+    if (this.boxes.includes(control)) {
+      const fields = this.boxes.map(({ value }) => value.replace(/\s/g, "") || "*");
+      this.custom = this.expression.value = [...this.fields[0], ...fields].join(" ");
+    } else if (this.preset === "custom") {
+      // The arrow keys pass other presets, which must not cost an expression that none of them can show.
+      this.expression.value = this.custom ?? (this.expression.value || "0 2 * * *");
+      this.fillBoxes();
+    } else {
+      this.settleDays(control);
+    }
+    this.show();
+    if (this.preset === "custom" || this.root.querySelector("input:invalid")) return;
+    const [every, minute] = [this.every.valueAsNumber, this.minute.valueAsNumber];
+    const [time, day, days] = [this.time.value, this.day.value, this.chosenDays];
+    this.expression.value = write({ preset: this.preset, every, minute, time, day, days });
+  }
+
+  // Daily is weekly on all days.
+  settleDays(control) {
+    if (this.days.includes(control)) this.preset = this.chosenDays.length === 7 ? "daily" : "weekly";
+    else if (this.preset === "daily") this.chosenDays = allDays;
+    else if (control.value === "weekly") this.chosenDays = this.weekly ?? [1];
+  }
+
+  show() {
+    const { preset, chosenDays, expression } = this;
+    if (preset === "weekly") this.weekly = chosenDays;
+    for (const [part, shownBy] of this.parts) {
+      // An interval has no five fields, and a box would replace it.
+      const isMacro = preset === "custom" && expression.value.trim().startsWith("@");
+      part.hidden = isMacro || !shownBy.includes(preset);
+      for (const input of part.querySelectorAll("input")) input.disabled = part.hidden;
+    }
+    const problem = preset === "weekly" && !chosenDays.length ? "Choose at least one day." : "";
+    const isLate = preset === "monthly" && this.day.value > 28;
+    this.days[0].setCustomValidity(problem);
+    this.hint.textContent = isLate ? "Shorter months are left out. “Last” runs in each." : problem;
+    if (this.once) {
+      this.once.closest(".field").hidden = preset !== "none";
+      if (preset !== "none") this.once.value = "";
+    }
+    if (this.zone && !this.hasSuggested && (preset !== "none" || this.once)) {
+      this.zone.value ||= zone();
+      this.hasSuggested = true;
+    }
+  }
+}
 
 export function buildCron(expression) {
-  const boxes = names.map(() => element("input", { spellcheck: false, autocapitalize: "off" }));
-  // Six fields begin with the seconds, which have no box.
-  const split = () => {
-    const fields = expression.value.trim().split(/\s+/);
-    return fields.length === 6 ? [fields.slice(0, 1), fields.slice(1)] : [[], fields];
-  };
-  const fill = () => {
-    const [, fields] = split();
-    boxes.forEach((box, place) => (box.value = fields.length === 5 ? fields[place] : ""));
-  };
-  for (const box of boxes) {
-    box.addEventListener("input", () => {
-      const fields = boxes.map(({ value }) => value.replace(/\s/g, "") || "*");
-      expression.value = [...split()[0], ...fields].join(" ");
-    });
-  }
-  expression.addEventListener("input", fill);
-  fill();
-  const labels = names.map((name, place) => element("label", {}, name, boxes[place]));
-  expression.parentElement.before(element("div", { className: "cron" }, ...labels));
+  const builder = new Builder(expression);
+  const storedZone = builder.zone?.value;
+  builder.follow();
+  builder.root.addEventListener("input", ({ target }) => builder.use(target));
+  expression.addEventListener("input", () => builder.follow());
+  expression.closest(".field").before(builder.root);
+  // The preview is still that of UTC, and the form listens only after this.
+  if (builder.zone?.value === storedZone) return;
+  queueMicrotask(() => builder.zone.dispatchEvent(new Event("input", { bubbles: true })));
 }
 
 """###),
@@ -1111,10 +1231,14 @@ async function copyLink({ target }) {
 
 // A button in a row leads back to this page, which should be where it was.
 function keepPlace() {
-  addEventListener("submit", ({ target }) => {
+  // The way back may lead through a form that asks first.
+  if (document.querySelector("[data-form]")) return;
+  const remember = ({ target }) => {
     const key = target.closest("tr")?.dataset.key;
     if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
-  });
+  };
+  addEventListener("submit", remember);
+  addEventListener("click", (event) => event.target.matches("a.button") && remember(event));
   const place = JSON.parse(sessionStorage.getItem("place"));
   sessionStorage.removeItem("place");
   if (place?.address !== location.href) return;
@@ -1139,6 +1263,167 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
+
+"""###),
+("presets.js", ###"""
+// Turns the choices of the cron builder into an expression, and back.
+
+export const dayNames = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+export const allDays = [1, 2, 3, 4, 5, 6, 7];
+
+const macros = new Map([
+  ["@hourly", "0 * * * *"],
+  ["@daily", "0 0 * * *"],
+  ["@weekly", "0 0 * * 0"],
+  ["@monthly", "0 0 1 * *"],
+]);
+const isWithin = (text, min, max) => /^\d\d?$/.test(text) && text >= min && text <= max;
+// A step begins anew each hour, so only these keep their distance.
+const dividesHour = (minutes) => minutes < 60 && 60 % minutes === 0;
+
+function dayNumber(text) {
+  if (isWithin(text, 0, 7)) return Number(text);
+  const place = dayNames.findIndex((name) => name.toLowerCase() === text.toLowerCase());
+  return place < 0 ? NaN : (place + 1) % 7;
+}
+
+// Monday is 1 and Sunday 7. Undefined for anything but days and ascending ranges.
+function readDays(field) {
+  const days = new Set();
+  for (const term of field.split(",")) {
+    const [first, last = first, ...more] = term.split("-").map(dayNumber);
+    if (more.length || !(first <= last)) return undefined;
+    for (let day = first; day <= last; day += 1) days.add(day || 7);
+  }
+  return [...days].sort();
+}
+
+function writeDays(days) {
+  if (days.length === 7) return "*";
+  const numbers = days.map((day) => day % 7).sort();
+  const names = numbers.map((day) => dayNames.at(day - 1).toUpperCase());
+  const isRange = days.length > 2 && numbers.at(-1) - numbers[0] === days.length - 1;
+  return isRange ? `${names[0]}-${names.at(-1)}` : names.join(",");
+}
+
+// Whatever no preset says exactly is "custom".
+export function read(text) {
+  const custom = { preset: "custom" };
+  if (!text) return { preset: "none" };
+  const [, span] = text.match(/^@every ([1-9]\d{0,2})m$/) ?? [];
+  if (span && !dividesHour(span)) return { preset: "minutes", every: span };
+  const fields = (macros.get(text) ?? text).split(/\s+/);
+  const [minute, hour, day, month, weekday] = fields;
+  if (fields.length !== 5 || month !== "*") return custom;
+  if (hour + day + weekday === "***") {
+    const [step, every = 1] = minute.match(/^\*(?:\/(\d+))?$/) ?? [];
+    if (step && dividesHour(every)) return { preset: "minutes", every };
+    return isWithin(minute, 0, 59) ? { preset: "hourly", minute } : custom;
+  }
+  if (!isWithin(minute, 0, 59) || !isWithin(hour, 0, 23)) return custom;
+  const time = `${hour.padStart(2, "0")}:${minute.padStart(2, "0")}`;
+  if (day !== "*") {
+    const isPlain = weekday === "*" && (day === "L" || isWithin(day, 1, 31));
+    return isPlain ? { preset: "monthly", time, day: Number(day) || day } : custom;
+  }
+  const days = weekday === "*" ? allDays : readDays(weekday);
+  return days ? { preset: days.length === 7 ? "daily" : "weekly", time, days } : custom;
+}
+
+export function write({ preset, every, minute, time, days, day }) {
+  const clock = time.split(":").map(Number).reverse().join(" ");
+  switch (preset) {
+    case "none":
+      return "";
+    case "minutes":
+      return dividesHour(every) ? `*${every > 1 ? `/${every}` : ""} * * * *` : `@every ${every}m`;
+    case "hourly":
+      return `${minute} * * * *`;
+    case "monthly":
+      return `${clock} ${day} * *`;
+    default:
+      return `${clock} * * ${writeDays(days)}`;
+  }
+}
+
+"""###),
+("schedules.css", ###"""
+/* The cron builder */
+.cron-builder { display: flex; flex-wrap: wrap; gap: 12px 16px }
+.cron-builder > :is(:first-child, .cron, .hint) { flex-basis: 100% }
+.cron-builder > label { display: grid; justify-items: start; gap: 4px; font-weight: 600 }
+.cron-builder > label > * { min-width: 96px; height: 32px; font-weight: 400 }
+.cron-builder > :is([hidden], :empty), .cron-builder ~ .field[hidden] { display: none }
+.cron-builder input:invalid { border-color: var(--failed) }
+.cron-buttons { display: flex; flex-wrap: wrap; gap: 4px; min-width: 0; margin: 0; padding: 0; border: 0 }
+.cron-buttons legend { padding: 0 0 4px; font-weight: 600 }
+.cron-buttons label { position: relative }
+.cron-buttons label input {
+  position: absolute; width: 100%; height: 100%; margin: 0; opacity: 0; cursor: pointer;
+}
+.cron-buttons span {
+  display: block; min-width: 42px; padding: 5px 10px; border: 1px solid var(--edge); border-radius: 6px;
+  background: var(--page); text-align: center;
+}
+.cron-buttons [type=checkbox] + span { padding-inline: 4px }
+.cron-buttons :hover + span { background: var(--panel) }
+.cron-buttons :checked + span { border-color: var(--link); background: var(--link); color: var(--page) }
+.cron-buttons :focus-visible + span { outline: 2px solid var(--link); outline-offset: 2px }
+@media (forced-colors: active) { .cron-buttons :checked + span { border: 3px solid Highlight } }
+@media (pointer: coarse) { .cron-buttons span { padding-block: 11px } }
+
+/* The list */
+.schedule-search { display: flex; flex-wrap: wrap; align-items: center; gap: 8px 16px }
+.schedule-search :is(.tabs, .filter) { margin: 0 }
+.schedule-search .filter { flex: 1 1 300px }
+.schedule-search .problem { flex-basis: 100% }
+
+/* The next 24 hours */
+.timeline {
+  --hours: 25; display: grid; grid-template-columns: fit-content(160px) minmax(0, 1fr); column-gap: 12px;
+  margin-top: 8px; font-size: 12px;
+}
+.timeline[data-hours="24"] { --hours: 24 }
+.timeline > span { align-self: center; overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
+.timeline .corner { align-self: end; color: var(--muted) }
+.timeline :is(nav, .clock) { display: grid; grid-template-columns: repeat(var(--hours), minmax(0, 1fr)) }
+.timeline nav a {
+  position: relative; display: grid; padding-left: 3px; border-left: 1px solid var(--line);
+  color: var(--muted); text-decoration: none; white-space: nowrap;
+}
+.timeline time { font-size: 11px }
+.timeline nav b { color: var(--link) }
+.timeline nav a:hover { background: var(--panel) }
+.timeline nav a[aria-current], .timeline [aria-current] b { background: var(--link); color: var(--page) }
+.timeline > svg {
+  width: 100%; height: 24px; border-top: 1px solid var(--line);
+  background: linear-gradient(to right, var(--line) 1px, transparent 0) 0 / calc(100% / var(--hours));
+}
+.timeline rect { fill: var(--tone); stroke: var(--tone) }
+.timeline .quiet rect { fill: var(--page) }
+.timeline a:hover rect { stroke-width: 3 }
+.timeline text { fill: var(--muted); font-size: 11px }
+.timeline .clock { display: none; grid-column: 2; color: var(--muted) }
+.timeline .legend {
+  display: flex; flex-wrap: wrap; grid-column: 1 / -1; gap: 0 16px; margin-top: 8px; color: var(--muted);
+}
+.timeline .legend span::before {
+  content: ""; display: inline-block; width: 7px; height: 7px; margin-right: 6px;
+  border: 1px solid var(--tone); border-radius: 2px; background: var(--tone);
+}
+.timeline .legend .quiet::before { background: none }
+@media (max-width: 1150px) {
+  .timeline { grid-template-columns: fit-content(88px) minmax(0, 1fr) }
+  .timeline :is(.corner, nav) { grid-column: 1 / -1 }
+  .timeline nav[aria-label] {
+    grid-template-columns: repeat(auto-fill, minmax(44px, 1fr)); gap: 2px; margin-bottom: 12px;
+  }
+  .timeline nav a {
+    padding: 2px; border: 0; border-radius: 4px; background: var(--panel); text-align: center;
+  }
+  .timeline .clock { display: grid }
+  .timeline text { display: none }
+}
 
 """###),
 ("stream.js", ###"""

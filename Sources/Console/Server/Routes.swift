@@ -43,6 +43,8 @@ enum Routes {
     ("schedules", .page(SchedulesPage.render)),
     ("schedules/-/coming", .page(ForecastPage.render)),
     ("schedules/-/new", .form(ScheduleEditor.create)),
+    ("schedules/-/pause", .form(TickedSchedules.pause)),
+    ("schedules/-/resume", .form(TickedSchedules.resume)),
     ("schedules/*/*", .page(SchedulePage.render)),
     ("schedules/*/*/edit", .form(ScheduleEditor.edit)),
     ("schedules/*/*/pause", .form(ScheduleForms.pause)),

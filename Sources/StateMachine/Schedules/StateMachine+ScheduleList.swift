@@ -5,7 +5,7 @@ extension StateMachine {
   /// What the filter of a list of schedules or of a forecast may name.
   static let scheduleFields: [Filter.Field] = [
     "name", "job", .init("enabled", .flag), .init("paused", .flag), "zone",
-    .init("create_time", .time), .init("next_run_time", .time), "module", "labels.",
+    .init("create_time", .time), .init("next_run_time", .time), "module", "expression", "labels.",
   ]
 
   func value(ofSchedule place: Int, _ field: String) -> Filter.Value {
@@ -15,6 +15,7 @@ extension StateMachine {
     case "module": .text(jobs.directory.target(of: schedules[place].job).module)
     case "enabled": .flag(schedules[place].isEnabled)
     case "paused": .flag(schedules[place].isPaused)
+    case "expression": .text(schedules[place].expression)
     case "zone": .text(schedules[place].zone)
     case "create_time": .time(schedules[place].created)
     case "next_run_time": schedules[place].next.map { .time($0) } ?? .none

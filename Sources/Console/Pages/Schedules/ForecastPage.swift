@@ -4,6 +4,7 @@ import Units
 extension ForecastResponse.Item {
   /// `schedule` is `job/name`.
   var name: String { String(schedule.drop { $0 != "/" }.dropFirst()) }
+  var due: Instant { dueTime ?? .epoch }
   var link: HTML { .link(schedule, .schedule(job, name)) }
 
   /// A filter for all other schedules.
@@ -15,65 +16,132 @@ extension ForecastResponse.Item {
 
   func skipButton(_ visit: Visit) -> HTML {
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
-    return skipped ? visit.post("Unskip", target.with("undo", "true")) : visit.post("Skip", target)
+    return skipped
+      ? visit.post("Unskip", target.with("undo", "true"))
+      : visit.button("Skip…", target.with(Form.backName, visit.here.text))
   }
 }
 
-/// `/schedules/-/coming`: what runs tonight.
+/// `/schedules/-/coming`: what runs tonight. `from` moves the 24 hours, and `at` the list within them.
 enum ForecastPage {
-  private static let pageSize: UInt32 = 200
-  /// A schedule that is due more often than hourly would bury the others. It gets one row.
-  private static let mostRows = 24
+  private static let maxFrequentRows = 100
+  private static let maxDaysAhead: Int64 = 1_000
 
   static func render(_ visit: Visit) async throws -> Page {
-    var listing = Listing(visit, searching: "job")
-    var frequent: [ForecastResponse.Item] = []
-    var forecast = ForecastResponse()
-    let start = Instant(stamp: visit.input["from"]) ?? visit.now
-    let range = TimeRange(startTime: start, endTime: start + .hours(24))
-    var filter = listing.filter
-    // Each round finds eight at most, and their names have to fit into a filter.
-    for round in 1...3 {
-      forecast = try await listing.read(
-        Methods.ScheduleService.forecast,
-        ForecastRequest(
-          range: range, filter: filter, pageSize: pageSize, pageToken: listing.pageToken), visit)
-      let groups = Dictionary(grouping: forecast.items) { $0.schedule }
-      let found = groups.values.filter { $0.count > mostRows }.compactMap(\.first)
-      // Somebody who asks for one schedule wants each of its times.
-      guard round < 3, listing.pageToken.isEmpty, !found.isEmpty, listing.filter.isEmpty else {
-        break
-      }
-      frequent += found
-      filter = FilterText.all(
-        frequent.map(\.others).sorted())
+    var catalog = try await ScheduleCatalog(visit)
+    let from = (try? visit.input.moment("from")).flatMap {
+      $0 < visit.now + .hours(24 * maxDaysAhead) ? $0 : nil
     }
+    let day = try await ForecastDay(from: max(from ?? visit.now, visit.now), &catalog, visit)
+    let chosen = Instant(stamp: visit.input["at"])
+    let whole = visit.here.with("page", "").with("at", "")
+    let timeline = Timeline(day: day, jobs: catalog.jobs, chosen: chosen) { time in
+      whole.with(time < day.cutTime ?? .distantFuture ? "at" : "from", time.stamp)
+    }
+    let cut = day.cutTime.map { time -> HTML in
+      let rest = HTML.link("Continue there", whole.with("from", time.stamp))
+      return "There are too many due times for one page. It ends at \(HTML.time(time)). \(rest)"
+    }
+    return Page(
+      "Next 24 hours", refresh: 10,
+      [
+        SchedulesPage.heading(visit), controls(catalog.listing, from: from, visit),
+        .warnings(catalog.remarks), .callout(.warning, cut ?? ""), summary(day), timeline.html,
+        list(day, from: chosen, whole, catalog, visit), frequent(day, catalog, whole),
+      ])
+  }
+
+  private static func controls(_ listing: Listing, from: Instant?, _ visit: Visit) -> HTML {
+    let isWrong = from == nil && !visit.input["from"].isEmpty
+    let problem: HTML =
+      #"<p class="problem">Begin at: give a date and time within \#(maxDaysAhead.grouped) days.</p>"#
+    return """
+      <form class="filter" id="filter" action="\(Link.forecast)" data-keep>\
+      \(listing.input(example: SchedulesPage.example))\
+      \(HTML.timePicker("from", "Begin at", from))\
+      <button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))\
+      </form>\(listing.refusal)\(if: isWrong, problem)
+      """
+  }
+
+  private static func summary(_ day: ForecastDay) -> HTML {
+    let more: HTML = """
+      , beside those of <a href="#frequent">\(day.frequent.count.of("frequent schedule"))</a>
+      """
+    return """
+      <p id="total"><b>\(day.items.count.of("due time"))</b> from \(HTML.time(day.start)) to \
+      \(HTML.time(day.cutTime ?? day.end))\(if: !day.frequent.isEmpty, more).</p>
+      """
+  }
+
+  /// A page begins at a due time and a schedule, so it stays the same while earlier times pass.
+  private static func list(
+    _ day: ForecastDay, from chosen: Instant?, _ whole: Link, _ catalog: ScheduleCatalog,
+    _ visit: Visit
+  ) -> HTML {
+    let rest = day.items.drop {
+      ($0.due, $0.schedule) < (chosen ?? .epoch, catalog.listing.pageToken)
+    }
+    let shown = rest.prefix(Int(Listing.pageSize))
     var table = Table(
       "forecast",
-      ["Due", "Schedule", "State", .init("Remarks", .wide), .init("Usually", .number), .actions])
-    for item in forecast.items {
+      [
+        "Due", .init("Schedule", .wide), .init("Module", .minor), .init("Usually", .number),
+        .actions,
+      ])
+    for item in shown {
+      let job = catalog.jobs[item.job]
+      let remarks: [HTML] = [
+        item.link, item.skipped ? item.badge : "",
+        job?.failingSince == nil ? "" : Badge.html("failing", .failed),
+        .muted(.excerpt(item.note, bytes: 300)),
+      ]
       table.add(
-        "\(item.schedule) \(item.dueTime?.stamp ?? "")",
+        "\(item.schedule) \(item.due.stamp)",
         [
-          .time(item.dueTime), item.link, item.badge, .excerpt(item.note, bytes: 300),
-          .span(item.usualDuration), item.skipButton(visit),
+          .time(item.due), HTML(remarks, separator: " "), .text(job?.module ?? ""),
+          .span(item.usualDuration), item.skipButton(visit.over(job: item.job, job)),
         ])
     }
-    var often = Table("frequent", ["Next", .init("Schedule", .wide)])
-    for item in frequent.sorted(by: { $0.schedule < $1.schedule }) {
-      often.add(item.schedule, [.time(item.dueTime), item.link])
+    let later = rest.dropFirst(shown.count).first.map {
+      HTML.link("Later", whole.with("at", $0.due.stamp).with("page", $0.schedule))
     }
-    let later = visit.here.with("from", start.stamp).with("filter", filter).with(
-      "page", forecast.nextPageToken)
-    return Page(
-      "Next 24 hours", refresh: 5,
-      [
-        SchedulesPage.heading(visit), listing.box(example: "A part of the job's name, or a filter"),
-        table.html(
-          ifEmpty: listing.nothing("due time", otherwise: "Nothing else is due within a day.")),
-        forecast.nextPageToken.isEmpty
-          ? "" : #"<p class="pager">\#(HTML.link("Later", later))</p>"#,
-        .section("Due more often than hourly", often.isEmpty ? "" : often.html),
+    let next = HTML.link(
+      "The 24 hours after these", whole.with("from", (day.cutTime ?? day.end).stamp))
+    let nothing: HTML =
+      catalog.schedules.isEmpty || catalog.listing.isRefused
+      ? catalog.listing.nothing("schedule", otherwise: "There are no schedules yet.")
+      : "Nothing else is due until \(HTML.time(day.cutTime ?? day.end))."
+    return """
+      \(table.html(ifEmpty: nothing))<p class="pager" id="pager">\
+      \(SchedulesPage.extent(shown.indices, of: day.items.count, "due time"))\
+      \(if: rest.startIndex > 0, .link("From the beginning", whole))\(later ?? next)</p>
+      """
+  }
+
+  private static func frequent(_ day: ForecastDay, _ catalog: ScheduleCatalog, _ whole: Link)
+    -> HTML
+  {
+    var table = Table(
+      "frequent",
+      ["Schedule", .init("When", .wide), .init("Module", .minor), .init("Next", .named), .actions])
+    for schedule in day.frequent.prefix(maxFrequentRows) {
+      let own = FilterText.all([
+        FilterText.term("job", schedule.job), FilterText.term("name", schedule.name),
       ])
+      table.add(
+        schedule.path,
+        [
+          .link(schedule.path, schedule.link), schedule.when,
+          .text(catalog.jobs[schedule.job]?.module ?? ""),
+          .nextRun(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped),
+          .link("Due times", whole.with("filter", own)),
+        ])
+    }
+    let cut: HTML =
+      "The first \(maxFrequentRows) of \(day.frequent.count.grouped). Search for the others."
+    return .section(
+      "Due 24 times a day or more", aside: day.frequent.count > maxFrequentRows ? cut : "",
+      table.isEmpty ? "" : table.html)
   }
 }

@@ -51,12 +51,17 @@ enum ScheduleForms {
     let isUndo = visit.input["undo"] == "true"
     let verb = isUndo ? "Unskip" : "Skip"
     var form = form("\(verb) a due time of", [], visit)
-    form.about = "The due time is \(HTML.time(due))."
+    form.about = """
+      The run of <b>\(visit.name)</b> that is due at <b>\(HTML.exactTime(due))</b> \
+      \(isUndo ? "takes place" : "is left out" as String). Its other due times stay as they are.
+      """
     form.command = Command("schedule skip", visit.schedulePath).option("at", due.stamp).flag(
       "undo", if: isUndo)
     // No single command takes one time out of "the next three".
     if isUndo, try await visit.schedule().skipNext > 0 { form.command = nil }
-    let notice = "That due time of \(visit.schedulePath) will \(isUndo ? "run" : "be skipped")."
+    let notice =
+      "The due time of \(visit.schedulePath) in \((due - visit.now).brief) will "
+      + (isUndo ? "run." : "be skipped.")
     return form.submits(verb, done: notice) { _ in
       if isUndo { try await nameCountedSkips(visit) }
       try await visit.perform(

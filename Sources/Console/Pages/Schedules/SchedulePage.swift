@@ -16,6 +16,9 @@ enum SchedulePage {
 
   static func render(_ visit: Visit) async throws -> Page {
     let schedule = try await visit.schedule()
+    let job: Job? = try await visit.readIfServed(
+      Methods.JobService.getJob, GetJobRequest(job: schedule.job))
+    let visit = visit.over(module: job?.module, queue: job?.queue, name: schedule.job)
     let payload = try await visit.passwords(ofJob: schedule.job).hiding(in: schedule.payload)
     let past = try await past(schedule, visit)
     let coming = try await coming(schedule, most: 10, visit)
@@ -27,7 +30,7 @@ enum SchedulePage {
       ahead.add(
         item.dueTime?.stamp ?? "",
         [
-          .time(item.dueTime, zone: schedule.zone), item.badge, .text(item.note),
+          .time(item.dueTime), item.badge, .text(item.note),
           item.skipButton(visit),
         ])
     }
@@ -36,7 +39,7 @@ enum SchedulePage {
       behind.add(
         decision.key,
         [
-          .time(decision.time, zone: schedule.zone), decision.badge, decision.story,
+          .time(decision.time), decision.badge, decision.story,
           decision.action,
         ])
     }
@@ -55,14 +58,14 @@ enum SchedulePage {
         .heading(
           "\(HTML.link(schedule.job, .job(schedule.job)))/\(schedule.name)",
           about: .line(
-            preview.map { "\($0.words) \(HTML.code(schedule.expression))" } ?? schedule.when,
+            preview.map { .text(schedule.words(in: $0)) } ?? schedule.when,
             .excerpt(schedule.description, bytes: 1_000)
           ),
           actions: actions),
         .callout(
           .paused, schedule.standstill,
           actions: schedule.pause == nil ? "" : SchedulesPage.pauseButton(schedule, visit)),
-        .warnings(schedule.warnings), strip(past, coming, zone: schedule.zone),
+        .warnings(schedule.warnings), strip(past, coming),
         .section(
           "Past", aside: .link("All executions", runs),
           behind.html(ifEmpty: "No due time has come yet.")),
@@ -72,14 +75,14 @@ enum SchedulePage {
       ])
   }
 
-  private static func strip(_ past: [Decision], _ coming: [ForecastResponse.Item], zone: String)
+  private static func strip(_ past: [Decision], _ coming: [ForecastResponse.Item])
     -> HTML
   {
     let before = past.prefix(3).reversed().map {
-      "<li>\(HTML.time($0.time, zone: zone))\($0.badge)</li>" as HTML
+      "<li>\(HTML.time($0.time))\($0.badge)</li>" as HTML
     }
     let after = coming.prefix(3).map {
-      "<li>\(HTML.time($0.dueTime, zone: zone))\($0.badge)</li>" as HTML
+      "<li>\(HTML.time($0.dueTime))\($0.badge)</li>" as HTML
     }
     return #"<ol class="due-times">\#(before)<li class="now">now</li>\#(after)</ol>"#
   }
@@ -136,7 +139,7 @@ enum SchedulePage {
       case .overlap: "\(skip.on.isEmpty ? "an execution" : HTML.execution(skip.on)) was still live"
       case .bufferFull: "too many due times were waiting already"
       case .queueFull: "its queue was full"
-      case .paused: "the schedule was paused, until \(HTML.time(end, zone: schedule.zone))"
+      case .paused: "the schedule was paused, until \(HTML.time(end))"
       case .missed: "the cluster could not decide it in time"
       case .frozen: "of a \(HTML.link("freeze", .freezes))"
       case .asked: "somebody asked for it"
@@ -148,7 +151,7 @@ enum SchedulePage {
     let story = HTML.line(
       "because \(because)",
       skip.count > 1
-        ? "\(skip.count.of("due time")), up to \(HTML.time(last, zone: schedule.zone))" : nil,
+        ? "\(skip.count.of("due time")), up to \(HTML.time(last))" : nil,
       skip.madeUpBy.isEmpty ? nil : "made up by \(HTML.execution(skip.madeUpBy))")
     // Where each missed due time is made up, the range of the rest encloses those that ran.
     let isWhollyOpen =
@@ -163,9 +166,18 @@ enum SchedulePage {
   }
 
   private static func definition(_ schedule: Schedule) -> HTML {
-    .facts([
-      ("If still running", .text(ScheduleEditor.label(of: schedule.overlap))),
-      ("If missed", .text(ScheduleEditor.label(of: schedule.catchUp))),
+    func exact(_ span: Timeout?) -> HTML? { span.map { .text($0.exact) } }
+    return .facts([
+      ("Expression", .code(schedule.expression)), ("Once at", .time(schedule.onceTime)),
+      ("Time zone", .text(schedule.zone)), ("Counted from", .time(schedule.anchorTime)),
+      ("If still running", .text(ScheduleFields.label(of: schedule.overlap))),
+      (
+        "Waiting at most",
+        schedule.overlap == .bufferAll ? .text(schedule.bufferLimit.grouped) : nil
+      ),
+      ("If missed", .text(ScheduleFields.label(of: schedule.catchUp))),
+      ("Missed after", exact(schedule.lateness)), ("Made up within", exact(schedule.catchUpWindow)),
+      ("Made up at most", schedule.catchUp == .each ? .text(schedule.catchUpLimit.grouped) : nil),
       (
         "So far",
         "\(schedule.runs.of("run")), \(schedule.skips.grouped) skipped, \(schedule.missed.grouped) missed"
@@ -174,10 +186,10 @@ enum SchedulePage {
         "Waiting their turn", schedule.buffered == 0 ? nil : .text(schedule.buffered.of("due time"))
       ),
       ("At most", schedule.maxRuns == 0 ? nil : .text(schedule.maxRuns.of("run"))),
-      ("From", .time(schedule.startTime, zone: schedule.zone)),
-      ("Until", .time(schedule.endTime, zone: schedule.zone)),
-      ("Jitter", .span(schedule.jitter)), ("Spread", .span(schedule.spread)),
-      ("Labels", .labels(schedule.labels)),
+      ("Not before", .time(schedule.startTime)),
+      ("Not after", .time(schedule.endTime)),
+      ("Jitter", exact(schedule.jitter)), ("Spread", exact(schedule.spread)),
+      ("Content type", .code(schedule.contentType)), ("Labels", .labels(schedule.labels)),
       ("Created", "\(HTML.time(schedule.createTime)) by \(HTML.excerpt(schedule.creator))"),
     ])
   }

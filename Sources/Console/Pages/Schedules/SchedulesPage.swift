@@ -5,22 +5,6 @@ extension Schedule {
   var path: String { "\(job)/\(name)" }
   var link: Link { .schedule(job, name) }
 
-  /// The timing as the form's expression; empty for a single time.
-  var expression: String {
-    switch timing {
-    case .cron(let text): text
-    case .interval(let interval): "every \(interval.every) \(interval.unit.word.lowercased())s"
-    case .atTime, nil: ""
-    }
-  }
-
-  var when: HTML {
-    guard case .atTime(let time) = timing else {
-      return "\(HTML.code(expression)) \(HTML.muted(.text(zone)))"
-    }
-    return "once, \(HTML.time(time, zone: zone))"
-  }
-
   /// Why it does not fire; empty if it does.
   var standstill: HTML {
     if pause != nil { return "\(Badge.html(state: "PAUSED")) \(HTML.author(of: pause))" }
@@ -39,20 +23,87 @@ extension Visit {
 
 /// `/schedules`.
 enum SchedulesPage {
+  static let example = "Words such as backup 02:00, or a filter"
+
   static func render(_ visit: Visit) async throws -> Page {
-    var listing = Listing(visit, searching: "job")
-    let list: ListSchedulesResponse = try await listing.read(
-      Methods.ScheduleService.listSchedules,
-      ListSchedulesRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    let nothing = listing.nothing("schedule", otherwise: "There are no schedules yet.")
+    let catalog = try await ScheduleCatalog(visit)
+    let groups: [(key: String, title: String, schedules: [Schedule])] = [
+      ("", "All", catalog.schedules),
+      (
+        "failing", "Failing", catalog.schedules.filter { catalog.jobs[$0.job]?.failingSince != nil }
+      ),
+      (
+        "stopped", "Paused or disabled",
+        catalog.schedules.filter {
+          !$0.standstill.isEmpty || catalog.jobs[$0.job]?.disabled == true
+        }
+      ),
+    ]
+    let group = groups.first { $0.key == visit.input["only"] } ?? groups[0]
+    let tabs = groups.map { one -> (HTML, Link, Bool) in
+      (
+        "\(one.title) \(HTML.muted(.text(one.schedules.count.grouped)))",
+        visit.here.with("page", "").with("only", one.key), one.key == group.key
+      )
+    }
+    let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
+    let all = sorted(group.schedules, Table.Order(order), catalog.jobs)
+    let shown = all.dropFirst(max(0, Int(catalog.listing.pageToken) ?? 0)).prefix(
+      Int(Listing.pageSize))
+    var table = table(Array(shown), visit, jobs: catalog.jobs)
+    table.order = (order, visit.here)
+    table.ticks(
+      name: TickedSchedules.parameter,
+      actions: [("Pause…", .schedules / "-" / "pause"), ("Resume…", .schedules / "-" / "resume")],
+      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
+    let nothing = catalog.listing.nothing(
+      "schedule",
+      otherwise: group.key.isEmpty
+        ? "There are no schedules yet." : "None is \(group.title.lowercased()).")
+    let search = HTML.tabs("States", tabs) + catalog.listing.box(example: example)
     return Page(
-      "Schedules",
+      "Schedules", refresh: 5,
       [
-        heading(visit), listing.box(example: "A part of the job's name, or paused = true"),
-        table(listing.sorted(list.schedules, more: list.nextPageToken, by: \.path), visit).html(
-          ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note),
+        heading(visit),
+        #"<div class="schedule-search">\#(search)</div>"#,
+        .warnings(catalog.remarks), table.html(ifEmpty: nothing),
+        pager(shown.indices, of: all.count, visit),
       ])
+  }
+
+  /// Those without the value come last in both directions.
+  private static func sorted(
+    _ schedules: [Schedule], _ order: Table.Order, _ jobs: [String: JobSummary]
+  )
+    -> [Schedule]
+  {
+    let paths = schedules.map(\.path)
+    var places = paths.indices.sorted { paths[$0] < paths[$1] }
+    let last: Instant = order.isDescending ? .epoch : .distantFuture
+    switch order.key {
+    case "module": order.sort(&places) { jobs[schedules[$0].job]?.module ?? "" }
+    case "last_run_time": order.sort(&places) { schedules[$0].lastRunTime ?? last }
+    case "next_run_time": order.sort(&places) { schedules[$0].nextRunTime ?? last }
+    default: if order.isDescending { places.reverse() }
+    }
+    return places.map { schedules[$0] }
+  }
+
+  /// `51 to 100 of 460 schedules`.
+  static func extent(_ rows: Range<Int>, of total: Int, _ noun: String) -> HTML {
+    rows.isEmpty
+      ? ""
+      : .muted(
+        "\((rows.lowerBound + 1).grouped) to \(rows.upperBound.grouped) of \(total.of(noun))")
+  }
+
+  private static func pager(_ rows: Range<Int>, of total: Int, _ visit: Visit) -> HTML {
+    func page(_ first: Int) -> Link { visit.here.with("page", first > 0 ? String(first) : "") }
+    return """
+      <p class="pager" id="pager">\(extent(rows, of: total, "schedule"))\
+      \(if: rows.lowerBound > 0, .link("Previous page", page(rows.lowerBound - Int(Listing.pageSize))))\
+      \(if: rows.upperBound < total, .link("Next page", page(rows.upperBound)))</p>
+      """
   }
 
   static func heading(_ visit: Visit) -> HTML {
@@ -64,35 +115,45 @@ enum SchedulesPage {
         [("All schedules", .schedules, !isForecast), ("Next 24 hours", .forecast, isForecast)])
   }
 
-  static func table(_ schedules: [Schedule], _ visit: Visit) -> Table {
+  static func table(_ schedules: [Schedule], _ visit: Visit, jobs: [String: JobSummary] = [:])
+    -> Table
+  {
     var table = Table(
       "schedules",
       [
-        "Schedule", "When", .init("Remarks", .wide), .init("Last run", .minor),
-        .init("Next", .named), .actions,
+        Table.Column("Schedule", .plain).sorted(by: "name"),
+        Table.Column("Module", .minor).sorted(by: "module"),
+        .init("When", .wide), "Runs of the job",
+        Table.Column("Last run", .minor).sorted(by: "last_run_time", descendingFirst: true),
+        Table.Column("Next", .named).sorted(by: "next_run_time"), .actions,
       ])
     for schedule in schedules {
+      let job = jobs[schedule.job]
+      let visit = visit.over(job: schedule.job, job)
       let skips = Int(schedule.skipNext) + schedule.skippedTimes.count
       let remarks = HTML.line(
-        schedule.standstill, skips == 0 ? nil : "skips \(skips.of("due time"))",
+        schedule.when, schedule.standstill,
+        job?.disabled == true ? Badge.html("job disabled", .paused) : nil,
+        skips == 0 ? nil : "skips \(skips.of("due time"))",
         HTML(schedule.warnings.map { .excerpt($0) }), .muted(.excerpt(schedule.description)))
       let last = schedule.lastRunTime.map {
         HTML.link(markup: .time($0), .execution(schedule.lastExecution))
       }
       table.add(
-        schedule.id,
+        schedule.path,
         [
-          .link(schedule.path, schedule.link), schedule.when, remarks, last ?? "",
-          .nextRun(schedule.nextRunTime, zone: schedule.zone, isSkipped: schedule.nextRunSkipped),
+          .link(schedule.path, schedule.link), .text(job?.module ?? ""), remarks,
+          job.map { RunBars.html($0.runs) } ?? "", last ?? "",
+          .nextRun(schedule.nextRunTime, isSkipped: schedule.nextRunSkipped),
           pauseButton(schedule, visit),
-        ])
+        ], canTick: visit.may(.operator))
     }
     return table
   }
 
   static func pauseButton(_ schedule: Schedule, _ visit: Visit) -> HTML {
     schedule.pause == nil
-      ? visit.button("Pause…", schedule.link / "pause")
+      ? visit.button("Pause…", (schedule.link / "pause").with(Form.backName, visit.here.text))
       : visit.post("Resume", schedule.link / "resume")
   }
 }

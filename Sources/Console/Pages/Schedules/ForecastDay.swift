@@ -1,0 +1,89 @@
+import Messages
+import Units
+
+/// The due times of 24 hours. Schedules that are due hourly or more often would bury the others, so
+/// they are kept apart, and the node is asked to leave them out.
+struct ForecastDay {
+  private static let minFrequentPerDay = 24
+  /// A search gets each due time of its frequent schedules, if they have no more than this.
+  private static let maxItemizedPerDay = 1_500
+  /// Of a filter's 64 terms and 4,096 bytes, the rest is the visitor's.
+  private static let maxExclusions = 40
+  private static let maxFilterBytes = 4_000
+
+  let start: Instant
+  var end: Instant { start + .hours(24) }
+  /// By time, and then by schedule.
+  private(set) var items: [ForecastResponse.Item] = []
+  /// The most frequent first.
+  private(set) var frequent: [Schedule] = []
+  /// Set if there were too many: due times from then on are missing.
+  private(set) var cutTime: Instant?
+
+  init(from start: Instant, _ catalog: inout ScheduleCatalog, _ visit: Visit) async throws {
+    self.start = start
+    guard !catalog.schedules.isEmpty else { return }
+    var rates: [String: Int] = [:]
+    for text in Set(catalog.schedules.map(\.expression)) {
+      rates[text] = ScheduleWords.timesPerDay(text, from: start)
+    }
+    func rate(_ schedule: Schedule) -> Int { rates[schedule.expression] ?? 1 }
+    var apart = catalog.schedules.filter { rate($0) >= Self.minFrequentPerDay }
+      .sorted { (rate($1), $0.path) < (rate($0), $1.path) }
+    let isSearch = !catalog.listing.typed.isEmpty
+    if isSearch, apart.count == catalog.schedules.count,
+      apart.count == 1 || apart.map(rate).reduce(0, +) <= Self.maxItemizedPerDay
+    {
+      apart = []
+    }
+    frequent = apart.filter { [end] in
+      $0.standstill.isEmpty && $0.nextRunTime ?? end < end && $0.endTime ?? end >= start
+    }
+    let wanted = Set(catalog.schedules.map(\.path)).subtracting(apart.map(\.path))
+    guard !wanted.isEmpty else { return }
+    try await read(wanted, filter: Self.filter(for: wanted, catalog, from: start), &catalog, visit)
+    items.sort { ($0.due, $0.schedule) < ($1.due, $1.schedule) }
+  }
+
+  /// Spares the node the due times that would be dropped here, as far as a filter can say that.
+  private static func filter(
+    for wanted: Set<String>, _ catalog: ScheduleCatalog, from start: Instant
+  )
+    -> String
+  {
+    let shown = catalog.schedules.filter { wanted.contains($0.path) }
+    var (filter, room) = (catalog.filter, maxExclusions)
+    func add(_ term: String) {
+      let longer = FilterText.all([filter, term])
+      if longer.utf8.count <= maxFilterBytes { filter = longer }
+    }
+    let jobs = Set(shown.map(\.job))
+    if jobs.count <= room * 3 / 4 {
+      add(jobs.sorted().map { FilterText.term("job", $0) }.joined(separator: " OR "))
+      room -= jobs.count
+    }
+    var loads = catalog.expressionCounts
+    for schedule in shown { loads[schedule.expression] = nil }
+    let heaviest = loads.map { ($1 * ScheduleWords.timesPerDay($0, from: start), $0) }.sorted(by: >)
+    for (load, text) in heaviest.prefix(room) where load >= minFrequentPerDay {
+      add(FilterText.term("expression", text, "!="))
+    }
+    return filter
+  }
+
+  private mutating func read(
+    _ wanted: Set<String>, filter: String, _ catalog: inout ScheduleCatalog, _ visit: Visit
+  ) async throws {
+    var request = ForecastRequest(
+      range: TimeRange(startTime: start, endTime: end), filter: filter,
+      pageSize: ScheduleCatalog.pageSize)
+    for _ in 1...ScheduleCatalog.maxPages {
+      let page: ForecastResponse = try await catalog.listing.read(
+        Methods.ScheduleService.forecast, request, visit)
+      items += page.items.filter { wanted.contains($0.schedule) }
+      request.pageToken = page.nextPageToken
+      cutTime = page.nextPageToken.isEmpty ? nil : page.items.last?.due ?? start
+      if cutTime == nil { return }
+    }
+  }
+}

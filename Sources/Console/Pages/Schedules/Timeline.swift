@@ -1,0 +1,98 @@
+import Messages
+import Units
+
+/// A day's due times as a picture: a link with a count for each hour, and a lane for each module, or
+/// for each job if all are of one module.
+struct Timeline {
+  private typealias Items = [ForecastResponse.Item]
+
+  private static let maxLanes = 16
+  /// The due times of so many seconds share a mark.
+  private static let markSeconds: Int64 = 900
+
+  let day: ForecastDay
+  let jobs: [String: JobSummary]
+  /// Where the list below begins.
+  let chosen: Instant?
+  let link: (Instant) -> Link
+
+  /// Since 1970. There are 25, unless the day begins on the hour.
+  private var hours: Range<Int64> { day.start.seconds / 3_600..<(day.end.seconds + 3_599) / 3_600 }
+
+  var html: HTML {
+    guard !day.items.isEmpty else { return "" }
+    let byHour = Dictionary(grouping: day.items) { $0.due.seconds / 3_600 }
+    let links = hours.map { hour($0, count: byHour[$0]?.count ?? 0) }
+    let axis = hours.map {
+      "<span>\(if: ($0 - hours.lowerBound) % 6 == 1, clock($0))</span>" as HTML
+    }
+    return """
+      <div class="card timeline" id="timeline" data-hours="\(hours.count)">\
+      <span class="corner">Due per hour</span><nav aria-label="Hours">\(links)</nav>\
+      \(lanes.map(lane))<div class="clock" aria-hidden="true">\(axis)</div>\
+      <p class="legend"><span class="running">due, as long as it usually runs</span>\
+      <span class="failed">with a job that is failing</span>\
+      <span class="quiet">will not run</span></p></div>
+      """
+  }
+
+  private func clock(_ hour: Int64) -> HTML {
+    let time = Instant(seconds: hour * 3_600)
+    let text = String(time.stamp.dropFirst(11).prefix(5))
+    return
+      #"<time datetime="\#(time.stamp)" data-format="clock" title="\#(time.utc)">\#(text)</time>"#
+  }
+
+  private func hour(_ hour: Int64, count: Int) -> HTML {
+    let isCut = day.cutTime.map { $0.seconds / 3_600 <= hour } == true
+    let isChosen = chosen.map { $0.seconds / 3_600 } == hour
+    let figure: HTML = isCut ? "?" : count == 0 ? "0" : "<b>\(count.grouped)</b>"
+    return """
+      <a href="\(link(Instant(seconds: hour * 3_600)))"\(if: isChosen, #" aria-current="true""#)>\
+      \(clock(hour)) \(figure)<span class="unseen"> due</span></a>
+      """
+  }
+
+  private var lanes: [(key: String, value: Items)] {
+    var groups = Dictionary(grouping: day.items) { jobs[$0.job]?.module ?? "" }
+    let noun = groups.count == 1 ? "job" : "module"
+    if groups.count == 1 { groups = Dictionary(grouping: day.items, by: \.job) }
+    let all = groups.sorted { $0.key < $1.key }
+    guard all.count > Self.maxLanes else { return all }
+    let rest = all.dropFirst(Self.maxLanes - 1)
+    return all.prefix(Self.maxLanes - 1) + [(rest.count.of("more \(noun)"), rest.flatMap(\.value))]
+  }
+
+  private func lane(_ name: String, _ items: Items) -> HTML {
+    let name = name.isEmpty ? "no module" : name
+    let groups = Dictionary(grouping: items) { $0.due.seconds / Self.markSeconds }
+    let slots = groups.keys.sorted()
+    let limits = slots.dropFirst().map { $0 * Self.markSeconds } + [hours.upperBound * 3_600]
+    let marks = zip(slots, limits).map { mark(groups[$0] ?? [], before: $1) }
+    return #"<span title="\#(name)">\#(name)</span><svg aria-hidden="true">\#(marks)</svg>"#
+  }
+
+  /// - Parameter limit: the second of the next mark, which the count must not cover.
+  private func mark(_ items: Items, before limit: Int64) -> HTML {
+    guard let due = items.map(\.due).min() else { return "" }
+    let running = items.filter { !$0.skipped && !$0.note.contains("will not run") }
+    let isFailing = running.contains { jobs[$0.job]?.failingSince != nil }
+    let look: Badge.Look = running.isEmpty ? .quiet : isFailing ? .failed : .running
+    let length = max(600, (items.compactMap(\.usualDuration).max()?.milliseconds ?? 0) / 1_000)
+    let left = due.seconds - hours.lowerBound * 3_600
+    let names = Set(items.map(\.job)).sorted()
+    let more = names.count > 6 ? " and \(names.count - 6) more" : ""
+    let count: HTML = #"<text x="\#(share(left + length))" dx="3" y="16">\#(items.count)</text>"#
+    return """
+      <a href="\(link(due))" tabindex="-1" class="\(look.rawValue)">\
+      <title>\(names.prefix(6).joined(separator: ", "))\(more)</title>\
+      <rect x="\(share(left))" y="5" width="\(share(length))" height="14" rx="2"/>\
+      \(if: items.count > 1 && due.seconds + length + 1_500 < limit, count)</a>
+      """
+  }
+
+  /// Of the axis, as a percentage.
+  private func share(_ seconds: Int64) -> String {
+    "\(Double(min(seconds, 90_000) * 10_000 / Int64(hours.count * 3_600)) / 100)%"
+  }
+}
