@@ -166,7 +166,8 @@ class Access(ConsoleTest):
         for name in "n2", "n3":
             self.site.tool("kill", name)
             self.addCleanup(self.site.tool, "restart", name)
-        self.assertEqual(self.page.goto(self.site.url_of("n1") + "/cluster").status, 503)
+        address = self.site.url_of("n1") + "/cluster"
+        eventually("n1 misses the others", lambda: self.page.goto(address).status == 503)
         self.sees("no majority", "signing in needs one", "clusterctl status")
         with self.assertRaises(subprocess.CalledProcessError) as status:
             self.site.ctl("status", token=self.viewer)
