@@ -10,6 +10,51 @@ enum AssetFiles {
 export const base = new URL("../../..", import.meta.url).pathname.slice(0, -1);
 
 """###),
+("charts.css", ###"""
+/* Charts. A shape and its key take the same --paint. Failures differ from the rest in brightness too. */
+:is(.chart, .runs) .done { --paint: light-dark(#55a274, #3d8259) }
+:is(.chart, .runs) .failed { --paint: light-dark(#9c1712, #ff9a90) }
+:is(.chart, .runs) .quiet { --paint: var(--edge) }
+.chart .mean { --paint: var(--link) }
+.chart .spread { --paint: color-mix(in srgb, var(--link) 45%, var(--page)) }
+.chart { margin-top: 8px; padding-top: 24px }
+.plot { display: grid; grid-template-columns: auto minmax(0, 1fr); column-gap: 8px }
+.plot { color: var(--muted); font-size: 12px; line-height: 16px }
+.plot svg { width: 100%; overflow: visible }
+.plot :is(rect, text) { fill: var(--paint) }
+.plot text { font-size: 16px; font-weight: 600; text-anchor: middle }
+.plot circle { fill: var(--link) }
+.plot line { stroke: var(--line); shape-rendering: crispEdges }
+.plot .spread { stroke: var(--paint); stroke-width: 2 }
+.plot .slot { fill: transparent }
+.plot :hover > .slot { fill: color-mix(in srgb, var(--link) 12%, transparent) }
+.y-axis {
+  display: flex; flex-direction: column-reverse; justify-content: space-between; margin-block: -8px;
+  text-align: right; white-space: nowrap;
+}
+.x-axis { display: flex; grid-column: 2; border-top: 1px solid var(--edge); overflow-wrap: normal }
+.x-axis span {
+  flex: 1; min-width: 0; padding-top: 6px;
+  background: linear-gradient(var(--edge) 0 0) 0 0 / 1px 5px no-repeat;
+}
+.x-axis time { white-space: normal }
+.keys { display: flex; flex-wrap: wrap; gap: 0 16px; margin-top: 8px }
+.chart .keys { font-size: 12px; line-height: 24px }
+.chart .keys > .muted { margin-left: auto }
+.key::before {
+  content: ""; display: inline-block; width: 10px; height: 10px; margin-right: 6px;
+  background: var(--paint, var(--tone));
+}
+.key.mean::before { width: 7px; height: 7px; border-radius: 50% }
+.key.spread::before { width: 2px }
+.runs { display: block; width: 96px; height: 25px }
+.runs path { fill: var(--paint) }
+.runs .mark { fill: none; stroke: var(--paint); stroke-width: 1.2 }
+@media (max-width: 860px) {
+  .x-axis span:nth-child(even) { display: none }
+}
+
+"""###),
 ("console.css", ###"""
 /* Colours and sizes */
 :root {
@@ -186,15 +231,6 @@ progress { appearance: none; overflow: hidden; border: 0; border-radius: 4px; ba
 progress::-webkit-progress-bar { background: var(--line) }
 progress::-webkit-progress-value { background: var(--link) }
 progress::-moz-progress-bar { background: var(--link) }
-.chart { display: block; width: 100%; height: 72px; border-bottom: 1px solid var(--edge) }
-.chart rect { fill: var(--tone) }
-.chart .done { opacity: .55 }
-.chart a:hover rect { opacity: 1 }
-.axis { display: flex; justify-content: space-between; color: var(--muted); font-size: 12px }
-.keys { display: flex; flex-wrap: wrap; gap: 0 16px; margin-top: 4px }
-.key::before {
-  content: ""; display: inline-block; width: 8px; height: 8px; margin-right: 6px; background: var(--tone);
-}
 .due-times { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 16px; padding: 0; list-style: none }
 .due-times li { display: grid; flex: 1; padding: 8px 12px; border-radius: 6px; background: var(--panel) }
 .due-times .badge { justify-self: start }
@@ -650,21 +686,67 @@ follow(stream, {
 });
 
 """###),
+("forms.css", ###"""
+/* Forms: the fields on a card, what follows from them beside it, and the button always in view. */
+
+html:has(.form.split) { scroll-padding-bottom: 96px }
+.form.split { max-width: 1232px; gap: 12px 24px; align-items: start }
+.fields {
+  display: grid; grid-template-columns: minmax(0, 1fr); gap: 16px; padding: 16px;
+  border: 1px solid var(--line); border-radius: var(--radius); background: var(--page);
+}
+.form .fields > details { margin: 0 -16px -16px; padding: 0 16px; border-top: 1px solid var(--line) }
+.form .fields > details:first-child { margin-top: -16px; border: 0 }
+.form .fields > details[open] { padding-bottom: 16px }
+.fields > details > summary { width: auto; padding: 8px 0; font-weight: 400 }
+.fields > details[open] > summary { font-weight: 600 }
+.form.split > .actions {
+  position: sticky; bottom: 0; padding: 12px 0; border-top: 1px solid var(--line);
+  background: var(--canvas);
+}
+.form.split .command { border: 1px solid var(--line); background: var(--page) }
+.form .preview .callout { margin-bottom: 8px }
+.offers { display: flex; flex-wrap: wrap; gap: 4px }
+.offers[hidden], .offers [hidden] { display: none }
+.offers button {
+  max-width: 100%; padding: 1px 10px; border-radius: 22px; font-size: 12px; overflow: hidden;
+  text-overflow: ellipsis;
+}
+.offers [aria-pressed=true] { border-color: var(--link); background: var(--link); color: var(--page) }
+.picker { display: inline-flex; flex-wrap: wrap; align-items: center; gap: 4px }
+.picker > span { color: var(--muted); font-size: 12px }
+[id^=settings-] td { white-space: normal }
+
+@media (pointer: fine) {
+  .offers button { min-height: 24px }
+}
+
+@media (min-width: 900px) {
+  .form.split { grid-template-columns: minmax(0, 4fr) minmax(0, 3fr) }
+  .form.split > :not(.fields, #derived) { grid-column: 1 / -1 }
+  .form.split > #derived { position: sticky; top: 16px }
+  [id^=settings-] table { table-layout: fixed }
+  #handlers .wide { width: auto }
+}
+
+"""###),
 ("forms.js", ###"""
-// What a form gains with scripts: a preview while typing, times in the viewer's zone, uploads.
+// What a form gains with scripts: a preview while typing, times in the page's zone, uploads.
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
-import { localize } from "./time.js";
+import { placeMoments } from "./moments.js";
+import { showOffers } from "./offers.js";
+import { localize, zone } from "./time.js";
 
 const form = document.querySelector("[data-form]");
-const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 let timer;
 let latest = 0;
 
 async function preview() {
   const body = new URLSearchParams(new FormData(form));
   body.set("_preview", "1");
+  for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
   const number = (latest += 1);
   try {
     const response = await fetch(form.getAttribute("action"), { method: "POST", body });
@@ -673,26 +755,6 @@ async function preview() {
   } catch {
     // Sending the form says what is wrong.
   }
-}
-
-// The offset is that of the chosen date, which a change of clocks may part from today's.
-function placeMoment(input) {
-  const offset = form.elements[`${input.name}.offset`];
-  // As a difference, since a time that the clocks skip is read as a later one.
-  const note = () => (offset.value = (Date.parse(`${input.value}Z`) - Date.parse(input.value)) / 60000 || 0);
-  let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
-  if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
-    date = new Date();
-    if (date.getHours() >= 6) date.setDate(date.getDate() + 1);
-    date.setHours(6, 0, 0, 0);
-  }
-  if (date) {
-    offset.value = -date.getTimezoneOffset();
-    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
-    preview();
-  }
-  input.nextElementSibling.textContent = zone;
-  input.addEventListener("input", note);
 }
 
 async function upload(input) {
@@ -718,9 +780,10 @@ async function upload(input) {
 }
 
 form.querySelectorAll("[data-cron]").forEach(buildCron);
-form.querySelectorAll("[type=datetime-local]").forEach(placeMoment);
+form.querySelectorAll("datalist[data-separator]").forEach(showOffers);
+if (placeMoments(form)) preview();
 for (const input of form.querySelectorAll("[data-suggests=zones]")) {
-  const zones = new Set([zone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+  const zones = new Set([zone(), "UTC", ...Intl.supportedValuesOf("timeZone")]);
   const options = [...zones].map((value) => element("option", { value }));
   input.after(element("datalist", { id: "zones" }, ...options));
   input.setAttribute("list", "zones");
@@ -848,6 +911,32 @@ export function reasonToHold(change) {
 """###),
 ("icon.svg", ###"""
 <svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 20 20"><rect width="20" height="20" rx="5" fill="#0a58b0"/><path d="M10 3.5c-2.5 0-3.7 2-3.7 4.5 0 3-1.1 4-2 5h11.4c-.9-1-2-2-2-5 0-2.5-1.2-4.5-3.7-4.5zM8.2 14.3a1.8 1.8 0 0 0 3.6 0z" fill="#fff"/></svg>
+
+"""###),
+("jobs.css", ###"""
+/* The overview's tiles */
+.tiles {
+  display: grid; grid-template-columns: repeat(auto-fit, minmax(104px, 1fr)); gap: 8px; margin: 12px 0;
+}
+.tiles a { display: grid; color: var(--muted); font-size: 12px; text-decoration: none }
+.tiles a:hover { border-color: var(--edge) }
+.tiles b { color: var(--tone, var(--text)); font-size: 24px; line-height: 32px; font-weight: 600 }
+.tiles :is(.failed, .warning) { box-shadow: inset 0 3px var(--tone) }
+#attention .wide :is(a, .muted) { white-space: nowrap }
+
+/* The jobs list has two wide columns: the job, and when it runs. */
+#jobs td.wide:has(.hint) > a:first-child { font-weight: 600 }
+#jobs td.wide:has(.hint) > * + :not(p) { margin-left: 4px; font-size: 12px }
+@media (min-width: 861px) {
+  #jobs .wide { width: 55% }
+  #jobs .wide ~ .wide { width: 45% }
+}
+@media (max-width: 860px) {
+  .tiles a { padding: 8px 12px }
+  .tiles b { font-size: 18px; line-height: 24px }
+  #jobs td.wide { order: 0; flex-basis: 85% }
+  #jobs td.wide ~ .wide { flex-basis: 55% }
+}
 
 """###),
 ("keys.js", ###"""
@@ -1265,6 +1354,101 @@ if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
 
 """###),
+("moments.js", ###"""
+// Time pickers in the page's zone. Each sends the offset of its own date, which need not be today's.
+
+import { offsetAt, zone } from "./time.js";
+
+const [minute, day] = [60e3, 86400e3];
+const placed = new WeakSet();
+
+// A time that the clocks repeat is its first one, and one that they skip comes after the gap.
+function offsetOf(wall) {
+  const around = [wall - day, wall + day].map((time) => offsetAt(new Date(time)));
+  return around.find((offset) => offsetAt(new Date(wall - offset * minute)) === offset) ?? around[0];
+}
+
+function nextMorning() {
+  const six = 360 * minute;
+  const wall = Math.ceil((Date.now() + offsetAt(new Date()) * minute - six) / day) * day + six;
+  return wall - offsetOf(wall) * minute;
+}
+
+function place(input) {
+  const offset = input.form.elements[`${input.name}.offset`];
+  const wall = () => Date.parse(`${input.value}Z`);
+  const show = (time = wall() - offset.value * minute) => {
+    input.nextElementSibling.textContent = zone();
+    if (Number.isNaN(time)) return;
+    offset.value = offsetAt(new Date(time));
+    input.value = new Date(time + offset.value * minute).toISOString().slice(0, 19);
+  };
+  const isUntouched = !input.value && offset.value === "";
+  show(isUntouched && input.dataset.suggests === "morning" ? nextMorning() : undefined);
+  input.addEventListener("input", () => (offset.value = Number.isNaN(wall()) ? 0 : offsetOf(wall())));
+  document.addEventListener("zonechange", () => show());
+  placed.add(input);
+}
+
+// Returns whether any of them has a time.
+export function placeMoments(root) {
+  const inputs = [...root.querySelectorAll("[type=datetime-local]")];
+  inputs.filter((input) => !placed.has(input)).forEach(place);
+  return inputs.some(({ value }) => value);
+}
+
+"""###),
+("offers.js", ###"""
+// A button below a field for each value that it offers.
+
+import { element } from "./dom.js";
+
+const maxShown = 8;
+// With more, a field for one value has only the browser's own list.
+const maxButtons = 100;
+
+export function showOffers(list) {
+  const input = list.previousElementSibling;
+  const { separator } = list.dataset;
+  const options = [...list.options];
+  const chosen = () => {
+    const parts = separator ? input.value.split(separator[0]) : [input.value];
+    return parts.map((part) => part.trim()).filter(Boolean);
+  };
+  const toggle = (value) => {
+    const others = separator ? chosen().filter((one) => one !== value) : [];
+    input.value = (chosen().includes(value) ? others : [...others, value]).join(separator);
+    input.dispatchEvent(new Event("input", { bubbles: true }));
+  };
+  const buttons = options.map(({ value, text }) =>
+    element("button", { type: "button", value, onclick: () => toggle(value) }, text || value),
+  );
+  const more = element("button", { type: "button", className: "plain" });
+  const row = element("div", { className: "offers" }, ...buttons, more);
+  let limit = maxShown;
+  const update = () => {
+    const module = input.form.elements.module?.value.trim();
+    let count = 0;
+    options.forEach((option, place) => {
+      option.disabled = (option.dataset.module ?? module) !== module;
+      buttons[place].hidden = option.disabled || (count += 1) > limit;
+      buttons[place].ariaPressed = chosen().includes(option.value);
+    });
+    more.hidden = count <= limit;
+    more.textContent = `${count - maxShown} more`;
+    row.hidden = !count || (!separator && count > maxButtons);
+  };
+  more.onclick = () => {
+    limit = Infinity;
+    update();
+    buttons.filter(({ hidden }) => !hidden)[maxShown].focus();
+  };
+  input.form.addEventListener("input", update);
+  update();
+  list.after(row);
+}
+
+"""###),
 ("presets.js", ###"""
 // Turns the choices of the cron builder into an expression, and back.
 
@@ -1424,6 +1608,109 @@ export function write({ preset, every, minute, time, days, day }) {
   .timeline .clock { display: grid }
   .timeline text { display: none }
 }
+
+"""###),
+("search.css", ###"""
+/* The controls above executions and events */
+.search-bar { display: flex; flex-wrap: wrap; align-items: end; gap: 8px; margin: 12px 0 }
+.search-bar > div { display: grid; grid-template-columns: minmax(0, 1fr); flex: 1 1 130px; min-width: 0 }
+.search-bar > div > :first-child { color: var(--muted); font-size: 12px }
+.search-bar :is(select, input:not([type=checkbox])) { width: 100%; height: 32px }
+.search-bar > .words { flex: 6 1 300px }
+.search-bar > .between { flex-basis: 200px }
+.search-bar > label { padding: 6px 4px }
+.search-bar > hr { flex-basis: 100%; margin: -4px 0; border: 0 }
+.search-bar:not(:has([name=time] [value=between]:checked)) .between { display: none }
+.by-state { display: flex; flex-wrap: wrap; gap: 4px 20px; margin-top: 4px; padding: 0; list-style: none }
+#events td.named { max-width: 420px }
+
+/* What the search has found */
+.hits, .flow { border: 1px solid var(--line); border-radius: var(--radius); background: var(--page) }
+.hits { padding: 0; list-style: none }
+.hits li { display: flex; flex-wrap: wrap; align-items: baseline; gap: 0 12px; padding: 8px 12px }
+.hits li + li { border-top: 1px solid var(--line) }
+.hits a { min-width: 200px }
+
+/* The graph of events and jobs */
+.flow { margin-top: 8px; overflow-x: auto }
+.flow svg { display: block }
+.flow a { text-decoration: none }
+.flow rect { fill: var(--panel); stroke: var(--edge) }
+.flow .signal rect { fill: color-mix(in srgb, var(--link) 9%, var(--page)); stroke: var(--link) }
+.flow a:hover rect { stroke-width: 2 }
+.flow text { fill: var(--text); font-size: 13px; text-anchor: middle }
+.flow text + text { fill: var(--muted); font-size: 11px }
+.flow [data-state=failing] rect { stroke: var(--failed); stroke-width: 2 }
+.flow [data-state=failing] text { fill: var(--failed) }
+.flow [data-state=disabled] rect { fill: var(--page); stroke-dasharray: 3 }
+.flow .arrow { color: var(--edge); fill: currentColor }
+.flow .back { color: var(--waiting) }
+.flow path:first-of-type { fill: none; stroke: currentColor; stroke-width: 1.5; stroke-linejoin: round }
+.flow .if path { stroke-dasharray: 4 3 }
+#starts td { white-space: normal; line-height: 26px }
+@media (max-width: 860px) {
+  #starts td { flex-basis: 100% }
+  #events td.named { max-width: 100%; white-space: normal }
+}
+
+"""###),
+("search.js", ###"""
+// The controls above executions and events: times in the page's zone, and suggestions of jobs.
+
+import { element } from "./dom.js";
+import { offsetAt } from "./time.js";
+
+const form = document.querySelector(".search-bar");
+const { job, time, from, until, filter } = form.elements;
+
+// The offset of a time on the wall, which a change of clocks may part from today's.
+function offsetOf(wall) {
+  const asUTC = Date.parse(`${wall}Z`);
+  return Number.isNaN(asUTC) ? 0 : offsetAt(new Date(asUTC - offsetAt(new Date(asUTC)) * 60000));
+}
+
+for (const input of [from, until]) {
+  const offset = form.elements[`${input.name}.offset`];
+  const show = () => {
+    const date = new Date(Date.parse(`${input.value}Z`) - offset.value * 60000);
+    if (Number.isNaN(date.getTime())) return;
+    offset.value = offsetAt(date);
+    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 16);
+  };
+  // What was typed before this script came is in the page's zone already.
+  if (input.value === input.defaultValue) show();
+  else offset.value = offsetOf(input.value);
+  document.addEventListener("zonechange", show);
+  input.addEventListener("input", () => (offset.value = offsetOf(input.value)));
+}
+
+// The address has only what was chosen.
+form.addEventListener("formdata", ({ formData }) => {
+  const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
+  formData.set("filter.offset", day ? offsetOf(`${day}T${clock}`) : "");
+  for (const [name, value] of [...formData]) {
+    if (!value || (time.value !== "between" && /^(from|until)/.test(name))) formData.delete(name);
+  }
+});
+
+let timer;
+async function suggest() {
+  const module = form.elements.module?.value ?? document.getElementById("module-switch")?.dataset.module;
+  const query = new URLSearchParams({ q: job.value, module: module ?? "" });
+  try {
+    const response = await fetch(`${job.list.dataset.from}?${query}`);
+    const names = response.ok && !response.redirected ? (await response.text()).split("\n") : [];
+    if (job.value !== query.get("q")) return;
+    job.list.replaceChildren(...names.filter(Boolean).map((value) => element("option", { value })));
+  } catch {
+    // A name can be typed without suggestions.
+  }
+}
+job.addEventListener("focus", suggest);
+job.addEventListener("input", () => {
+  clearTimeout(timer);
+  timer = setTimeout(suggest, 150);
+});
 
 """###),
 ("stream.js", ###"""

@@ -1,111 +1,137 @@
 import Messages
 import Units
 
-/// The overview's table of what needs a person: one row for each job.
+/// The overview's table of jobs that need a person: the first few of each group, or one group in pages.
 struct Attention {
-  private static let mostJobs = 8
-  /// A shorter wait for a free worker is a queue at work.
-  private static let longWait = Timeout.minutes(5)
+  /// The parameter `only`.
+  enum Group: String, CaseIterable {
+    case failing, stuck
+    /// It has dead letters, and is neither failing nor stuck.
+    case recovered
+
+    var title: String {
+      self == .failing ? "Failing" : self == .stuck ? "Stuck" : "Succeeded since"
+    }
+    var maxInDigest: UInt32 { self == .failing ? 8 : 3 }
+
+    var request: SummarizeJobsRequest {
+      switch self {
+      case .failing: SummarizeJobsRequest(orderBy: "failing_since desc", only: "FAILING")
+      case .stuck: SummarizeJobsRequest(only: "STUCK")
+      // Stuck jobs are in this answer too, at its end.
+      case .recovered:
+        SummarizeJobsRequest(
+          filter: "failing = false", orderBy: "urgency desc", only: "NEEDS_ATTENTION")
+      }
+    }
+  }
 
   private let visit: Visit
-  private(set) var table = Table(
-    "attention", ["State", "Job", .init("Why", .wide), "Since", .actions])
-  private(set) var jobs = Set<String>()
-  /// Whether the node had to read executions that no index finds.
-  private(set) var wasCostly = false
+  private let chosen: Group?
+  private var table = Table(
+    "attention",
+    [
+      "State", "Job", .init("Why", .wide), .init("Last runs", .minor), .init("Since", .named),
+      .actions,
+    ])
+  private var sizes: [(group: Group, shown: Int, total: UInt64)] = []
+  /// Has the counts of all jobs that the visitor sees in the chosen module.
+  private(set) var summary = SummarizeJobsResponse()
 
   init(_ visit: Visit) async throws {
-    self.visit = visit
-    try await addDeadLetters()
-    try await addStuck()
-  }
-
-  private mutating func addDeadLetters() async throws {
-    // One job's flood must not hide the others, so a second list leaves out the jobs that are known.
-    for _ in 0..<2 where jobs.count < Attention.mostJobs {
-      wasCostly = !jobs.isEmpty
-      let others = FilterText.all(jobs.sorted().map { FilterText.term("job", $0, "!=") })
-      let list = try await visit.executions("dead_letter = true", others, most: 200)
-      for newest in list.executions
-      where jobs.count < Attention.mostJobs && jobs.insert(newest.job).inserted {
-        add(
-          newest, of: list.executions.count { $0.job == newest.job },
-          isAll: list.nextPageToken.isEmpty)
+    (self.visit, chosen) = (visit, Group(rawValue: visit.input["only"]))
+    for group in Group.allCases where group == .failing || summary.count("NEEDS_ATTENTION") > 0 {
+      var request = group.request
+      (request.module, request.pageSize) = (visit.module, group.maxInDigest)
+      if group == chosen {
+        (request.pageSize, request.skip) = (Listing.pageSize, SummaryPager(visit).skip)
       }
-      if list.nextPageToken.isEmpty { break }
-    }
-  }
-
-  private mutating func add(_ newest: Execution, of count: Int, isAll: Bool) {
-    let filter = FilterText.all([FilterText.term("job", newest.job), "dead_letter = true"])
-    let all = HTML.link(
-      count.of("dead letter") + (isAll ? "" : " or more"), .executions(where: filter))
-    let isOnly = count == 1 && isAll
-    let requeue =
-      isOnly
-      ? Link.execution(newest.id) / "requeue"
-      : (.executions / "-" / "requeue").with("filter", filter)
-    let discard = (Link.executions / "-" / "discard").with("filter", filter)
-    table.add(
-      "dead " + newest.job,
-      [
-        newest.badge, .link(newest.job, .execution(newest.id)),
-        .line(newest.why, isOnly ? nil : all),
-        .time(newest.endTime),
-        visit.button("Requeue…", requeue) + visit.button("Discard…", discard),
-      ])
-  }
-
-  /// Jobs whose oldest execution does not get its turn. Behind a backlog they are found by the queues'
-  /// counts, since searching for "any other job" would read every execution of the backlog.
-  private mutating func addStuck() async throws {
-    let first = try await visit.executions("state = PENDING", most: 20, oldestFirst: true)
-    var (oldest, stuck) = (first.executions, [(queue: String, depth: Queue.Depth)]())
-    if !first.nextPageToken.isEmpty {
-      let list: ListQueuesResponse = try await visit.read(
-        Methods.QueueService.listQueues, ListQueuesRequest(pageSize: 200))
-      for queue in list.queues {
-        stuck += queue.depths.filter {
-          isStuck(Waiting.Reason(protoName: $0.reason), since: $0.oldestTime)
-        }
-        .map { (queue.name, $0) }
+      var list: SummarizeJobsResponse = try await visit.read(
+        Methods.JobService.summarizeJobs, request)
+      if group == .failing { summary = list }
+      if group == .recovered {
+        list.jobs.removeAll { $0.stuck != nil }
+        list.total -= min(list.total, list.count("STUCK"))
       }
-      for name in Set(stuck.map(\.queue)).subtracting(oldest.map(\.queue)).sorted().prefix(4) {
-        let scope = FilterText.term("queue", name)
-        oldest += try await visit.executions("state = PENDING", scope, most: 5, oldestFirst: true)
-          .executions
+      sizes.append((group, list.jobs.count, list.total))
+      for job in list.jobs where chosen == nil || chosen == group {
+        table.add(
+          "\(group.rawValue) \(job.name)", try await group == .stuck ? stuck(job) : failed(job))
       }
-    }
-    var seen = Set<String>()
-    oldest = oldest.filter { seen.count < Attention.mostJobs && seen.insert($0.job).inserted }
-    for execution in try await visit.withReasons(oldest) {
-      guard let reason = execution.waiting?.reason, isStuck(reason, since: execution.dueTime) else {
-        continue
-      }
-      jobs.insert(execution.job)
-      let counted = reason == .behind ? Waiting.Reason.noCapacity : reason
-      stuck.removeAll { $0.queue == execution.queue && $0.depth.reason == counted.word }
-      table.add(
-        "stuck " + execution.job,
-        [
-          execution.badge, .link(execution.job, .execution(execution.id)), execution.why,
-          .time(execution.dueTime), WayOut.button(execution, visit),
-        ])
-    }
-    for (queue, depth) in stuck.prefix(Attention.mostJobs) {
-      table.add(
-        "queue \(queue) \(depth.reason)",
-        [
-          Badge.html(state: "PENDING"), .link("in the queue \(queue)", .queue(queue)),
-          "\(HTML.code(depth.reason)) \(depth.count.of("execution"))", .time(depth.oldestTime), "",
-        ])
     }
   }
 
-  /// A freeze and a hold stand above every page.
-  private func isStuck(_ reason: Waiting.Reason?, since: Instant?) -> Bool {
-    guard let reason, ![.frozen, .held, .notBefore].contains(reason) else { return false }
-    return WayOut.needPerson.contains(reason)
-      || visit.now - (since ?? visit.now) > Attention.longWait
+  var html: HTML {
+    guard summary.count("NEEDS_ATTENTION") > 0 else { return "" }
+    let start = visit.here.with("page", "")
+    var tabs: [(HTML, Link, Bool)] = [("Summary", start.with("only", ""), chosen == nil)]
+    var (rest, pager) = ([HTML](), HTML())
+    for (group, shown, total) in sizes where total > 0 || group == chosen {
+      let target = start.with("only", group.rawValue)
+      tabs.append(("\(group.title) \(HTML.muted(.text(total.grouped)))", target, group == chosen))
+      if group == chosen { pager = SummaryPager(visit).html(shown: shown, of: total) }
+      if total > shown {
+        let kind = group == .recovered ? "with dead letters" : group.rawValue
+        rest.append(.link("\((total - UInt64(shown)).grouped) more \(kind)", target))
+      }
+    }
+    if chosen == nil { pager = #"<p class="pager" id="pager">\#(HTML(rest, separator: " "))</p>"# }
+    return HTML([
+      chosen == nil && rest.isEmpty ? "" : .tabs("Jobs that need you", tabs),
+      table.html(ifEmpty: "No job is in this part of the list."), pager,
+    ])
+  }
+
+  private func failed(_ job: JobSummary) async throws -> [HTML] {
+    let (rights, isFailing) = (job.rights(visit), job.failingSince != nil)
+    let last = try await visit.executionIfStored(job.lastFailure?.execution)
+    var dead = last?.deadLetter == true ? last : nil
+    if dead == nil, job.deadLetters > 0 {
+      dead = try await visit.executions(job.deadLetterFilter, most: 1).executions.first
+    }
+    var actions = job.disabled ? "" : rights.button("Run…", job.link / "run")
+    if job.deadLetters > 0 {
+      func all(_ verb: String) -> Link {
+        (.executions / "-" / verb).with("filter", job.deadLetterFilter)
+      }
+      let one = job.deadLetters == 1 ? dead.map { Link.execution($0.id) / "requeue" } : nil
+      actions =
+        rights.button("Requeue…", one ?? all("requeue")) + rights.button("Discard…", all("discard"))
+    }
+    let shown = isFailing ? last : dead
+    let hasSucceeded = !isFailing && job.lastSuccess != nil
+    return [
+      isFailing ? Badge.html("FAILING", .failed) : Badge.html("DEAD LETTERS", .quiet),
+      .link(job.name, shown.map { .execution($0.id) } ?? job.link),
+      .line(
+        hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
+        job.disabled ? Badge.html(state: "DISABLED") : nil, shown?.why,
+        job.failuresInARow > 1 ? .muted("\(job.failuresInARow.grouped) in a row") : nil,
+        job.deadLetterLink),
+      bars(job), .time(job.failingSince ?? shown?.endTime), actions,
+    ]
+  }
+
+  private func stuck(_ job: JobSummary) async throws -> [HTML] {
+    // Only a single execution's answer says why it waits.
+    let next = try await visit.executionIfStored(job.stuck?.id) ?? job.stuck ?? Execution()
+    return [
+      Badge.html("STUCK", .warning), .link(job.name, .execution(next.id)),
+      .line(next.why, job.waiting > 1 ? job.liveCounts : nil, job.deadLetterLink), bars(job),
+      .time(next.dueTime), WayOut.button(next, visit),
+    ]
+  }
+
+  private func bars(_ job: JobSummary) -> HTML {
+    job.runs.isEmpty ? "" : .link(markup: RunBars.html(job.runs), job.link)
+  }
+}
+
+extension Visit {
+  /// Nil if retention or a person has removed it.
+  func executionIfStored(_ id: String?) async throws -> Execution? {
+    guard let id else { return nil }
+    return try await readIfServed(
+      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true))
   }
 }

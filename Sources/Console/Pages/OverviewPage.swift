@@ -6,7 +6,8 @@ enum OverviewPage {
   static func render(_ visit: Visit) async throws -> Page {
     let status = try await visit.status()
     let attention = try await Attention(visit)
-    let (table, jobs) = (attention.table, attention.jobs)
+    let summary = attention.summary
+    let jobs = Int(clamping: summary.count("NEEDS_ATTENTION"))
     let down = status.members.filter { !$0.up && $0.role != .announced }.map { member in
       HTML.callout(
         .failed, "<b>\(member.name)</b> does not answer at \(HTML.code(member.address)).",
@@ -17,49 +18,64 @@ enum OverviewPage {
     let troubled = try await ConsumerPages.troubled(visit)
     // A loss cannot be mended, so it is shown, and does not call for a person for ever.
     let consumers = troubled.count { $0.deadLetters > 0 }
-    let needy = [(jobs.count, "job"), (consumers, "consumer")].filter { $0.0 > 0 }.map { $0.of($1) }
+    let needy = [(jobs, "job"), (consumers, "consumer")].filter { $0.0 > 0 }.map { $0.of($1) }
     let verdict =
       !needy.isEmpty && !status.leader.isEmpty
-      ? "\(needy.joined(separator: " and ")) need\(jobs.count + consumers == 1 ? "s" : "") you"
-      : isClusterWell && table.isEmpty ? "Nothing needs you" : "The cluster needs you"
+      ? "\(needy.joined(separator: " and ")) need\(jobs + consumers == 1 ? "s" : "") you"
+      : !isClusterWell
+        ? "The cluster needs you"
+        : visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,
       ListOperationsRequest(pageSize: 5, filter: "state = RUNNING"))
     let underWay = OperationPages.table(operations?.operations ?? [])
+    let days: ListJobDaysResponse = try await visit.read(
+      Methods.JobService.listJobDays, ListJobDaysRequest(module: visit.module))
+    // Minutes are counted for the cluster and for each job, but not for a set of jobs.
+    let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
     return Page(
-      verdict, refresh: attention.wasCostly ? Page.slowRefresh : 1,
+      verdict, refresh: summary.note == nil ? 1 : Page.slowRefresh,
       [
-        .heading(.text(verdict), about: counts(status), actions: [FreezePages.button(visit)]),
+        .heading(.text(verdict), actions: [FreezePages.button(visit)]),
         HTML(down),
-        .warnings(status.warnings), table.isEmpty ? "" : table.html,
+        .warnings(status.warnings), summary.cutWarning, tiles(summary, isWhole ? status : nil),
+        attention.html,
         ConsumerPages.attention(troubled, visit), welcome(status, visit),
-        try await OutcomeChart.section(visit),
-        .columns(try await next(visit), try await longest(visit)),
-        .section("Operations under way", underWay.isEmpty ? "" : underWay.html),
+        try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
+        .columns(try await next(visit), try await longest(of: summary.count("RUNNING"), visit)),
+        .section(
+          "Operations under way",
+          aside: operations?.nextPageToken.isEmpty == false ? .link("All", .operations) : "",
+          underWay.isEmpty ? "" : underWay.html),
       ])
   }
 
-  private static func counts(_ status: ClusterStatus) -> HTML {
-    // A narrowed role gets no totals.
-    guard !status.executions.isEmpty else { return "" }
-    func sum(_ names: String...) -> UInt64 {
-      status.executions.filter { names.contains($0.name) }.reduce(0) { $0 + $1.count }
+  /// - Parameter status: nil if the page is about a part of the jobs.
+  private static func tiles(_ summary: SummarizeJobsResponse, _ status: ClusterStatus?) -> HTML {
+    func tile(_ title: String, _ value: String, _ target: Link, look: String = "") -> HTML {
+      #"<a class="card \#(value == "0" ? "" : look)" href="\#(target)">\#(title) <b>\#(value)</b></a>"#
     }
-    return .line(
-      .link("\(sum("RUNNING").grouped) running", .executions(where: "state = RUNNING")),
-      .link(
-        "\(sum("WAITING", "PENDING", "DELAYED").grouped) waiting",
-        .executions(where: FilterText.waiting)),
-      .link(status.deadLetters.of("dead letter"), .deadLetters),
-      .link(status.workers.of("worker"), .workers),
-      status.lateP99.map { "99&nbsp;% start within \(HTML.span($0))" })
+    func count(_ name: String) -> String { summary.count(name).grouped }
+    var tiles = [
+      tile("Jobs", count("JOBS"), .jobs),
+      tile("Failing", count("FAILING"), Link.jobs.with("only", "failing"), look: "failed"),
+      tile("Stuck", count("STUCK"), Link.jobs.with("only", "stuck"), look: "warning"),
+      tile("Running", count("RUNNING"), .executions(where: "state = RUNNING")),
+      tile("Waiting", count("WAITING"), .executions(where: FilterText.waiting)),
+      // The cluster's count has those of deleted jobs too.
+      tile("Dead letters", status?.deadLetters.grouped ?? count("DEAD_LETTERS"), .deadLetters),
+    ]
+    if let status { tiles.append(tile("Workers", status.workers.grouped, .workers)) }
+    if let late = status?.lateP99 { tiles.append(tile("99 % start in", late.brief, .queues)) }
+    return #"<nav class="tiles" id="tiles" aria-label="Figures">\#(tiles)</nav>"#
   }
 
   private static func welcome(_ status: ClusterStatus, _ visit: Visit) -> HTML {
     guard status.jobs == 0, !status.executions.isEmpty else { return "" }
     return .callout(
-      .running, "There are no jobs yet. A module brings handlers with their jobs and schedules.",
-      actions: visit.button("Upload a module…", .modules / "-" / "apply", isMain: true))
+      .running, "There are no jobs yet. Schedule a command, or upload a module with its handlers.",
+      actions: visit.button("New job…", .jobs / "-" / "new", isMain: true)
+        + visit.button("Upload a module…", .modules / "-" / "apply"))
   }
 
   private static func next(_ visit: Visit) async throws -> HTML {
@@ -67,7 +83,8 @@ enum OverviewPage {
     for _ in 0..<3 where firsts.count < 5 {
       let forecast: ForecastResponse? = try await visit.readIfServed(
         Methods.ScheduleService.forecast,
-        ForecastRequest(filter: FilterText.all(firsts.map(\.others)), pageSize: 20))
+        ForecastRequest(
+          filter: FilterText.all([visit.moduleTerm] + firsts.map(\.others)), pageSize: 20))
       for item in forecast?.items ?? []
       where !firsts.contains(where: { $0.schedule == item.schedule }) {
         firsts.append(item)
@@ -84,11 +101,12 @@ enum OverviewPage {
       table.html(ifEmpty: "Nothing is due within a day."))
   }
 
-  private static func longest(_ visit: Visit) async throws -> HTML {
+  private static func longest(of running: UInt64, _ visit: Visit) async throws -> HTML {
     var table = Table("longest", ["Job", .init("Progress", .wide), .init("For", .number)])
-    for execution in try await visit.executions("state = RUNNING", most: 5, oldestFirst: true)
-      .executions
-    {
+    for execution in try await visit.executions(
+      "state = RUNNING", visit.moduleTerm, most: 5, oldestFirst: true
+    )
+    .executions {
       table.add(
         execution.id,
         [
@@ -96,6 +114,9 @@ enum OverviewPage {
           .span(execution.age(at: visit.now)),
         ])
     }
-    return .section("Running longest", table.html(ifEmpty: "Nothing runs at the moment."))
+    let all = HTML.link(
+      running > 5 ? "All \(running.grouped)" : "", .executions(where: "state = RUNNING"))
+    return .section(
+      "Running longest", aside: all, table.html(ifEmpty: "Nothing runs at the moment."))
   }
 }

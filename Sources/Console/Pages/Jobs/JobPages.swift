@@ -14,65 +14,41 @@ extension Visit {
   }
 }
 
-/// `/jobs`: is it healthy, when does it run next, and Run.
+/// `/jobs/NAME`: is it healthy, what starts it, and how its runs went.
 enum JobPages {
-  static func list(_ visit: Visit) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
-    let list: ListJobsResponse = try await listing.read(
-      Methods.JobService.listJobs,
-      ListJobsRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
-    var table = Table(
-      "jobs", changes: .held,
-      [
-        "Job", "Last outcome", .init("About", .wide), .init("Last success", .minor),
-        .init("Last failure", .minor), .init("Next run", .named), .actions,
-      ])
-    for job in listing.sorted(list.jobs, more: list.nextPageToken, by: \.name) {
-      let about =
-        job.isEnabled ? .line(live(job), .muted(.excerpt(job.description))) : disabled(job)
-      table.add(
-        job.id,
-        [
-          .link(job.name, job.link), outcome(job), about, ended(job.lastSuccess),
-          ended(job.lastFailure),
-          .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
-          job.isEnabled ? visit.button("Run…", job.link / "run") : enable(job, visit),
-        ])
-    }
-    let nothing = listing.nothing(
-      "job",
-      otherwise: "There are no jobs yet. Create one, or \(HTML.link("upload a module", .modules)).")
-    return Page(
-      "Jobs",
-      [
-        .heading("Jobs", actions: [visit.button("New job…", .jobs / "-" / "new", isMain: true)]),
-        listing.box(example: #"A part of the name, or module = "datacenter""#),
-        table.html(ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note),
-      ])
-  }
-
   static func one(_ visit: Visit) async throws -> Page {
     let job = try await visit.job()
-    let scope = FilterText.term("job", job.name)
-    let recent = try await visit.withReasons(visit.executions(scope, most: 10).executions)
-    let schedules: ListSchedulesResponse = try await visit.read(
-      Methods.ScheduleService.listSchedules, ListSchedulesRequest(pageSize: 10, job: job.name))
+    let (scope, rights) = (FilterText.term("job", job.name), visit.over(job))
+    let summaries: SummarizeJobsResponse = try await visit.read(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(filter: FilterText.term("name", job.name), module: job.module))
+    let summary =
+      summaries.jobs.first
+      ?? JobSummary(name: job.name, running: job.count("RUNNING"), waiting: job.count("WAITING"))
+    let days: ListJobDaysResponse = try await visit.read(
+      Methods.JobService.listJobDays, ListJobDaysRequest(job: job.name))
+    let stored = try await visit.executions(scope, most: 24).executions
+    let recent = try await visit.withReasons(Array(stored.prefix(10)))
     let actions = [
-      job.isEnabled ? visit.button("Run…", job.link / "run", isMain: true) : "",
-      visit.button("Edit…", job.link / "edit"),
-      job.isEnabled ? visit.button("Disable…", job.link / "disable") : "",
-      visit.button("Delete…", job.link / "delete", for: .admin),
+      job.isEnabled ? rights.button("Run…", job.link / "run", isMain: true) : "",
+      rights.button("Edit…", job.link / "edit"), rights.button("Copy…", job.link / "copy"),
+      rights.button("Export", job.link / "export", for: .viewer),
+      job.isEnabled ? rights.button("Disable…", job.link / "disable") : "",
+      rights.button("Delete…", job.link / "delete", for: .admin),
     ]
-    let more = HTML.line(
-      schedules.nextPageToken.isEmpty ? nil : .link("All", Link.schedules.with("filter", scope)),
-      visit.button("Add a schedule…", (Link.schedules / "-" / "new").with("job", job.name)))
+    let hasTrigger = summary.scheduleCount > 0 || !summary.events.isEmpty || summary.atBoot
+    let about = HTML.line(
+      .excerpt(job.description, bytes: 4_000), hasTrigger ? "Runs \(summary.triggers)" : nil)
     return Page(
       job.name,
       [
-        .heading(.text(job.name), about: .excerpt(job.description, bytes: 4_000), actions: actions),
-        job.isEnabled ? "" : .callout(.paused, disabled(job), actions: enable(job, visit)),
-        .warnings(job.warnings), health(job),
+        .heading(.text(job.name), about: about, actions: actions),
+        try await troubles(job, summary, visit), .warnings(job.warnings), health(job, summary),
+        .columns(
+          DurationCharts.runs(summary.runs, stored: stored.map(\.id)),
+          DurationCharts.days(days.days, scope: scope, visit)),
+        job.lastState == .unspecified
+          ? "" : try await OutcomeChart.section(days, scope: scope, minutesOf: job.name, visit),
         .section(
           "Executions", aside: .link("All", .executions(where: scope)),
           ExecutionsPage.table(recent, within: scope, showsJob: false, visit).html(
@@ -80,24 +56,60 @@ enum JobPages {
               ? "It has not run yet."
               : "It has run, but its executions are gone: retention or somebody has deleted them."
           )),
-        .section(
-          "Schedules", aside: more,
-          SchedulesPage.table(schedules.schedules, visit).html(
-            ifEmpty: job.atBoot
-              ? "It runs when a host has booted." : "It runs only when it is asked to.")),
-        try await OutcomeChart.section(job: job.name, visit),
+        try await schedules(job, summary, visit),
         .section("Definition", definition(job)),
         .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
         .fold("Schema of the payload", Payload(job.payloadSchema).html()),
       ])
   }
 
-  private static func health(_ job: Job) -> HTML {
+  private static func troubles(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws
+    -> HTML
+  {
+    var callouts = HTML()
+    if !job.isEnabled {
+      callouts += .callout(
+        .paused, "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))",
+        actions: visit.over(job).post("Enable", job.link / "enable"))
+    } else if let next = try await visit.executionIfStored(summary.stuck?.id) {
+      callouts += .callout(
+        .warning, .line("<b>Stuck since \(HTML.time(next.dueTime))</b>", next.why),
+        actions: WayOut.button(next, visit))
+    }
+    guard let since = summary.failingSince else { return callouts }
+    let last = try await visit.executionIfStored(job.lastFailure?.execution)
+    let times: HTML = summary.failuresInARow > 1 ? "\(summary.failuresInARow.grouped) in a row" : ""
+    return callouts
+      + .callout(.failed, .line("<b>Failing since \(HTML.time(since))</b>", times, last?.why))
+  }
+
+  private static func schedules(_ job: Job, _ summary: JobSummary, _ visit: Visit) async throws
+    -> HTML
+  {
+    let list: ListSchedulesResponse = try await visit.read(
+      Methods.ScheduleService.listSchedules, ListSchedulesRequest(pageSize: 10, job: job.name))
+    let all = Link.schedules.with("filter", FilterText.term("job", job.name))
+    let more = HTML.line(
+      list.nextPageToken.isEmpty ? nil : .link("All", all),
+      visit.over(job).button(
+        "Add a schedule…", (Link.schedules / "-" / "new").with("job", job.name)))
+    let otherwise: HTML =
+      !summary.events.isEmpty
+      ? "It has no schedule, and listens for \(summary.eventList)."
+      : job.atBoot ? "It runs when a host has booted." : "It runs only when it is asked to."
+    return .section(
+      "Schedules", aside: more,
+      SchedulesPage.table(list.schedules, visit.over(job)).html(ifEmpty: otherwise))
+  }
+
+  private static func health(_ job: Job, _ summary: JobSummary) -> HTML {
+    let dead = HTML.count(summary.deadLetters, .executions(where: summary.deadLetterFilter))
     let facts = HTML.facts([
       ("Last outcome", outcome(job)), ("Last success", ended(job.lastSuccess)),
       ("Last failure", ended(job.lastFailure)),
       ("Next run", .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped)),
-      ("Usually takes", .span(job.usualDuration)), ("Live", live(job)),
+      ("Usually takes", .span(job.usualDuration)), ("Live", summary.liveCounts),
+      ("Dead letters", summary.deadLetters == 0 ? nil : dead),
     ])
     return #"<div class="figures">\#(facts)</div>"#
   }
@@ -127,23 +139,5 @@ enum JobPages {
 
   private static func ended(_ execution: EndedExecution?) -> HTML {
     execution.map { .link(markup: .time($0.endTime), .execution($0.execution)) } ?? ""
-  }
-
-  private static func live(_ job: Job) -> HTML {
-    let scope = FilterText.term("job", job.name)
-    func count(_ name: String, _ state: String) -> HTML? {
-      let count = job.count(name)
-      return count == 0
-        ? nil : .link("\(count.grouped) \(name.lowercased())", .executions(where: scope, state))
-    }
-    return .line(count("RUNNING", "state = RUNNING"), count("WAITING", FilterText.waiting))
-  }
-
-  private static func disabled(_ job: Job) -> HTML {
-    "\(Badge.html(state: "DISABLED")) \(HTML.author(of: job.disabled))"
-  }
-
-  private static func enable(_ job: Job, _ visit: Visit) -> HTML {
-    visit.post("Enable", job.link / "enable")
   }
 }

@@ -1,0 +1,110 @@
+import Units
+
+/// Columns between two axes. Shapes are placed in percent and labels are HTML, so it fits any width
+/// without stretching its text.
+struct Chart {
+  /// Each has a label at its start. The number of columns is a multiple of it.
+  private static let segments = 6
+  private static let height: Int64 = 120
+
+  private let count: Int
+  private let scale: ChartScale
+  private var shapes = HTML()
+
+  init(columns: Int, _ scale: ChartScale) { (count, self.scale) = (columns, scale) }
+
+  /// A column that tells `title` to whoever points at it.
+  mutating func add(_ place: Int, _ parts: HTML, title: String, target: Link?) {
+    let content: HTML = """
+      <title>\(title)</title><rect class="slot" x="\(percent(place * 10))" width="\(percent(10))" \
+      height="\(Chart.height)"/>\(parts)
+      """
+    shapes +=
+      target.map { #"<a href="\#($0)" tabindex="-1">\#(content)</a>"# } ?? "<g>\(content)</g>"
+  }
+
+  /// Bars on top of each other. One failure among thousands still shows.
+  func stack(_ place: Int, _ parts: [(look: String, value: Int64)]) -> HTML {
+    var (sum, bottom, bars) = (Int64(0), Chart.height, HTML())
+    for part in parts {
+      sum += part.value
+      let top = min(bottom - 2, level(sum))
+      bars += """
+        <rect class="\(part.look)" x="\(percent(place * 10 + 1))" y="\(top)" width="\(percent(8))" \
+        height="\(bottom - top)"/>
+        """
+      bottom = top
+    }
+    return bars
+  }
+
+  func sign(_ place: Int, _ text: String, look: String, above value: Int64) -> HTML {
+    #"<text class="\#(look)" x="\#(middle(place))" y="\#(level(value) - 4)">\#(text)</text>"#
+  }
+
+  /// A dot on a line from `low` to `high`.
+  func spread(_ place: Int, low: Int64, mean: Int64, high: Int64) -> HTML {
+    let x = middle(place)
+    return """
+      <line class="spread" x1="\(x)" x2="\(x)" y1="\(level(low))" y2="\(level(high))"/>\
+      <circle cx="\(x)" cy="\(level(mean))" r="3"/>
+      """
+  }
+
+  /// - Parameter keys: the legend. Screen readers and keyboards get only this, so it has the figures.
+  func html(keys: [HTML], label: (_ place: Int) -> HTML) -> HTML {
+    let lines = scale.ticks.dropFirst().map { tick -> HTML in
+      #"<line x2="100%" y1="\#(level(tick.value))" y2="\#(level(tick.value))"/>"#
+    }
+    let values = scale.ticks.map { tick -> HTML in "<span>\(tick.text)</span>" }
+    let times = (0..<Chart.segments).map { segment -> HTML in
+      "<span>\(label(segment * count / Chart.segments))</span>"
+    }
+    return """
+      <div class="chart card"><div class="plot" aria-hidden="true"><div class="y-axis">\(values)</div>\
+      <svg height="\(Chart.height)">\(lines)\(shapes)</svg><div class="x-axis">\(times)</div></div>\
+      <p class="keys">\(keys)</p></div>
+      """
+  }
+
+  static func key(_ look: String, _ text: HTML) -> HTML {
+    #"<span class="key \#(look)">\#(text)</span>"#
+  }
+
+  private func level(_ value: Int64) -> Int64 {
+    Chart.height - (value * Chart.height + scale.top / 2) / scale.top
+  }
+
+  private func middle(_ place: Int) -> String { percent(place * 10 + 5) }
+
+  /// Of the width, for so many tenths of a column.
+  private func percent(_ tenths: Int) -> String {
+    let parts = tenths * 1_000 / count
+    return "\(parts / 100).\(parts / 10 % 10)\(parts % 10)%"
+  }
+}
+
+/// An axis from zero to a round value, in at most four round steps.
+struct ChartScale {
+  let ticks: [(value: Int64, text: String)]
+  let top: Int64
+
+  init(count: Int64) { self.init(count, unit: 1, "") }
+
+  /// Its values are milliseconds.
+  init(duration: Timeout) {
+    let units: [(size: Int64, name: String)] = [(3_600_000, " h"), (60_000, " m"), (1_000, " s")]
+    let unit = units.first { duration.milliseconds > $0.size * 3 / 2 } ?? (1, " ms")
+    self.init(duration.milliseconds, unit: unit.0, unit.1)
+  }
+
+  private init(_ highest: Int64, unit: Int64, _ name: String) {
+    var power = unit
+    while power * 20 < highest { power *= 10 }
+    let step = [power, power * 2].first { $0 * 4 >= highest } ?? power * 5
+    top = max(1, (highest + step - 1) / step) * step
+    ticks = stride(from: 0, through: top, by: Int(step)).map {
+      ($0, $0 == 0 ? "0" : ($0 / unit).grouped + name)
+    }
+  }
+}

@@ -1,0 +1,71 @@
+import Units
+
+/// The time that a chart covers, in equal steps. The last step contains the present.
+struct ChartRange {
+  /// The parameter `range`.
+  enum Kind: String, CaseIterable {
+    case hour, day, month, months
+
+    var isDaily: Bool { self == .month || self == .months }
+
+    var title: String {
+      switch self {
+      case .hour: "Hour"
+      case .day: "Day"
+      case .month: "30 days"
+      case .months: "60 days"
+      }
+    }
+  }
+
+  private static let monthNames = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(
+    separator: " ")
+
+  let kind: Kind
+  let count: Int
+  let stepName: String
+  private let step: Timeout
+  private let first: Instant
+
+  init(_ kind: Kind, now: Instant) {
+    self.kind = kind
+    switch kind {
+    case .hour: (step, count, stepName) = (.minutes(1), 60, "minute")
+    case .day: (step, count, stepName) = (.minutes(30), 48, "half hour")
+    case .month: (step, count, stepName) = (.hours(24), 30, "day")
+    case .months: (step, count, stepName) = (.hours(24), 60, "day")
+    }
+    let last = now.microseconds / step.microseconds
+    first = Instant(microseconds: (last - Int64(count) + 1) * step.microseconds)
+  }
+
+  func start(of place: Int) -> Instant { first + step * Int64(place) }
+
+  /// Nil before the range. The leader's clock may be ahead, so later times are in the last step.
+  func place(of time: Instant?) -> Int? {
+    guard let time, time >= first else { return nil }
+    return min(count - 1, Int((time - first).microseconds / step.microseconds))
+  }
+
+  /// The filter for executions that ended in a step.
+  func term(_ place: Int) -> String {
+    FilterText.all([
+      FilterText.term("end_time", start(of: place).stamp, ">="),
+      FilterText.term("end_time", start(of: place + 1).stamp, "<"),
+    ])
+  }
+
+  /// `28 Dec` or `09:30 UTC`.
+  func name(_ place: Int) -> String {
+    let parts = start(of: place).stamp.split(whereSeparator: "-T:".contains)
+    guard kind.isDaily else { return "\(parts[3]):\(parts[4]) UTC" }
+    return "\(Int(parts[2]) ?? 1) \(ChartRange.monthNames[(Int(parts[1]) ?? 1) - 1])"
+  }
+
+  /// Days are counted in UTC, so only times of day follow the page's zone.
+  func label(_ place: Int) -> HTML {
+    if kind.isDaily { return .text(name(place)) }
+    return
+      #"<time datetime="\#(start(of: place).stamp)" data-format="clock">\#(name(place))</time>"#
+  }
+}

@@ -1,0 +1,67 @@
+import Messages
+import Units
+
+/// How long a job takes: run by run, and day by day.
+enum DurationCharts {
+  private static let maxRuns = 12
+
+  /// - Parameter stored: executions that retention has not removed. Only these are linked.
+  static func runs(_ runs: [JobSummary.Run], stored: [String]) -> HTML {
+    let runs = Array(runs.suffix(maxRuns))
+    guard !runs.isEmpty else { return "" }
+    let longest = runs.compactMap(\.duration).max()
+    var chart = Chart(columns: maxRuns, ChartScale(duration: longest ?? .zero))
+    let signs: [RunOutcome: String] = [.failed: "×", .cancelled: "–"]
+    for (place, run) in runs.enumerated() {
+      let (outcome, value) = (RunOutcome(run.state), run.duration?.milliseconds ?? 0)
+      var bar = chart.stack(place, [(outcome.look, value)])
+      if let sign = signs[outcome] {
+        bar += chart.sign(place, sign, look: outcome.look, above: value)
+      }
+      chart.add(
+        place, bar,
+        title:
+          "\(run.state.word), \(run.duration?.brief ?? "never started"), \(run.endTime?.utc ?? "")",
+        target: stored.contains(run.execution) ? .execution(run.execution) : nil)
+    }
+    let keys = RunOutcome.allCases.reversed().map { outcome -> HTML in
+      let count = runs.count { RunOutcome($0.state) == outcome }
+      let sign = signs[outcome].map { " (\($0))" } ?? ""
+      return count == 0 ? "" : Chart.key(outcome.look, "\(count) \(outcome.rawValue)\(sign)")
+    }
+    return .section(
+      "Last runs",
+      chart.html(keys: keys + [longest.map { .muted("Longest \($0.brief)") } ?? ""]) {
+        .time(runs.dropFirst($0).first?.endTime)
+      })
+  }
+
+  static func days(_ days: [ListJobDaysResponse.Day], scope: String, _ visit: Visit) -> HTML {
+    let isLong = visit.input["range"] == ChartRange.Kind.months.rawValue
+    let range = ChartRange(isLong ? .months : .month, now: visit.now)
+    let days = days.filter { $0.completed > 0 && range.place(of: $0.startTime) != nil }
+    guard let shortest = days.compactMap(\.minDuration).min(),
+      let longest = days.compactMap(\.maxDuration).max()
+    else { return "" }
+    var chart = Chart(columns: range.count, ChartScale(duration: longest))
+    for day in days {
+      guard let place = range.place(of: day.startTime), let mean = day.meanDuration else {
+        continue
+      }
+      let (low, high) = (day.minDuration ?? mean, day.maxDuration ?? mean)
+      chart.add(
+        place,
+        chart.spread(
+          place, low: low.milliseconds, mean: mean.milliseconds, high: high.milliseconds),
+        title: "\(range.name(place)): \(mean.brief)"
+          + (low == high ? "" : ", from \(low.brief) to \(high.brief)"),
+        target: .executions(where: scope, RunOutcome.completed.term, range.term(place)))
+    }
+    let keys = [
+      Chart.key("mean", "mean of completed runs"),
+      days.contains { $0.completed > 1 } ? Chart.key("spread", "shortest to longest") : "",
+      .muted(shortest == longest ? .span(longest) : "\(shortest.brief) to \(longest.brief)"),
+    ]
+    return .section("Duration per day", chart.html(keys: keys, label: range.label))
+  }
+}

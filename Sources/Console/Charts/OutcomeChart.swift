@@ -1,0 +1,79 @@
+import Messages
+import Units
+
+/// How many executions ended when, as bars that link to them.
+struct OutcomeChart {
+  private let range: ChartRange
+  private var bars: [[RunOutcome: Int64]]
+
+  private init(_ range: ChartRange) {
+    self.range = range
+    bars = Array(repeating: [:], count: range.count)
+  }
+
+  /// - Parameter scope: the filter for the executions that `days` counts.
+  /// - Parameter job: whose minutes are read: empty for the cluster's, nil if the scope has none.
+  static func section(
+    _ days: ListJobDaysResponse, scope: String, minutesOf job: String?, _ visit: Visit
+  )
+    async throws -> HTML
+  {
+    let kinds = ChartRange.Kind.allCases.filter { $0.isDaily || job != nil }
+    // A history of a day or two would be one bar among thirty.
+    let usual: ChartRange.Kind =
+      job == nil || days.days.contains { visit.now - ($0.startTime ?? visit.now) > .hours(48) }
+      ? .month : days.days.count > 1 ? .day : .hour
+    let kind = kinds.first { $0.rawValue == visit.input["range"] } ?? usual
+    var chart = OutcomeChart(ChartRange(kind, now: visit.now))
+    var remark = HTML()
+    if kind.isDaily {
+      for day in days.days { chart.add(day.startTime, day.completed, day.failed, day.cancelled) }
+      remark = .line("Days in UTC", days.note.map { "only the first \($0.scanned.of("job"))" })
+    } else {
+      let outcomes: ListOutcomesResponse? = try await visit.readIfServed(
+        Methods.ExecutionService.listOutcomes,
+        ListOutcomesRequest(job: job ?? "", startTime: chart.range.start(of: 0)))
+      guard let outcomes else { return "" }
+      for one in outcomes.minutes {
+        chart.add(
+          one.startTime, one.completed, one.failed + one.timeout + one.expired, one.cancelled)
+      }
+    }
+    let ranges = HTML.tabs(
+      "Range", kinds.map { (.text($0.title), visit.here.with("range", $0.rawValue), $0 == kind) })
+    return .section("Ended per \(chart.range.stepName)", aside: ranges, chart.html(scope, remark))
+  }
+
+  private mutating func add(
+    _ time: Instant?, _ completed: UInt64, _ failed: UInt64, _ cancelled: UInt64
+  ) {
+    guard let place = range.place(of: time) else { return }
+    for (outcome, count) in [
+      (RunOutcome.completed, completed), (.failed, failed), (.cancelled, cancelled),
+    ]
+    where count > 0 {
+      bars[place][outcome, default: 0] += Int64(clamping: count)
+    }
+  }
+
+  private func html(_ scope: String, _ remark: HTML) -> HTML {
+    let highest = bars.map { $0.values.reduce(0, +) }.max() ?? 0
+    guard highest > 0 else { return #"<p class="empty">Nothing has ended in this time.</p>"# }
+    var chart = Chart(columns: range.count, ChartScale(count: highest))
+    for (place, bar) in bars.enumerated() where !bar.isEmpty {
+      let parts = RunOutcome.allCases.compactMap { outcome in bar[outcome].map { (outcome, $0) } }
+      let text = parts.reversed().map { "\($1.grouped) \($0.rawValue)" }.joined(separator: ", ")
+      chart.add(
+        place, chart.stack(place, parts.map { ($0.look, $1) }),
+        title: "\(range.name(place)): \(text)",
+        target: .executions(where: scope, range.term(place)))
+    }
+    let since = FilterText.term("end_time", range.start(of: 0).stamp, ">=")
+    let keys = RunOutcome.allCases.reversed().map { outcome -> HTML in
+      let sum = bars.reduce(0) { $0 + $1[outcome, default: 0] }
+      let number = HTML.count(sum, .executions(where: scope, outcome.term, since))
+      return sum == 0 ? "" : Chart.key(outcome.look, "\(number) \(outcome.rawValue)")
+    }
+    return chart.html(keys: keys + [.muted(remark)], label: range.label)
+  }
+}

@@ -1,0 +1,84 @@
+import Messages
+import Units
+
+extension JobSummary {
+  var link: Link { .job(name) }
+
+  /// The events for which it listens.
+  var eventList: HTML {
+    let rest: HTML = events.count > 3 ? " and \(events.count - 3) more" : ""
+    return HTML(events.prefix(3).map { .code($0) }, separator: ", ") + rest
+  }
+
+  /// What starts it, in words.
+  var triggers: HTML {
+    var parts = schedules.prefix(2).map { schedule -> HTML in
+      let state =
+        schedule.pause != nil ? " (paused)" : schedule.enabled == false ? " (disabled)" : ""
+      return "\(schedule.when)\(state)"
+    }
+    if scheduleCount > 2 { parts.append(.link((scheduleCount - 2).of("more schedule"), link)) }
+    if !events.isEmpty { parts.append("on \(eventList)") }
+    if atBoot { parts.append("at boot") }
+    return parts.isEmpty ? .muted("when asked") : HTML(parts, separator: "; ")
+  }
+
+  /// Its executions that have not ended.
+  var liveCounts: HTML {
+    func count(_ count: UInt64, _ word: String, _ state: String) -> HTML? {
+      count == 0
+        ? nil
+        : .link("\(count.grouped) \(word)", .executions(where: FilterText.term("job", name), state))
+    }
+    return .line(
+      count(running, "running", "state = RUNNING"), count(waiting, "waiting", FilterText.waiting))
+  }
+
+  var deadLetterFilter: String {
+    FilterText.all([FilterText.term("job", name), "dead_letter = true"])
+  }
+
+  var deadLetterLink: HTML {
+    deadLetters == 0
+      ? "" : .link(deadLetters.of("dead letter"), .executions(where: deadLetterFilter))
+  }
+
+  func rights(_ visit: Visit) -> Visit { visit.over(module: module, queue: queue, name: name) }
+}
+
+extension SummarizeJobsResponse {
+  func count(_ name: String) -> UInt64 { counts.first { $0.name == name }?.count ?? 0 }
+
+  var cutWarning: HTML {
+    guard let note else { return "" }
+    return .callout(
+      .warning,
+      "Only \(note.scanned.of("job")) were examined, so there may be more. Choose a module.")
+  }
+}
+
+/// Pages of job summaries, whose total is known. The parameter `page` is a number from 1.
+struct SummaryPager {
+  private let here: Link
+  private let number: UInt32
+
+  init(_ visit: Visit) {
+    (here, number) = (visit.here, UInt32(max(1, UInt16(visit.input["page"]) ?? 1)))
+  }
+
+  var skip: UInt32 { (number - 1) * Listing.pageSize }
+
+  func html(shown: Int, of total: UInt64) -> HTML {
+    let (end, size) = (UInt64(skip) + UInt64(shown), UInt64(Listing.pageSize))
+    func page(_ label: String, _ number: some BinaryInteger) -> HTML {
+      .link(label, here.with("page", number == 1 ? "" : String(number)))
+    }
+    let span = shown == 0 || shown == total ? "" : "\((skip + 1).grouped) to \(end.grouped) of "
+    var parts: [HTML] = total == 0 ? [] : [.muted(.text(span + total.of("job")))]
+    if number > 1 { parts.append(page("First page", 1)) }
+    if number > 2, shown > 0 { parts.append(page("Previous page", number - 1)) }
+    if end < total { parts.append(page("Next page", number + 1)) }
+    if end + size < total { parts.append(page("Last page", (total + size - 1) / size)) }
+    return #"<p class="pager" id="pager">\#(HTML(parts, separator: " "))</p>"#
+  }
+}

@@ -1,0 +1,117 @@
+import Messages
+import Units
+
+/// `/jobs`: which are failing, when each runs, and how its last runs went.
+enum JobsPage {
+  private static let views = [
+    ("", "All"), ("failing", "Failing"), ("stuck", "Stuck"), ("disabled", "Disabled"),
+  ]
+
+  static func render(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let (pager, only) = (SummaryPager(visit), visit.input["only"].lowercased())
+    let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
+    let hasFilter = isFilter(listing.typed)
+    let list: SummarizeJobsResponse = try await listing.read(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(
+        pageSize: Listing.pageSize, skip: pager.skip, filter: hasFilter ? listing.typed : "",
+        orderBy: order, module: visit.module, words: hasFilter ? "" : listing.typed,
+        only: only.uppercased()), visit)
+    var table = try await table(list.jobs, isOfFailing: only == "failing", visit)
+    table.order = (order, visit.here)
+    let tabs = views.map { key, title -> (HTML, Link, Bool) in
+      let count =
+        listing.isRefused ? "" : list.count(key.isEmpty ? "JOBS" : key.uppercased()).grouped
+      return (
+        "\(title) \(HTML.muted(.text(count)))", visit.here.with("page", "").with("only", key),
+        key == only
+      )
+    }
+    return Page(
+      "Jobs", refresh: list.note == nil ? 1 : Page.slowRefresh,
+      [
+        .heading("Jobs", actions: [visit.button("New job…", .jobs / "-" / "new", isMain: true)]),
+        .tabs("Views", tabs),
+        listing.box(example: #"Words, or a filter such as queue = "backups""#),
+        list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, visit)),
+        pager.html(shown: list.jobs.count, of: list.total),
+      ])
+  }
+
+  /// A filter begins with a comparison. Commands and descriptions have colons and `>` too, so these
+  /// count only after the name of a field.
+  static func isFilter(_ text: String) -> Bool {
+    guard let end = text.firstIndex(where: "=:<>".contains) else { return false }
+    let words = text[..<end].split(whereSeparator: " (!".contains).filter { $0 != "NOT" }
+    guard let word = words.first, words.count == 1, !word.hasPrefix("--") else { return false }
+    let field = word.drop { $0 == "-" }
+    return text[end] == "=" || field.hasPrefix("labels.")
+      || ["name", "module", "queue", "handler", "owner", "command", "user", "create_time"].contains(
+        field)
+  }
+
+  private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: Visit) async throws
+    -> Table
+  {
+    var table = Table(
+      "jobs", changes: .held,
+      [
+        Table.Column("Job", .wide).sorted(by: "name"),
+        Table.Column("Module", .minor).sorted(by: "module"),
+        Table.Column("When", .wide), Table.Column("Last runs", .plain),
+        Table.Column("Usually", .minor).sorted(by: "usual_duration", descendingFirst: true),
+        isOfFailing
+          ? Table.Column("Failing since", .named).sorted(by: "failing_since")
+          : Table.Column("Last", .named).sorted(by: "last_run_time", descendingFirst: true),
+        Table.Column("Next", .named).sorted(by: "next_run_time"), .actions,
+      ])
+    table.ticks(
+      name: TickedJobs.parameter,
+      actions: TickedJobs.allCases.map { ($0.title + "…", .jobs / "-" / $0.rawValue) },
+      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
+    for job in jobs {
+      let rights = job.rights(visit)
+      table.add(
+        job.name,
+        [
+          try await title(job, visit), visit.module.isEmpty ? .text(job.module) : "", job.triggers,
+          RunBars.html(job.runs), .span(job.usualDuration),
+          .time(isOfFailing ? job.failingSince : job.lastRunTime),
+          .nextRun(job.nextRunTime, isSkipped: job.nextRunSkipped),
+          job.disabled
+            ? rights.post("Enable", job.link / "enable") : rights.button("Run…", job.link / "run"),
+        ], canTick: rights.may(.operator))
+    }
+    return table
+  }
+
+  /// Its name and troubles, above its description or the reason why it is disabled.
+  private static func title(_ job: JobSummary, _ visit: Visit) async throws -> HTML {
+    var (parts, about) = ([HTML.link(job.name, job.link)], HTML.excerpt(job.description))
+    if job.failingSince != nil { parts.append(Badge.html("FAILING", .failed)) }
+    if let stuck = job.stuck {
+      parts.append(.link(markup: Badge.html("STUCK", .warning), .execution(stuck.id)))
+    }
+    if job.disabled {
+      parts.append(Badge.html(state: "DISABLED"))
+      let whole: Job? = try await visit.readIfServed(
+        Methods.JobService.getJob, GetJobRequest(job: job.name))
+      if let pause = whole?.disabled { about = .author(of: pause, bytes: 160) }
+    }
+    return #"\#(HTML(parts + [job.liveCounts], separator: " "))<p class="hint">\#(about)</p>"#
+  }
+
+  private static func nothing(
+    _ list: SummarizeJobsResponse, _ listing: Listing, only: String, _ visit: Visit
+  ) -> HTML {
+    if listing.isRefused || list.total > 0 { return listing.nothing("job", otherwise: "") }
+    let subject = visit.module.isEmpty ? "No job" : "No job of the module \(visit.module)"
+    if list.count("JOBS") > 0 {
+      return "\(subject)\(listing.typed.isEmpty ? "" : " that matches") is \(only)."
+    }
+    if !listing.typed.isEmpty { return "\(subject) matches. \(HTML.link("Show all", .jobs))" }
+    if !visit.module.isEmpty { return "The module \(visit.module) has no jobs." }
+    return "There are no jobs yet. Create one, or \(HTML.link("upload a module", .modules))."
+  }
+}
