@@ -17,14 +17,19 @@ struct JobList: ClusterCommand {
     discussion: """
       Examples:
         clusterctl job list
+        clusterctl job list --failing
         clusterctl job list --filter 'module = "datacenter"' -o json
       """, aliases: ["ls"])
 
   @OptionGroup var global: GlobalOptions
   @Option(help: "Only jobs that match (AIP-160).") var filter = ""
+  @Flag(help: "Only jobs that have failed and not succeeded since.") var failing = false
   @Option(help: "The most jobs to list.") var limit = 1_000
 
   func run(on cluster: Cluster) async throws {
+    // OR binds tighter than AND, so the filter needs no parentheses.
+    let terms = [self.filter, failing ? "failing = true" : ""]
+    let filter = terms.filter { !$0.allSatisfy(\.isWhitespace) }.joined(separator: " AND ")
     let jobs = try await Listing<Job>(limit: max(1, limit)) { size, token in
       let page: ListJobsResponse = try await cluster.read(
         Methods.JobService.listJobs,
