@@ -1352,6 +1352,7 @@ if (document.getElementById("strip")) {
 if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
+if (document.querySelector(".search-bar")) import("./search.js");
 
 """###),
 ("moments.js", ###"""
@@ -1617,7 +1618,8 @@ export function write({ preset, every, minute, time, days, day }) {
 .search-bar > div > :first-child { color: var(--muted); font-size: 12px }
 .search-bar :is(select, input:not([type=checkbox])) { width: 100%; height: 32px }
 .search-bar > .words { flex: 6 1 300px }
-.search-bar > .between { flex-basis: 200px }
+.search-bar > .between { position: relative; flex-basis: 220px }
+.between > span { position: absolute; right: 0; color: var(--muted); font-size: 12px }
 .search-bar > label { padding: 6px 4px }
 .search-bar > hr { flex-basis: 100%; margin: -4px 0; border: 0 }
 .search-bar:not(:has([name=time] [value=between]:checked)) .between { display: none }
@@ -1658,36 +1660,19 @@ export function write({ preset, every, minute, time, days, day }) {
 // The controls above executions and events: times in the page's zone, and suggestions of jobs.
 
 import { element } from "./dom.js";
+import { placeMoments } from "./moments.js";
 import { offsetAt } from "./time.js";
 
 const form = document.querySelector(".search-bar");
-const { job, time, from, until, filter } = form.elements;
+const { job, time, filter } = form.elements;
 
-// The offset of a time on the wall, which a change of clocks may part from today's.
-function offsetOf(wall) {
-  const asUTC = Date.parse(`${wall}Z`);
-  return Number.isNaN(asUTC) ? 0 : offsetAt(new Date(asUTC - offsetAt(new Date(asUTC)) * 60000));
-}
-
-for (const input of [from, until]) {
-  const offset = form.elements[`${input.name}.offset`];
-  const show = () => {
-    const date = new Date(Date.parse(`${input.value}Z`) - offset.value * 60000);
-    if (Number.isNaN(date.getTime())) return;
-    offset.value = offsetAt(date);
-    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 16);
-  };
-  // What was typed before this script came is in the page's zone already.
-  if (input.value === input.defaultValue) show();
-  else offset.value = offsetOf(input.value);
-  document.addEventListener("zonechange", show);
-  input.addEventListener("input", () => (offset.value = offsetOf(input.value)));
-}
+placeMoments(form);
 
 // The address has only what was chosen.
 form.addEventListener("formdata", ({ formData }) => {
   const [, day, clock = "00:00"] = filter.value.match(/(\d{4}-\d\d-\d\d)(?:[T ](\d\d:\d\d))?/) ?? [];
-  formData.set("filter.offset", day ? offsetOf(`${day}T${clock}`) : "");
+  const wall = day ? Date.parse(`${day}T${clock}Z`) : NaN;
+  formData.set("filter.offset", Number.isNaN(wall) ? "" : offsetAt(wall - offsetAt(wall) * 60e3));
   for (const [name, value] of [...formData]) {
     if (!value || (time.value !== "between" && /^(from|until)/.test(name))) formData.delete(name);
   }

@@ -55,8 +55,18 @@ enum FilterText {
     return all(others + [state])
   }
 
-  /// A bare word in a list's search box stands for a part of `field`.
+  /// Words in a list's search box stand for parts of `field`.
   static func search(_ text: String, in field: String) -> String {
-    text.utf8.contains(where: "=:<>".utf8.contains) ? text : term(field, text.trimmed, ":")
+    let search = TypedSearch(text)
+    return search.isFilter ? search.filter() : words(search.words, in: [field])
+  }
+
+  /// Each word is in one of the fields, as it is written or in lower case, which names are in.
+  static func words(_ words: [String], in fields: [String]) -> String {
+    all(
+      words.map { word in
+        Set([word, word.lowercased()]).sorted()
+          .flatMap { spelling in fields.map { term($0, spelling, ":") } }.joined(separator: " OR ")
+      })
   }
 }

@@ -19,9 +19,18 @@ struct Listing {
   /// - Parameter field: what a bare word is looked for in.
   /// - Parameter terms: what the page asks for beside the typed filter.
   init(_ visit: Visit, searching field: String, within terms: [String] = []) {
-    here = visit.here
+    self.init(
+      visit, at: visit.here, typed: FilterText.search(visit.input["filter"], in: field),
+      within: terms, problem: nil)
+  }
+
+  /// For a page that makes a filter of the typed text itself, and may have a `problem` with its controls.
+  init(
+    _ visit: Visit, at here: Link, typed search: String, within terms: [String], problem: Failure?
+  ) {
+    (self.here, self.problem) = (here, problem)
     typed = visit.input["filter"].trimmed
-    filter = FilterText.all(terms + [FilterText.search(typed, in: field)])
+    filter = FilterText.all(terms + [search])
     pageToken = visit.input["page"]
     module = terms.contains(visit.moduleTerm) ? visit.module : ""
   }
@@ -32,6 +41,7 @@ struct Listing {
   mutating func read<Answer: WireMessage>(
     _ method: Messages.Method, _ request: some WireMessage, _ visit: Visit
   ) async throws -> Answer {
+    guard problem == nil else { return Answer() }
     do {
       return try await visit.read(method, request)
     } catch let refusal as HTTPProblem where refusal.failure.code == .invalidArgument {
@@ -56,10 +66,11 @@ struct Listing {
   }
 
   func input(example: String) -> HTML {
+    let isWrong = problem?.reason == .filterSyntax && !typed.isEmpty
     let state: HTML = #" aria-invalid="true" aria-describedby="filter-problem""#
     return """
       <input name="filter" aria-label="Filter" value="\(value: typed)" placeholder="\(example)" \
-      spellcheck="false" autocapitalize="off"\(if: isRefused && !typed.isEmpty, state)>
+      spellcheck="false" autocapitalize="off"\(if: isWrong, state)>
       """
   }
 

@@ -1,61 +1,227 @@
 import Messages
 import Units
 
-/// `/search`: takes an id, a part of a name, words of an error, or a filter.
-enum SearchPage {
+/// `/search`: takes an id or its end, words of a name, a description or an error, or a filter.
+struct SearchPage {
+  private struct Hit {
+    let name: String
+    let link: Link
+    var about = ""
+    var badge = HTML()
+  }
+
+  private static let maxShown = 10
+  /// Of the kinds whose descriptions the API does not search, so many records are read.
+  private static let maxRead: UInt32 = 500
+  private static let maxGuesses: UInt64 = 32
+
+  private let visit: Visit
+  private let text: String
+  private let words: [String]
+  private var sections: [HTML] = []
+  /// Links that continue the searches that stopped early.
+  private var unfinished: [HTML] = []
+
   static func render(_ visit: Visit) async throws -> Page {
-    let text = visit.input["q"].trimmed.prefix(bytes: 1_000)
-    var table = Table("found", [.init("Kind", .plain), .init("Found", .wide)])
-    func add(_ kind: String, _ name: String, _ link: Link, _ more: HTML = "") {
-      table.add(link.text, [.muted(.text(kind)), "\(HTML.link(name, link)) \(more)"])
+    let text = visit.input["q"].trimmed.prefix(bytes: 400)
+    let search = TypedSearch(text, fields: ExecutionQuery.fields)
+    var page = SearchPage(visit: visit, text: text, words: search.words)
+    if search.isFilter {
+      page.add("Filter", [Hit(name: "Executions where " + text, link: .executions(where: text))])
     }
-    if let id = RecordID(text: text)?.text {
+    if !text.isEmpty {
+      try await page.findIDs()
+      try await page.findJobs()
+      try await page.findErrors()
+      try await page.findEvents()
+      try await page.findOthers()
+    }
+    let box: HTML = """
+      <form class="filter" action="\(visit.here.withoutQuery)">\
+      <input name="q" aria-label="Look for" value="\(value: text)" spellcheck="false" \
+      autocapitalize="off"><button>Find</button></form>
+      """
+    let nothing: HTML = """
+      <p class="empty">\(if: !text.isEmpty, "Nothing was found. ")Type an id or its last seven \
+      characters, words of a name, a description or an error, or a filter.</p>
+      """
+    let further = HTML(page.unfinished, separator: ", ")
+    return Page(
+      "Search", refresh: 0,
+      [
+        .heading("Search"), box,
+        page.sections.isEmpty ? nothing : #"<div id="found">\#(page.sections)</div>"#,
+        further.isEmpty
+          ? "" : #"<p class="note">Only the newest were searched. Go on in \#(further).</p>"#,
+      ])
+  }
+
+  /// - Parameter more: leads to the hits that are not among these.
+  private mutating func add(_ title: String, _ hits: [Hit], more: HTML = "") {
+    guard !hits.isEmpty else { return }
+    func list(_ hits: ArraySlice<Hit>) -> HTML {
+      let items = hits.map { hit -> HTML in
+        "<li>\(HTML.link(hit.name, hit.link)) \(hit.badge) \(HTML.muted(.excerpt(hit.about)))</li>"
+      }
+      return hits.isEmpty ? "" : #"<ul class="hits">\#(items)</ul>"#
+    }
+    let rest = hits.dropFirst(SearchPage.maxShown)
+    sections.append(
+      .section(
+        title, aside: more,
+        list(hits.prefix(SearchPage.maxShown)) + .fold("\(rest.count) more", list(rest))))
+  }
+
+  /// Adds those of a list's records that have all the words.
+  private mutating func sift(_ title: String, _ records: [Hit]?, next: String?, _ list: Link) {
+    let wanted = words.map { $0.lowercased() }
+    let hits = (records ?? []).filter { record in
+      let text = (record.name + " " + record.about).lowercased()
+      return wanted.allSatisfy { text.contains($0) }
+    }
+    add(title, hits.sorted { $0.name < $1.name })
+    if next?.isEmpty == false {
+      unfinished.append(.link(title.lowercased(), list.with("filter", text)))
+    }
+  }
+
+  /// The ids that end so, newest first. An id begins with its log index, of which the seven characters
+  /// in a list leave out the high bits. `next` is the `index` to go on from.
+  static func ids(endingIn text: String, upTo index: UInt64) -> (ids: [String], next: UInt64?) {
+    let end = text.drop { "….".contains($0) }
+    guard (7...13).contains(end.count), end.contains(where: \.isNumber) || end.count < text.count,
+      let low = RecordID(text: String(repeating: "0", count: 13 - end.count) + end)
+    else { return ([], nil) }
+    guard end.count < 13 else { return ([low.text], nil) }
+    let bits = UInt64(5 * end.count)
+    let newest = min(index, 1 << 48 - 1) >> (bits - 16)
+    let oldest = newest - min(newest, maxGuesses - 1)
+    return (
+      (oldest...newest).reversed().map { RecordID($0 << bits | low.rawValue).text },
+      oldest == 0 ? nil : oldest << (bits - 16) - 1
+    )
+  }
+
+  private mutating func findIDs() async throws {
+    let applied = try await visit.node.identify(within: .seconds(5)).index
+    let guesses = SearchPage.ids(
+      endingIn: text, upTo: UInt64(visit.input["page"]) ?? UInt64(applied) ?? 0)
+    var hits: [Hit] = []
+    for id in guesses.ids {
       if let one: Execution = try await visit.readIfServed(
         Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
       ) {
-        add("Execution", "\(one.job) \(id)", .execution(id), one.badge)
+        hits.append(
+          Hit(name: "\(one.job) \(id)", link: .execution(id), about: one.error, badge: one.badge))
       }
       if let one: Event = try await visit.readIfServed(
         Methods.EventService.getEvent, GetEventRequest(event: id))
       {
-        add("Event", "\(one.name) \(id)", .event(id))
+        hits.append(Hit(name: "\(one.name) \(id)", link: .event(id), about: "event"))
       }
       if let one: Operation = try await visit.readIfServed(
         Methods.OperationService.getOperation, GetOperationRequest(operation: id))
       {
-        add("Operation", one.description, .operation(id))
+        hits.append(Hit(name: "Operation \(id)", link: .operation(id), about: one.description))
       }
     }
-    if !text.isEmpty {
-      let named = FilterText.term("name", text.lowercased(), ":")
-      let jobs: ListJobsResponse = try await visit.read(
-        Methods.JobService.listJobs, ListJobsRequest(pageSize: 20, filter: named))
-      for job in jobs.jobs {
-        add("Job", job.name, .job(job.name), .muted(.excerpt(job.description)))
-      }
-      let schedules: ListSchedulesResponse = try await visit.read(
-        Methods.ScheduleService.listSchedules, ListSchedulesRequest(pageSize: 10, filter: named))
-      for one in schedules.schedules { add("Schedule", one.path, one.link) }
-      let queues: ListQueuesResponse = try await visit.read(
-        Methods.QueueService.listQueues, ListQueuesRequest(pageSize: 10, filter: named))
-      for queue in queues.queues { add("Queue", queue.name, .queue(queue.name)) }
-      let modules: ListModulesResponse = try await visit.read(
-        Methods.ModuleService.listModules, ListModulesRequest(pageSize: 10, filter: named))
-      for module in modules.modules { add("Module", module.name, .module(module.name)) }
-      let consumers: ListConsumersResponse? = try await visit.readIfServed(
-        Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: 10, filter: named))
-      for one in consumers?.consumers ?? [] { add("Consumer", one.name, one.link) }
-      let types: ListEventTypesResponse? = try await visit.readIfServed(
-        Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: 10, filter: named))
-      for one in types?.eventTypes ?? [] { add("Event type", one.name, one.link) }
-      let filter = FilterText.search(text, in: "error")
-      add("Executions", filter, .executions(where: filter))
+    add("With this id", hits)
+    if let next = guesses.next {
+      unfinished.append(.link("older ids", visit.here.with("page", String(next))))
     }
-    return Page(
-      "Search", refresh: 0,
-      [
-        .heading("Search", about: .excerpt(text)),
-        table.html(ifEmpty: "Type an id, a part of a name, words of an error, or a filter."),
-      ])
+  }
+
+  private mutating func findJobs() async throws {
+    let list: SummarizeJobsResponse = try await visit.read(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(
+        pageSize: UInt32(SearchPage.maxShown),
+        words: words.flatMap { $0.split(whereSeparator: \.isWhitespace) }.prefix(32).joined(
+          separator: " ")))
+    let hits = list.jobs.map { job in
+      Hit(
+        name: job.name, link: .job(job.name), about: job.description,
+        badge: job.failingSince == nil ? "" : Badge.html("FAILING", .failed))
+    }
+    let all = Link.jobs.with("filter", text)
+    add(
+      "Jobs", hits, more: list.total > hits.count ? .link("All \(list.total.of("job"))", all) : "")
+    if list.note?.stoppedEarly == true { unfinished.append(.link("jobs", all)) }
+    let named = FilterText.words(words, in: ["name"])
+    let schedules: ListSchedulesResponse = try await visit.read(
+      Methods.ScheduleService.listSchedules,
+      ListSchedulesRequest(pageSize: UInt32(SearchPage.maxShown), filter: named))
+    add(
+      "Schedules", schedules.schedules.map { Hit(name: $0.path, link: $0.link) },
+      more: schedules.nextPageToken.isEmpty
+        ? "" : .link("More schedules", Link.schedules.with("filter", named)))
+  }
+
+  private mutating func findErrors() async throws {
+    let list = try await visit.executions(
+      FilterText.all(words.map { FilterText.term("error", $0, ":") }), most: 5)
+    let hits = list.executions.map {
+      Hit(
+        name: $0.job, link: .execution($0.id), about: $0.error,
+        badge: "\($0.badge) \(HTML.time($0.endTime))")
+    }
+    add(
+      "Newest errors", hits,
+      more: .link("All executions with these words", .executions(where: text)))
+    if list.note?.stoppedEarly == true {
+      unfinished.append(.link("executions", .executions(where: text)))
+    }
+  }
+
+  /// An event needs no type, so the newest events are searched too.
+  private mutating func findEvents() async throws {
+    let types: ListEventTypesResponse? = try await visit.readIfServed(
+      Methods.EventService.listEventTypes, ListEventTypesRequest(pageSize: SearchPage.maxRead))
+    sift(
+      "Event types",
+      types?.eventTypes.map { Hit(name: $0.name, link: $0.link, about: $0.description) },
+      next: types?.nextPageToken, .eventTypes)
+    let list: ListEventsResponse? = try await visit.readIfServed(
+      Methods.EventService.listEvents,
+      ListEventsRequest(
+        pageSize: 200,
+        filter: FilterText.all(["system = false", FilterText.words(words, in: ["name"])]),
+        omitPayloads: true))
+    let names = Set((list?.events ?? []).map(\.name)).sorted()
+    add("Events", names.map { Hit(name: $0, link: Link.events.with("name", $0)) })
+    if list?.nextPageToken.isEmpty == false {
+      unfinished.append(.link("events", Link.events.with("filter", text)))
+    }
+  }
+
+  private mutating func findOthers() async throws {
+    let size = SearchPage.maxRead
+    let workers: ListWorkersResponse? = try await visit.readIfServed(
+      Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size))
+    let hosts = workers?.workers.map { worker in
+      Hit(
+        name: worker.name, link: Link.workers.with("filter", FilterText.term("name", worker.name)),
+        about: worker.labels.last { $0.key == "host" }?.value ?? worker.host,
+        badge: Badge.html(worker.state))
+    }
+    sift("Workers", hosts, next: workers?.nextPageToken, .workers)
+    let modules: ListModulesResponse? = try await visit.readIfServed(
+      Methods.ModuleService.listModules, ListModulesRequest(pageSize: size))
+    sift(
+      "Modules",
+      modules?.modules.map { Hit(name: $0.name, link: .module($0.name), about: $0.description) },
+      next: modules?.nextPageToken, .modules)
+    let queues: ListQueuesResponse? = try await visit.readIfServed(
+      Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))
+    sift(
+      "Queues",
+      queues?.queues.map { Hit(name: $0.name, link: .queue($0.name), about: $0.description) },
+      next: queues?.nextPageToken, .queues)
+    let consumers: ListConsumersResponse? = try await visit.readIfServed(
+      Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: size))
+    sift(
+      "Consumers",
+      consumers?.consumers.map { Hit(name: $0.name, link: $0.link, about: $0.description) },
+      next: consumers?.nextPageToken, .consumers)
   }
 }

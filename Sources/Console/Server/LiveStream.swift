@@ -9,7 +9,7 @@ import Units
 /// Sends a stream of the API to a page as server-sent events with markup; `stream.js` is the other end.
 struct LiveStream: Sendable {
   /// Turns what has arrived into pieces of markup, each with the position after it.
-  typealias Renderer = @Sendable ([ResumingStream.Item]) throws -> [Piece]
+  typealias Renderer = @Sendable ([ResumingStream.Item]) async throws -> [Piece]
 
   struct Piece {
     var markup: HTML
@@ -34,7 +34,7 @@ struct LiveStream: Sendable {
         try await writer.write(ByteBuffer(string: ":\n\n"))
         let deadline = Instant.now + LiveStream.briefTime
         while let items = try await gather(stream, within: silence) {
-          try await writer.write(ByteBuffer(bytes: LiveStream.events(try render(items))))
+          try await writer.write(ByteBuffer(bytes: LiveStream.events(try await render(items))))
           guard isBrief, items.isEmpty || Instant.now > deadline else { continue }
           last = "pause"
           break

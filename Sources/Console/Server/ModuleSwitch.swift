@@ -7,7 +7,9 @@ import Units
 /// Limits the lists to one module. A cookie remembers the choice.
 struct ModuleSwitch: Sendable {
   static let address = Link("-", "module")
-  private static let pages: [Link] = [.overview, .jobs, .executions, .schedules, .forecast]
+  private static let pages: [Link] = [
+    .overview, .jobs, .executions, .schedules, .forecast, .eventGraph,
+  ]
   /// An open page names its module, since another tab may have changed the cookie.
   private static let header = HTTPField.Name.named("Carillon-Module")
   private static let maxOffered: UInt32 = 100

@@ -11,13 +11,13 @@ enum EventPage {
     let isWaiting = event.offset == 0
     let delay = HTML.callout(
       .waiting, "\(Badge.html(state: "DELAYED")) until \(HTML.time(event.notBeforeTime))",
-      actions: visit.button("Cancel…", .event(event.id) / "cancel"))
+      actions: visit.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"))
     return Page(
       event.name, refresh: 2,
       [
         .heading(
           .title(event.name, all.with("name", event.name), id: event.id),
-          about: .line(.time(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
+          about: .line(.exactTime(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
         .warnings(event.stoppedListeners),
         isWaiting
           ? delay

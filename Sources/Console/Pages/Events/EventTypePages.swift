@@ -51,12 +51,12 @@ enum EventTypePages {
         ?? .muted("as a wider type or the cluster's settings say"),
       type.consumersWin ? "longer while a consumer needs them" : nil)
     let details = HTML.facts([
-      ("Owner", owner(type)), ("Declared by", .link(type.module, .module(type.module))),
+      ("Owner", owner(type)), ("Declared by", visit.link(module: type.module)),
       ("Stored", type.isBuiltIn ? .link("not counted", events(type)) : stored), ("Kept", retention),
       ("Hard cap", type.hardCapBytes == 0 ? nil : .text(ByteCount(type.hardCapBytes).description)),
       ("Labels", .labels(type.labels)), ("Changed", .time(type.updateTime)),
     ])
-    let publish = visit.button(
+    let publish = visit.over(name: type.name).button(
       "Publish…", (.events / "-" / "publish").with("name", type.name), for: .publisher)
     let actions =
       (type.system || type.name.contains("*") ? [] : [publish]) + type.editButtons(visit)

@@ -7,68 +7,78 @@ import Units
 enum EventsPage {
   /// Of a burst, the newest so many are sent.
   private static let mostAtOnce = 50
+  /// A stream looks up what so many chains have started, each time that it sends.
+  private static let maxLiveChains = 8
 
-  private static var table: Table {
+  private static func table(_ changes: Table.Changes) -> Table {
     Table(
-      "events",
+      "events", changes: changes,
       [
-        "Time", "Event", .init("Source", .minor), .init("Key", .minor), .init("Payload", .wide),
-        "Started",
+        Table.Column("Time", .plain).sorted(by: "time", descendingFirst: true), "Event",
+        .init("Source", .minor), .init("Key", .minor), .init("Payload", .wide),
+        .init("Started", .named),
       ])
-  }
-
-  /// What the address asks for, in the terms that both lists and subscriptions know.
-  private static func wanted(_ input: Parameters) -> EventFilter {
-    let name = input["name"].trimmed
-    return EventFilter(
-      names: name.isEmpty ? [] : [name], source: input["source"].trimmed, key: input["key"].trimmed,
-      predicate: FilterText.search(input["filter"].trimmed, in: "name"),
-      includeSystem: input["system"] == "true")
   }
 
   static func render(_ visit: Visit) async throws -> Page {
-    let wanted = wanted(visit.input)
-    let isDelayed = visit.input["delayed"] == "true"
+    let query = EventQuery(visit)
+    let offsets = try await query.offsets(visit)
+    let later = query.time.pinning(visit.here).with("page.offsets", offsets)
     var listing = Listing(
-      visit, searching: "name",
-      within: [
-        FilterText.term("source", wanted.source), FilterText.term("key", wanted.key),
-        wanted.includeSystem ? "" : "system = false",
-      ])
-    let heading = HTML.heading(
-      "Events",
-      actions: [
-        #"<span id="stream-state" data-keep></span>"#,
-        visit.button("Publish…", .events / "-" / "publish", for: .publisher),
-        visit.button("Replay…", ReplayForm.link(for: wanted)),
-      ])
-    let list: ListEventsResponse = try await listing.read(
-      Methods.EventService.listEvents,
-      ListEventsRequest(
-        pageToken: listing.pageToken, filter: listing.filter, name: wanted.names.first ?? "",
-        delayed: isDelayed), visit)
+      visit, at: later, typed: query.typed,
+      within: (query.terms + [offsets]).filter { !$0.isEmpty },
+      problem: query.time.problem)
+    let list = try await query.read(&listing, visit)
     let passwords = try await visit.eventPasswords()
     let top = [
-      heading, tabs(isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
-      box(wanted, listing, isDelayed: isDelayed), listing.refusal,
+      heading(query, visit),
+      tabs(query.isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
+      try await controls(query, listing, visit),
+      SearchBar.unfinished(
+        list.note, noun: "event", found: list.events.count,
+        further: later.with("page", list.nextPageToken)),
     ]
-    let pager = listing.pager(list.nextPageToken, list.note)
-    if isDelayed {
+    let pager = listing.pager(list.events.isEmpty ? "" : list.nextPageToken, list.note)
+    if query.isDelayed {
       return Page(
         "Delayed events", refresh: listing.typed.isEmpty ? 2 : Page.slowRefresh,
         top + [delayed(list.events, passwords, visit), pager])
     }
-    var table = table
-    for event in list.events { table.add(event.id, cells(event, passwords)) }
+    let isNewest =
+      listing.pageToken.isEmpty && !listing.isRefused && !query.isOldestFirst
+      && query.time.end == nil && query.time.start ?? .epoch <= visit.now
+    // A subscription cannot select a module, so that list is fetched again.
+    let isLive = isNewest && query.module.isEmpty
+    var table = table(isLive ? .streamed : .shown)
+    table.order = (query.isOldestFirst ? "time" : "time desc", visit.here.firstPage)
+    let started = try await StartedJobs(by: list.events, maxChains: Int(Listing.pageSize), visit)
+    for event in list.events { table.add(event.id, cells(event, passwords, started)) }
     let follow = Link(segments: ["events", "-", "follow"], query: visit.here.query)
-    let isLive = listing.pageToken.isEmpty && !listing.isRefused
     let stream: HTML =
       isLive ? #" data-follow="\#(follow)" data-position="\#(list.lastOffset)""# : ""
+    let own = HTML.link("Show the runtime's own too", visit.here.firstPage.with("system", "true"))
+    let nothing: HTML =
+      listing.isRefused
+      ? listing.nothing("event", otherwise: "")
+      : "No such event so far. \(if: !query.includesSystem && query.module.isEmpty, own)"
     return Page(
-      "Events", refresh: 0,
+      "Events", refresh: isNewest && !isLive ? Page.slowRefresh : 0,
       top + [
-        #"<div id="stream"\#(stream)>\#(table.html)<p class="empty">No such event so far.</p></div>"#,
-        pager,
+        #"<div id="stream"\#(stream)>\#(table.html)<p class="empty">\#(nothing)</p></div>"#, pager,
+      ])
+  }
+
+  private static func heading(_ query: EventQuery, _ visit: Visit) -> HTML {
+    let replay = ReplayForm.link(for: query.selection)
+      .with("filter.include_system", visit.input["system"])
+      .with("range.start_time", FormValues.text(of: query.time.start))
+      .with("range.end_time", FormValues.text(of: query.time.end))
+    return .heading(
+      "Events",
+      actions: [
+        #"<span id="stream-state" data-keep></span>"#,
+        visit.over(name: nil).button("Publish…", .events / "-" / "publish", for: .publisher),
+        query.module.isEmpty ? visit.button("Replay…", replay) : "",
       ])
   }
 
@@ -76,7 +86,7 @@ enum EventsPage {
   static func tabs(_ current: Link, delayed: UInt64 = 0) -> HTML {
     let all: [(HTML, Link)] = [
       ("Published", .events), ("Delayed\(if: delayed > 0, " \(delayed.grouped)")", .delayedEvents),
-      ("Types", .eventTypes), ("Consumers", .consumers),
+      ("Types", .eventTypes), ("Consumers", .consumers), ("What starts what", .eventGraph),
     ]
     return .tabs("Events", all.map { ($0, $1, $1 == current) })
   }
@@ -96,7 +106,8 @@ enum EventsPage {
         [
           .time(event.notBeforeTime), .link(event.name, .event(event.id)),
           .excerpt(event.source, bytes: 40), .excerpt(event.key, bytes: 40),
-          passwords.excerpt(of: event), visit.button("Cancel…", .event(event.id) / "cancel"),
+          passwords.excerpt(of: event),
+          visit.over(name: event.name).button("Cancel…", .event(event.id) / "cancel"),
         ])
     }
     return table.html(ifEmpty: "No such event waits for its time.")
@@ -105,14 +116,18 @@ enum EventsPage {
   static func follow(_ visit: Visit) async throws -> Response {
     let passwords = try await visit.eventPasswords()
     let after = UInt64(visit.input["position"])
-    let cursor = EventCursor(SubscribeRequest(filter: wanted(visit.input)), after: after)
+    let cursor = EventCursor(SubscribeRequest(filter: EventQuery(visit).selection), after: after)
     return try LiveStream(gathering: .milliseconds(250)).response(cursor, visit) { items in
       guard let position = items.last?.position else { return [] }
       var rows = HTML()
       let newest = try items.suffix(mostAtOnce).reversed().map {
         try SubscribeResponse(decoding: $0.message).item
       }
-      for case .event(let event)? in newest { rows += table.row(event.id, cells(event, passwords)) }
+      var events: [Event] = []
+      for case .event(let event)? in newest { events.append(event) }
+      let started = try await StartedJobs(by: events, maxChains: maxLiveChains, visit)
+      let table = table(.streamed)
+      for event in events { rows += table.row(event.id, cells(event, passwords, started)) }
       if items.count > mostAtOnce {
         let remark = HTML.muted(
           "about \((items.count - mostAtOnce).grouped) more came too fast to show")
@@ -122,31 +137,40 @@ enum EventsPage {
     }
   }
 
-  private static func cells(_ event: Event, _ passwords: EventPasswords) -> [HTML] {
+  private static func cells(_ event: Event, _ passwords: EventPasswords, _ started: StartedJobs)
+    -> [HTML]
+  {
     [
-      .time(event.time), .link(event.name, .event(event.id)), .excerpt(event.source, bytes: 40),
+      .exactTime(event.time), .link(event.name, .event(event.id)),
+      .excerpt(event.source, bytes: 40),
       .excerpt(event.key, bytes: 40), passwords.excerpt(of: event),
-      HTML(event.executions.prefix(3).map(HTML.execution), separator: " "),
+      started.html(event),
     ]
   }
 
-  private static func box(_ wanted: EventFilter, _ listing: Listing, isDelayed: Bool) -> HTML {
-    func field(_ name: String, _ label: String, _ value: String, _ example: String) -> HTML {
-      """
-      <input name="\(name)" aria-label="\(label)" placeholder="\(example)" value="\(value: value)">
-      """
-    }
+  private static func controls(_ query: EventQuery, _ listing: Listing, _ visit: Visit) async throws
+    -> HTML
+  {
+    let bar = SearchBar(visit.input)
+    let modules: ListModulesResponse? = try await visit.readIfServed(
+      Methods.ModuleService.listModules, ListModulesRequest(pageSize: 100))
+    let names = (modules?.modules ?? []).map(\.name).sorted()
+    let module =
+      modules?.nextPageToken.isEmpty == false
+      ? bar.text("module", "Module", example: "Any module")
+      : bar.choice("module", "Module", [("", "Any module")] + names.map { ($0, $0) })
     let system: HTML = """
-      <label><input type="checkbox" name="system" value="true"\(if: wanted.includeSystem, " checked")> \
-      Also the runtime's own</label>
+      <label><input type="checkbox" name="system" value="true"\
+      \(if: visit.input["system"] == "true", " checked")> Also the runtime's own</label>
       """
-    let delayed = Form.hidden([Parameters.Pair(name: "delayed", value: "true")])
-    return """
-      <form class="filter" id="filter" action="\(Link.events)" data-keep>\
-      \(field("name", "Name", wanted.names.first ?? "", "Name, or vm.* or vm.**"))\
-      \(field("source", "Source", wanted.source, "Source"))\(field("key", "Key", wanted.key, "Key"))\
-      \(listing.input(example: "payload.size > 10"))\(isDelayed ? delayed : system)\
-      <button>Filter</button></form>
-      """
+    return bar.html(
+      .events, listing, example: "Words of a name, source or key, or payload.size > 10",
+      kept: ["delayed", "order"],
+      [
+        bar.job, query.time.html, #"<hr aria-hidden="true">"#,
+        bar.text("name", "Name", example: "vm.created or vm.*"), module,
+        bar.text("source", "Source", example: "Any source"),
+        bar.text("key", "Key", example: "Any key"), query.isDelayed ? "" : system,
+      ])
   }
 }

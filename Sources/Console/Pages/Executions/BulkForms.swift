@@ -5,53 +5,6 @@ import Units
 enum BulkForms {
   private static let filter = Field("filter", "Filter")
 
-  static func requeue(_ visit: Visit) async throws -> Form {
-    let keep = Field(
-      "keep_definition", "Use the jobs as they were then, not as they are", .checkbox)
-    var form = matching("Requeue executions", [keep], visit)
-    form.about =
-      "Each that has ended, and was not requeued before, gets a new execution with all its tries."
-    form.command = Command("execution requeue").option("filter", form["filter"])
-      .flag("keep-definition", if: form.values.flag("keep_definition"))
-    return try await counted(form, "Requeue", visit) { values, isDryRun in
-      let answer: RequeueExecutionsResponse = try await visit.write(
-        Methods.ExecutionService.requeueExecutions,
-        RequeueExecutionsRequest(
-          selection: Selection(filter: values["filter"]),
-          keepDefinition: values.flag("keep_definition"),
-          validateOnly: isDryRun))
-      return answer.operation ?? Operation(total: answer.wouldTouch)
-    }
-  }
-
-  static func cancel(_ visit: Visit) async throws -> Form {
-    var form = matching("Cancel executions", [], visit)
-    form.about =
-      "Those that wait end at once. Running handlers get SIGTERM, and SIGKILL if they do not end."
-    form.destroys = true
-    form.command = Command("execution cancel").option("filter", form["filter"])
-    return try await counted(form, "Cancel", visit) { values, isDryRun in
-      try await visit.write(
-        Methods.ExecutionService.cancelExecutions,
-        CancelExecutionsRequest(
-          selection: Selection(filter: values["filter"]),
-          validateOnly: isDryRun))
-    }
-  }
-
-  static func discard(_ visit: Visit) async throws -> Form {
-    var form = matching("Discard dead letters", [], visit)
-    form.about =
-      "They leave the list of dead letters and the overview, and stay as ended executions."
-    form.command = Command("execution discard").option("filter", form["filter"])
-    return try await counted(form, "Discard", visit) { values, isDryRun in
-      try await visit.write(
-        Methods.ExecutionService.discardExecutions,
-        DiscardExecutionsRequest(
-          selection: Selection(filter: values["filter"]), validateOnly: isDryRun))
-    }
-  }
-
   static func purge(_ visit: Visit) async throws -> Form {
     var form = Form("Purge the queue \(visit.name)", [filter], visit, back: .queue(visit.name))
     form.about =
@@ -79,10 +32,6 @@ enum BulkForms {
           queue: visit.name, filter: values["filter"], priority: try values.number("priority") ?? 0,
           validateOnly: isDryRun))
     }
-  }
-
-  private static func matching(_ title: String, _ fields: [Field], _ visit: Visit) -> Form {
-    Form(title, [filter.required] + fields, visit, back: .executions(where: visit.input["filter"]))
   }
 
   static func counted(

@@ -69,6 +69,11 @@ extension Execution {
 }
 
 extension Visit {
+  /// Roles go by the queue of its job, which need not be its own.
+  func over(_ execution: Execution) -> Visit {
+    over(module: execution.module.isEmpty ? nil : execution.module, queue: nil, name: execution.job)
+  }
+
   func execution(_ id: String? = nil, withPayload: Bool = false) async throws -> Execution {
     try await read(
       Methods.ExecutionService.getExecution,

@@ -12,12 +12,12 @@ enum ExecutionPage {
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
       actions.insert(
-        visit.button(
+        visit.over(execution).button(
           "Requeue…", link / "requeue", isMain: execution.deadLetter && execution.requeuedAs.isEmpty
         ), at: 0)
-      actions.append(visit.button("Delete…", link / "delete"))
+      actions.append(visit.over(execution).button("Delete…", link / "delete"))
     } else {
-      actions.insert(visit.button("Cancel…", link / "cancel"), at: 0)
+      actions.insert(visit.over(execution).button("Cancel…", link / "cancel"), at: 0)
     }
     let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
@@ -30,7 +30,7 @@ enum ExecutionPage {
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
         .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
-        .fold("Details", details(execution)),
+        .fold("Details", details(execution, visit)),
         .fold("Attempt \(attempt)", report(execution.attempts.first { $0.number == attempt })),
       ])
   }
@@ -63,7 +63,7 @@ enum ExecutionPage {
   }
 
   private static func story(_ execution: Execution) -> HTML {
-    var due: HTML = "Due \(HTML.time(execution.dueTime))"
+    var due: HTML = "Due \(HTML.exactTime(execution.dueTime))"
     if let start = execution.attempts.first?.startTime, let time = execution.dueTime {
       due += ", started \(HTML.span(start - time)) later"
     }
@@ -112,15 +112,15 @@ enum ExecutionPage {
     return .facts(facts)
   }
 
-  private static func details(_ execution: Execution) -> HTML {
+  private static func details(_ execution: Execution, _ visit: Visit) -> HTML {
     let last = execution.attempts.last
     return .facts([
-      ("Queue", .link(execution.queue, .queue(execution.queue))),
+      ("Queue", visit.link(queue: execution.queue)),
       ("Priority", "\(execution.priority)"),
       ("Handler", .code(execution.handler)),
       ("Only on", .code(execution.placement?.required ?? "")),
       ("Preferably on", .code(execution.placement?.preferred ?? "")),
-      ("Module", .link(execution.module, .module(execution.module))),
+      ("Module", visit.link(module: execution.module)),
       ("Version of the job", "\(execution.jobVersion)"),
       (
         "Attempts",
@@ -135,8 +135,9 @@ enum ExecutionPage {
           .executions(where: FilterText.term("labels.\($0.key)", $0.value))
         }
       ),
-      ("Deduplication key", .code(execution.dedupKey)), ("Created", .time(execution.createTime)),
-      ("Created by", .excerpt(execution.creator)), ("Ended", .time(execution.endTime)),
+      ("Deduplication key", .code(execution.dedupKey)),
+      ("Created", .exactTime(execution.createTime)),
+      ("Created by", .excerpt(execution.creator)), ("Ended", .exactTime(execution.endTime)),
       ("Log", .text(ByteCount(execution.logBytes).description)),
       (
         "Dropped from the log",

@@ -4,103 +4,139 @@ import Units
 /// `/executions`: the address is the query, and the actions take it.
 enum ExecutionsPage {
   static func render(_ visit: Visit) async throws -> Page {
-    var listing = Listing(visit, searching: "error")
+    let query = try await ExecutionQuery(visit)
+    let (first, later) = (visit.here.firstPage, query.time.pinning(visit.here))
+    var listing = Listing(
+      visit, at: later, typed: query.typed, within: query.terms, problem: query.time.problem)
     let list: ListExecutionsResponse = try await listing.read(
       Methods.ExecutionService.listExecutions,
       ListExecutionsRequest(
-        pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter), visit)
-    let rows = table(
-      try await visit.withReasons(list.executions), within: listing.filter, changes: .held, visit)
+        pageSize: Listing.pageSize, pageToken: listing.pageToken, filter: listing.filter,
+        orderBy: query.isOldestFirst ? "create_time asc" : ""), visit)
+    var rows = table(
+      try await visit.withReasons(list.executions), within: query.typed, at: first, changes: .held,
+      visit)
+    rows.order = (query.isOldestFirst ? "create_time" : "create_time desc", first)
+    let possible = BulkAction.allCases.filter { action in
+      visit.may(.operator) && action.mayApply(toAnyOf: list, filter: listing.filter)
+    }
+    rows.ticks(
+      name: "id", actions: possible.map { ($0.verb + "…", $0.link / "ticked") },
+      kept: [Parameters.Pair(name: Form.backName, value: visit.here.text)])
     var actions = [visit.button("Operations", .operations, for: .viewer)]
     // An action on all executions is never meant, and the API refuses it.
-    if !listing.filter.isEmpty, !listing.isRefused {
-      actions += [
-        ("Requeue all…", "requeue"), ("Cancel all…", "cancel"), ("Discard all…", "discard"),
-      ]
-      .map { visit.button($0, (Link.executions / "-" / $1).with("filter", listing.filter)) }
+    if listing.filter != visit.moduleTerm {
+      actions += possible.map {
+        visit.button($0.verb + " all…", $0.link.with("filter", listing.filter))
+      }
     }
-    let nothing = listing.nothing(
-      "execution", otherwise: "Nothing has run yet. \(HTML.link("Run a job", .jobs))")
+    let bar = SearchBar(visit.input)
+    let isUnfinished = list.note?.stoppedEarly == true
+    let readsMany = isUnfinished || !query.search.isFilter && !query.typed.isEmpty
     return Page(
-      "Executions", refresh: list.note?.stoppedEarly == true ? Page.slowRefresh : 1,
+      "Executions", refresh: readsMany ? Page.slowRefresh : 1,
       [
         .heading("Executions", actions: actions),
         views(
-          listing.isRefused ? "" : listing.filter, list.counts,
-          deadLetters: try? await visit.status().deadLetters),
-        listing.box(example: #"job = "report" AND labels.vm = "db1", or words of an error"#),
-        listing.isRefused ? "" : terms(listing.filter), rows.html(ifEmpty: nothing),
-        listing.pager(list.nextPageToken, list.note),
+          query, listing, list.counts, deadLetters: try? await visit.status().deadLetters, at: first
+        ),
+        bar.html(
+          .executions, listing,
+          example: #"Words of a job's name or an error, or labels.vm = "db1""#,
+          kept: ["state", "order"], [bar.job, query.time.html]),
+        query.search.isFilter && !listing.isRefused ? terms(query.typed, at: first) : "",
+        SearchBar.unfinished(
+          list.note, noun: "execution", found: list.executions.count,
+          further: later.with("page", list.nextPageToken)),
+        isUnfinished && rows.isEmpty ? "" : rows.html(ifEmpty: nothing(query, listing, visit)),
+        listing.pager(isUnfinished && rows.isEmpty ? "" : list.nextPageToken, list.note),
       ])
   }
 
-  /// - Parameter filter: what the links of a row narrow.
+  private static func nothing(_ query: ExecutionQuery, _ listing: Listing, _ visit: Visit) -> HTML {
+    let first = visit.here.firstPage
+    if listing.isRefused, query.search.isFilter, query.time.problem == nil {
+      let quoted = first.with("filter", "\"\(listing.typed)\"")
+      return "Correct the filter, or \(HTML.link("look for this text in errors", quoted))."
+    }
+    if listing.isRefused || listing.filter.isEmpty || !visit.module.isEmpty {
+      return listing.nothing(
+        "execution", otherwise: "Nothing has run yet. \(HTML.link("Run a job", .jobs))")
+    }
+    return """
+      No \(if: !listing.pageToken.isEmpty, "further ")execution matches. \
+      \(if: !visit.input["job"].isEmpty, "Job takes a whole name. ")\(HTML.link("Show all", .executions))
+      """
+  }
+
+  /// The links of a row narrow `filter`, on `page`.
   static func table(
-    _ executions: [Execution], within filter: String = "", showsJob: Bool = true,
-    changes: Table.Changes = .shown, _ visit: Visit
+    _ executions: [Execution], within filter: String = "", at page: Link = .executions,
+    showsJob: Bool = true, changes: Table.Changes = .shown, _ visit: Visit
   ) -> Table {
+    let title = executions.allSatisfy(\.why.isEmpty) ? "Labels" : "Why"
     var columns: [Table.Column] = [
-      "State", "Execution", .init("Why", .wide), .init("Attempts", .minor), "Created",
+      "State", "Execution", .init(title, .wide), .init("Attempts", .minor),
+      .init("Worker", .minor),
+      Table.Column("Created", .plain).sorted(by: "create_time", descendingFirst: true),
       .init("For", .number),
     ]
     if showsJob { columns.insert("Job", at: 1) }
     var table = Table("executions", changes: changes, columns)
+    let terms = FilterText.terms(of: filter)
+    let list = page.query["filter"].isEmpty ? page.with("filter", filter) : page
+    let hasRetries = executions.contains { $0.attempt > 1 }
     for execution in executions {
-      func narrowed(_ field: String, _ value: String) -> Link {
-        let term = FilterText.term(field, value)
-        return .executions(where: filter, FilterText.terms(of: filter).contains(term) ? "" : term)
+      let labels = HTML.labels(Array(execution.labels.prefix(3))) { label in
+        let term = FilterText.term("labels.\(label.key)", label.value)
+        return page.with("filter", FilterText.all([filter, terms.contains(term) ? "" : term]))
       }
-      let labels = HTML.labels(Array(execution.labels.prefix(3))) {
-        narrowed("labels.\($0.key)", $0.value)
-      }
+      let more = execution.labels.count > 3 ? HTML.muted("+\(execution.labels.count - 3)") : ""
       var cells: [HTML] = [
-        execution.badge, .execution(execution.id), HTML([execution.why, labels], separator: " "),
-        execution.attempt > 1 ? "\(execution.attempt)" : .muted("\(execution.attempt)"),
-        .time(execution.createTime), .span(execution.age(at: visit.now)),
+        execution.badge, .execution(execution.id),
+        HTML([execution.why, labels, more], separator: " "),
+        hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
+        .exactTime(execution.createTime), .span(execution.age(at: visit.now)),
       ]
       if showsJob {
         let only: HTML = """
-          <a class="narrow" href="\(narrowed("job", execution.job))" title="Only this job" \
+          <a class="narrow" href="\(list.with("job", execution.job))" title="Only this job" \
           aria-label="Only \(execution.job)"><svg aria-hidden="true"><use href="#i-only"/></svg></a>
           """
         cells.insert("\(HTML.link(execution.job, .execution(execution.id))) \(only)", at: 1)
       }
-      table.add(execution.id, cells)
+      table.add(execution.id, cells, canTick: visit.over(execution).may(.operator))
     }
     return table
   }
 
   /// The counts are those of the cluster, so they are shown only where nothing else narrows the list.
-  private static func views(_ filter: String, _ counts: [Count], deadLetters: UInt64?) -> HTML {
-    let rest = FilterText.replacingState(in: filter, with: "")
-    func count(_ names: String...) -> UInt64 {
-      counts.filter { names.contains($0.name) }.reduce(0) { $0 + $1.count }
-    }
-    let views: [(String, String, UInt64?)] = [
-      ("All", "", nil), ("Running", "state = RUNNING", count("RUNNING")),
-      ("Waiting", FilterText.waiting, count("WAITING")),
-      ("Dead letters", "dead_letter = true", deadLetters),
-      ("Failed", FilterText.unsuccessful, count("FAILED", "TIMEOUT", "EXPIRED")),
-      ("Completed", "state = COMPLETED", count("COMPLETED")),
-      ("Cancelled", "state = CANCELLED", count("CANCELLED")),
-    ]
+  private static func views(
+    _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], deadLetters: UInt64?,
+    at page: Link
+  ) -> HTML {
+    let rest = FilterText.replacingState(in: listing.filter, with: "")
+    let asked = Set(FilterText.terms(of: listing.filter)).subtracting(FilterText.terms(of: rest))
+    let typed =
+      query.search.isFilter ? FilterText.replacingState(in: query.typed, with: "") : listing.typed
+    let base = page.with("filter", listing.isRefused ? "" : typed)
     return .tabs(
       "States",
-      views.map { name, state, count in
-        let narrowed = FilterText.replacingState(in: filter, with: state)
+      ExecutionQuery.views.map { view in
+        let sum = counts.filter { view.counts.contains($0.name) }.reduce(0) { $0 + $1.count }
+        let count = view.key == "dead" ? deadLetters : view.counts.isEmpty ? nil : sum
         let number = rest.isEmpty && !counts.isEmpty ? count?.grouped : nil
-        let label: HTML = "\(name) \(HTML.muted(.text(number ?? "")))"
-        let isCurrent = Set(FilterText.terms(of: narrowed)) == Set(FilterText.terms(of: filter))
-        return (label, .executions(where: narrowed), isCurrent)
+        let label: HTML = "\(view.title) \(HTML.muted(.text(number ?? "")))"
+        return (label, base.with("state", view.key), asked == Set(FilterText.terms(of: view.term)))
       })
   }
 
   /// Each term of a longer filter, as a link that takes it away.
-  private static func terms(_ filter: String) -> HTML {
+  private static func terms(_ filter: String, at page: Link) -> HTML {
     let terms = FilterText.terms(of: filter)
     guard terms.count > 1 else { return "" }
     let chips = terms.map { term -> HTML in
-      let without = Link.executions(where: FilterText.all(terms.filter { $0 != term }))
+      let without = page.with("filter", FilterText.all(terms.filter { $0 != term }))
       return #"<a class="chip" href="\#(without)" title="Take this term away">\#(term) ×</a> "#
     }
     return #"<p class="terms">\#(chips)</p>"#

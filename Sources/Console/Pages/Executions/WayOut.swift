@@ -16,16 +16,18 @@ enum WayOut {
 
   static func button(_ execution: Execution, _ visit: Visit) -> HTML {
     let (job, queue) = (Link.job(execution.job), Link.queue(execution.queue))
+    let (overJob, overQueue) = (visit.over(execution), visit.over(queue: execution.queue))
     switch execution.waiting?.reason {
-    case .queuePaused: return visit.post("Resume the queue", queue / "resume")
+    case .queuePaused: return overQueue.post("Resume the queue", queue / "resume")
     case .jobDisabled
     where !execution.module.isEmpty && execution.waiting?.detail.contains("module") == true:
-      return visit.button("Module", .module(execution.module), for: .viewer)
-    case .jobDisabled: return visit.post("Enable the job", job / "enable")
-    case .jobLimit: return visit.button("Change the limit…", job / "edit")
-    case .queueLimit: return visit.button("Change the limit…", queue / "edit")
+      return visit.over(module: execution.module).button(
+        "Module", .module(execution.module), for: .viewer)
+    case .jobDisabled: return overJob.post("Enable the job", job / "enable")
+    case .jobLimit: return overJob.button("Change the limit…", job / "edit")
+    case .queueLimit: return overQueue.button("Change the limit…", queue / "edit")
     case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
-    case .behind: return visit.button("Queue", queue, for: .viewer)
+    case .behind: return overQueue.button("Queue", queue, for: .viewer)
     case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
     default: return ""
     }

@@ -1,0 +1,88 @@
+import HTTPTypes
+import HummingbirdCore
+import Messages
+import NIOCore
+import Units
+
+/// The controls above a list of executions or events. They are one GET form; `search.js` adds zones
+/// and suggestions.
+struct SearchBar {
+  private let input: Parameters
+
+  init(_ input: Parameters) { self.input = input }
+
+  /// By how many minutes the dates in the typed filter are ahead of UTC.
+  var offset: Int16 { Int16(input["filter.offset"]) ?? 0 }
+
+  var jobName: String { input["job"].trimmed.lowercased() }
+
+  var job: HTML {
+    """
+    <div><label for="by-job">Job</label><input id="by-job" name="job" value="\(value: input["job"])" \
+    placeholder="Any job" list="job-names" autocomplete="off" spellcheck="false" autocapitalize="off">\
+    <datalist id="job-names" data-from="\(Link("search", "jobs"))"></datalist></div>
+    """
+  }
+
+  func text(_ name: String, _ label: String, example: String) -> HTML {
+    """
+    <div><label for="by-\(name)">\(label)</label><input id="by-\(name)" name="\(name)" \
+    value="\(value: input[name])" placeholder="\(example)" spellcheck="false" autocapitalize="off"></div>
+    """
+  }
+
+  /// A value that only the address has is offered too.
+  func choice(_ name: String, _ label: String, _ choices: [(String, String)]) -> HTML {
+    let current = input[name]
+    let all = choices + (choices.contains { $0.0 == current } ? [] : [(current, current)])
+    let options = all.map { value, label -> HTML in
+      #"<option value="\#(value: value)"\#(if: value == current, " selected")>\#(label)</option>"#
+    }
+    return """
+      <div><label for="by-\(name)">\(label)</label>\
+      <select id="by-\(name)" name="\(name)">\(options)</select></div>
+      """
+  }
+
+  /// - Parameter kept: the parameters that links of the page set.
+  func html(_ page: Link, _ listing: Listing, example: String, kept: [String], _ controls: [HTML])
+    -> HTML
+  {
+    let hidden = input.pairs.filter { (kept + ["filter.offset"]).contains($0.name) }
+    return """
+      <form class="search-bar" id="filter" action="\(page)" data-keep>\(Form.hidden(hidden))\
+      <div class="words"><span aria-hidden="true">Words or a filter</span>\
+      \(listing.input(example: example))</div>\(controls)<button>Filter</button></form>\(listing.refusal)
+      """
+  }
+
+  /// Stands above the rows, since a short list would pass for all that there is.
+  static func unfinished(_ note: ListNote?, noun: String, found: Int, further: Link) -> HTML {
+    guard let note, note.stoppedEarly else { return "" }
+    return .callout(
+      .quiet,
+      "The search stopped after \(note.scanned.of(noun)), with \(found) found. There may be more.",
+      actions: #"<a class="button" href="\#(further)">Go on searching</a>"#)
+  }
+
+  /// `/search/jobs`: the names to suggest for what has been typed.
+  static func suggestJobs(_ visit: Visit) async throws -> Response {
+    let part = FilterText.term(
+      "name", visit.input["q"].trimmed.lowercased().prefix(bytes: 128), ":")
+    let module = FilterText.term("module", visit.input["module"])
+    let list: SummarizeJobsResponse = try await visit.read(
+      Methods.JobService.summarizeJobs,
+      SummarizeJobsRequest(pageSize: 50, filter: FilterText.all([part, module])))
+    let names = ByteBuffer(string: list.jobs.map(\.name).joined(separator: "\n"))
+    return Response(
+      status: .ok, headers: [.contentType: "text/plain; charset=utf-8", .cacheControl: "no-store"],
+      body: ResponseBody(byteBuffer: names))
+  }
+}
+
+extension Link {
+  /// Without the parameters that continue a list.
+  var firstPage: Link {
+    query.pairs.filter { $0.name.hasPrefix("page") }.reduce(self) { $0.with($1.name, "") }
+  }
+}

@@ -1,0 +1,188 @@
+import Messages
+import Units
+
+/// Who publishes which events, and which jobs these start.
+struct EventGraph {
+  enum Kind: String { case job, hook, module, event, pattern }
+
+  struct Node: Hashable {
+    let kind: Kind
+    let name: String
+
+    init(_ kind: Kind, _ name: String) { (self.kind, self.name) = (kind, name) }
+
+    init(selecting name: String) { self.init(name.contains("*") ? .pattern : .event, name) }
+
+    var isEvent: Bool { kind == .event || kind == .pattern }
+  }
+
+  struct Edge: Hashable {
+    let from: Node
+    let to: Node
+    var condition = ""
+    var consumer = ""
+  }
+
+  static let maxEdges = 300
+  private static let maxTraces = 60
+  private static let maxRecords: UInt32 = 200
+
+  private(set) var edges: [Edge] = []
+  private(set) var jobs: [String: JobSummary] = [:]
+  /// What the graph leaves out, in sentences.
+  private(set) var omissions: Set<String> = []
+
+  var nodes: [Node] { EventGraph.nodes(of: edges) }
+
+  static func nodes(of edges: [Edge]) -> [Node] {
+    Set(edges.flatMap { [$0.from, $0.to] })
+      .sorted { ($0.name, $0.kind.rawValue) < ($1.name, $1.kind.rawValue) }
+  }
+
+  init(_ visit: Visit) async throws {
+    let modules: ListModulesResponse = try await visit.read(
+      Methods.ModuleService.listModules, ListModulesRequest(pageSize: EventGraph.maxRecords))
+    let consumers: ListConsumersResponse? = try await visit.readIfServed(
+      Methods.ConsumerService.listConsumers, ListConsumersRequest(pageSize: EventGraph.maxRecords))
+    if !modules.nextPageToken.isEmpty || consumers?.nextPageToken.isEmpty == false {
+      omissions.insert(
+        "Only the newest \(modules.modules.count.of("module")) and "
+          + "\((consumers?.consumers.count ?? 0).of("consumer")) were read.")
+    }
+    let consumed = (consumers?.consumers ?? []).flatMap(EventGraph.edges)
+    let declared = modules.modules.flatMap(EventGraph.edges) + consumed
+    if visit.module.isEmpty {
+      for edge in declared { add(edge) }
+    } else {
+      try await summarize(EventGraph.nodes(of: consumed), visit)
+      let own =
+        modules.modules.filter { $0.name == visit.module }.flatMap(EventGraph.edges)
+        + consumed.filter { jobs[$0.to.name]?.module == visit.module }
+      for edge in own { add(edge) }
+      addNeighbors(from: declared)
+    }
+    try await summarize(nodes, visit)
+    try await addPublishers(visit)
+    try await summarize(nodes, visit)
+    let all = nodes
+    for pattern in all where pattern.kind == .pattern {
+      for event in all where event.kind == .event && EventPattern.matches(pattern.name, event.name)
+      {
+        add(Edge(from: event, to: pattern))
+      }
+    }
+  }
+
+  private static func edges(of module: Module) -> [Edge] {
+    let listeners = module.listeners.map {
+      Edge(from: Node(selecting: $0.event), to: Node(.job, $0.job), condition: $0.predicate)
+    }
+    let hooks = module.routes.map {
+      Edge(from: Node(.hook, "\(module.name)/\($0.route)"), to: Node(.event, $0.event))
+    }
+    return listeners + hooks
+      + module.emitters.map {
+        Edge(from: Node(.module, module.name), to: Node(selecting: $0.event))
+      }
+  }
+
+  private static func edges(of consumer: Consumer) -> [Edge] {
+    guard !consumer.job.isEmpty else { return [] }
+    let filter = consumer.filter.orEmpty
+    let condition = FilterText.all([
+      FilterText.term("source", filter.source), FilterText.term("key", filter.key),
+      filter.predicate,
+    ])
+    return (filter.names.isEmpty ? ["**"] : filter.names).map {
+      Edge(
+        from: Node(selecting: $0), to: Node(.job, consumer.job), condition: condition,
+        consumer: consumer.name)
+    }
+  }
+
+  private mutating func add(_ edge: Edge) {
+    if edges.count == EventGraph.maxEdges {
+      omissions.insert("At most \(EventGraph.maxEdges) arrows are drawn. Choose a module above.")
+    } else if !edges.contains(edge) {
+      edges.append(edge)
+    }
+  }
+
+  /// Adds who publishes what a module listens to, and who listens to what it publishes.
+  private mutating func addNeighbors(from all: [Edge]) {
+    let (heard, published) = (
+      edges.map(\.from).filter(\.isEvent), edges.map(\.to).filter(\.isEvent)
+    )
+    for edge in all {
+      let isNeighbor =
+        edge.from.isEvent
+        ? published.contains { EventPattern.matches(edge.from.name, $0.name) }
+        : heard.contains { EventPattern.matches($0.name, edge.to.name) }
+      if isNeighbor { add(edge) }
+    }
+  }
+
+  private mutating func summarize(_ nodes: [Node], _ visit: Visit) async throws {
+    let terms = nodes.filter { $0.kind == .job && jobs[$0.name] == nil }
+      .map { FilterText.term("name", $0.name) }
+    // So many of the longest names fit into a filter.
+    let batch = 28
+    for start in stride(from: 0, to: terms.count, by: batch) {
+      let list: SummarizeJobsResponse? = try await visit.readIfServed(
+        Methods.JobService.summarizeJobs,
+        SummarizeJobsRequest(
+          pageSize: UInt32(batch), filter: terms[start...].prefix(batch).joined(separator: " OR ")))
+      for job in list?.jobs ?? [] { jobs[job.name] = job }
+      if list?.note?.stoppedEarly == true {
+        omissions.insert("There are too many jobs to show the state of each.")
+      }
+    }
+  }
+
+  /// A manifest says only that its module publishes an event. The chains of the listeners' last runs
+  /// show which job does, and that job then stands for the module.
+  private mutating func addPublishers(_ visit: Visit) async throws {
+    let all = nodes
+    var (seen, traces) = (Set<String>(), 0)
+    for job in all.compactMap({ $0.kind == .job ? jobs[$0.name] : nil }) {
+      guard let run = (job.lastSuccess ?? job.lastFailure)?.execution, !seen.contains(run) else {
+        continue
+      }
+      guard traces < EventGraph.maxTraces else {
+        omissions.insert(
+          "Only \(traces) runs were read, so some events lack the job that publishes.")
+        return
+      }
+      traces += 1
+      let trace: TraceEventResponse? = try await visit.readIfServed(
+        Methods.EventService.traceEvent, TraceEventRequest(id: run))
+      var names: [String: String] = [:]
+      for step in trace?.nodes ?? [] {
+        seen.insert(step.id)
+        if case .execution(let one) = step.kind, !one.job.isEmpty { names[step.id] = one.job }
+        guard case .event(let event) = step.kind, let publisher = names[step.parent],
+          !event.name.isEmpty, !event.name.hasPrefix("execution."),
+          all.contains(where: { $0.isEvent && EventPattern.matches($0.name, event.name) })
+        else { continue }
+        add(Edge(from: Node(.job, publisher), to: Node(.event, event.name)))
+      }
+    }
+  }
+
+  /// Without a module's arrow where one of its jobs or hooks has the same.
+  var shownEdges: [Edge] {
+    edges.filter { edge in
+      edge.from.kind != .module
+        || !edges.contains { $0.to == edge.to && module(of: $0.from) == edge.from.name }
+    }
+  }
+
+  /// Of a job or a hook.
+  func module(of node: Node) -> String {
+    switch node.kind {
+    case .job: jobs[node.name]?.module ?? ""
+    case .hook: String(node.name.prefix { $0 != "/" })
+    default: ""
+    }
+  }
+}

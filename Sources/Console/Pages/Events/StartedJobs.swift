@@ -1,0 +1,33 @@
+import Messages
+import Units
+
+/// The executions that events have started. Only the traces of their chains have them.
+struct StartedJobs {
+  private var links: [String: [HTML]] = [:]
+  /// The roots of the chains that were read to their end.
+  private var known: Set<String> = []
+
+  init(by events: [Event], maxChains: Int, _ visit: Visit) async throws {
+    var asked: Set<String> = []
+    for event in events where asked.count < maxChains && asked.insert(event.root).inserted {
+      let trace: TraceEventResponse? = try await visit.readIfServed(
+        Methods.EventService.traceEvent, TraceEventRequest(id: event.id))
+      if trace?.more ?? 0 == 0 { known.insert(event.root) }
+      for node in trace?.nodes ?? [] {
+        guard case .execution(let execution) = node.kind, !execution.job.isEmpty else { continue }
+        links[node.parent, default: []].append(.link(execution.job, .execution(node.id)))
+      }
+    }
+  }
+
+  func html(_ event: Event) -> HTML {
+    let all = links[event.id] ?? []
+    let rest =
+      !known.contains(event.root) ? "look up" : all.count > 3 ? "\(all.count - 3) more" : ""
+    return HTML(all.prefix(3) + [.link(rest, .event(event.id))], separator: ", ")
+  }
+}
+
+extension Event {
+  fileprivate var root: String { correlation.isEmpty ? id : correlation }
+}

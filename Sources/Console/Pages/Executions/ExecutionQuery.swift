@@ -1,0 +1,71 @@
+import Messages
+import Units
+
+/// What the address of the list of executions asks for.
+struct ExecutionQuery {
+  struct View {
+    let key: String
+    let title: String
+    let term: String
+    /// The names of the counts that add up to it.
+    var counts: [String] = []
+  }
+
+  static let views = [
+    View(key: "", title: "All", term: ""),
+    View(key: "running", title: "Running", term: "state = RUNNING", counts: ["RUNNING"]),
+    View(key: "waiting", title: "Waiting", term: FilterText.waiting, counts: ["WAITING"]),
+    View(key: "dead", title: "Dead letters", term: "dead_letter = true"),
+    View(
+      key: "failed", title: "Failed", term: FilterText.unsuccessful,
+      counts: ["FAILED", "TIMEOUT", "EXPIRED"]),
+    View(key: "completed", title: "Completed", term: "state = COMPLETED", counts: ["COMPLETED"]),
+    View(key: "cancelled", title: "Cancelled", term: "state = CANCELLED", counts: ["CANCELLED"]),
+  ]
+
+  static let fields = [
+    "state", "job", "queue", "schedule", "priority", "dead_letter", "create_time", "end_time",
+    "error", "module", "labels", "status", "moduleId", "jobId", "completedAt", "createdAt",
+  ]
+
+  let search: TypedSearch
+  let time: TimeWindow
+  /// The typed text as a filter.
+  let typed: String
+  /// Those of the controls.
+  let terms: [String]
+  let isOldestFirst: Bool
+
+  init(_ visit: Visit) async throws {
+    let (bar, state) = (SearchBar(visit.input), visit.input["state"])
+    search = TypedSearch(visit.input["filter"], fields: ExecutionQuery.fields)
+    time = TimeWindow(visit.input, now: visit.now)
+    typed =
+      search.isFilter
+      ? search.filter(offset: bar.offset)
+      : try await ExecutionQuery.filter(for: search.words, visit)
+    let view = ExecutionQuery.views.first { $0.key == state }
+    terms =
+      [
+        visit.moduleTerm, FilterText.term("job", bar.jobName),
+        view?.term ?? FilterText.term("state", state.uppercased()),
+      ] + time.terms("create_time")
+    isOldestFirst = visit.input["order"] == "create_time"
+  }
+
+  /// A word that no job has in its name is looked for only in errors. The node then skips all that
+  /// completed.
+  private static func filter(for words: [String], _ visit: Visit) async throws -> String {
+    var terms: [String] = []
+    for word in words {
+      let part = word.lowercased()
+      let jobs: ListJobsResponse = try await visit.read(
+        Methods.JobService.listJobs,
+        ListJobsRequest(pageSize: 1, filter: FilterText.term("name", part.prefix(bytes: 256), ":")))
+      let inError = FilterText.term("error", word, ":")
+      let isInNoName = jobs.jobs.isEmpty && jobs.nextPageToken.isEmpty
+      terms.append(isInNoName ? inError : FilterText.term("job", part, ":") + " OR " + inError)
+    }
+    return FilterText.all(terms)
+  }
+}
