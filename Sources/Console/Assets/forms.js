@@ -1,17 +1,19 @@
-// What a form gains with scripts: a preview while typing, times in the viewer's zone, uploads.
+// What a form gains with scripts: a preview while typing, times in the page's zone, uploads.
 
 import { buildCron } from "./cron.js";
 import { element, parse, patch } from "./dom.js";
-import { localize } from "./time.js";
+import { placeMoments } from "./moments.js";
+import { showOffers } from "./offers.js";
+import { localize, zone } from "./time.js";
 
 const form = document.querySelector("[data-form]");
-const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
 let timer;
 let latest = 0;
 
 async function preview() {
   const body = new URLSearchParams(new FormData(form));
   body.set("_preview", "1");
+  for (const { name } of form.querySelectorAll("[data-secret]")) body.delete(name);
   const number = (latest += 1);
   try {
     const response = await fetch(form.getAttribute("action"), { method: "POST", body });
@@ -20,26 +22,6 @@ async function preview() {
   } catch {
     // Sending the form says what is wrong.
   }
-}
-
-// The offset is that of the chosen date, which a change of clocks may part from today's.
-function placeMoment(input) {
-  const offset = form.elements[`${input.name}.offset`];
-  // As a difference, since a time that the clocks skip is read as a later one.
-  const note = () => (offset.value = (Date.parse(`${input.value}Z`) - Date.parse(input.value)) / 60000 || 0);
-  let date = input.value && offset.value === "" ? new Date(`${input.value}Z`) : undefined;
-  if (!input.value && offset.value === "" && input.dataset.suggests === "morning") {
-    date = new Date();
-    if (date.getHours() >= 6) date.setDate(date.getDate() + 1);
-    date.setHours(6, 0, 0, 0);
-  }
-  if (date) {
-    offset.value = -date.getTimezoneOffset();
-    input.value = new Date(date.getTime() + offset.value * 60000).toISOString().slice(0, 19);
-    preview();
-  }
-  input.nextElementSibling.textContent = zone;
-  input.addEventListener("input", note);
 }
 
 async function upload(input) {
@@ -65,9 +47,10 @@ async function upload(input) {
 }
 
 form.querySelectorAll("[data-cron]").forEach(buildCron);
-form.querySelectorAll("[type=datetime-local]").forEach(placeMoment);
+form.querySelectorAll("datalist[data-separator]").forEach(showOffers);
+if (placeMoments(form)) preview();
 for (const input of form.querySelectorAll("[data-suggests=zones]")) {
-  const zones = new Set([zone, "UTC", ...Intl.supportedValuesOf("timeZone")]);
+  const zones = new Set([zone(), "UTC", ...Intl.supportedValuesOf("timeZone")]);
   const options = [...zones].map((value) => element("option", { value }));
   input.after(element("datalist", { id: "zones" }, ...options));
   input.setAttribute("list", "zones");

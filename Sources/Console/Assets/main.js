@@ -60,3 +60,6 @@ if (document.getElementById("log")) import("./log.js");
 if (document.querySelector("#stream[data-follow]")) import("./events.js");
 if (document.querySelector("[data-form]")) import("./forms.js");
 if (document.querySelector(".search-bar")) import("./search.js");
+for (const picker of document.querySelectorAll(".picker")) {
+  import("./moments.js").then(({ placeMoments }) => placeMoments(picker));
+}

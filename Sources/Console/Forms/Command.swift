@@ -6,6 +6,7 @@ struct Command: Sendable {
 
   private var words: [String]
   private var arguments: [String]
+  private var earlierLines = ""
 
   init(_ command: StaticString, _ arguments: String...) {
     words = ["clusterctl", command.description]
@@ -53,12 +54,18 @@ struct Command: Sendable {
 
   func flag(named name: String) -> Command { adding("--\(name)") }
 
+  func after(_ other: Command?) -> Command {
+    var command = self
+    command.earlierLines = other.map { $0.text + " &&\n" } ?? ""
+    return command
+  }
+
   var text: String {
     let quoted = arguments.map { $0.isEmpty ? "…" : Command.quoted($0) }
     let line =
       arguments.contains { $0.hasPrefix("-") }
       ? words + ["--"] + quoted : words.prefix(2) + quoted + words.dropFirst(2)
-    return line.joined(separator: " ")
+    return earlierLines + line.joined(separator: " ")
   }
 
   var html: HTML {

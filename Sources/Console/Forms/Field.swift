@@ -6,13 +6,15 @@ struct Field: Sendable {
   enum Kind: Sendable {
     case text
     case password
+    /// Like a password, but no answer ever has what was typed.
+    case secret
     case number
     case lines(Int)
     case checkbox
     case choice([(value: String, label: String)])
-    /// A date with a time of day, in the viewer's zone.
+    /// A date with a time of day, in the page's zone.
     case moment
-    /// An expression, with a box for each of its parts.
+    /// An expression, with a builder.
     case cron
     /// The file goes to this address as soon as it is chosen, and the answer fills other fields.
     case file(Link)
@@ -30,6 +32,10 @@ struct Field: Sendable {
   var isPinned = false
   /// The title of the fold that it is in; empty for none.
   var group = ""
+  /// Whether its fold is open from the start.
+  var opensGroup = false
+  var placeholder = ""
+  var offers = Offers()
   /// The name of a list of suggestions that `forms.js` knows.
   var suggests = ""
   /// Set if `initial` leaves out passwords.
@@ -60,6 +66,8 @@ struct Field: Sendable {
 
   func suggesting(_ list: String) -> Field { with { $0.suggests = list } }
 
+  var isSecret: Bool { if case .secret = kind { true } else { false } }
+
   private func with(_ change: (inout Field) -> Void) -> Field {
     var field = self
     change(&field)
@@ -78,13 +86,17 @@ struct Field: Sendable {
     var attributes: HTML = #"id="\#(id)" name="\#(value: name)" aria-describedby="\#(id)-about""#
     attributes += "\(if: isRequired, " required")\(if: isWrong, #" aria-invalid="true""#)"
     if !suggests.isEmpty { attributes += #" data-suggests="\#(suggests)""# }
+    if !placeholder.isEmpty { attributes += #" placeholder="\#(placeholder)""# }
+    let list: HTML = offers.items.isEmpty ? "" : #" list="\#(id)-offers" autocomplete="off""#
     let plain: HTML = #"value="\#(value: value)" spellcheck="false" autocapitalize="off""#
     let mark: HTML = isRequired ? #" <span class="muted">required</span>"# : ""
     var title: HTML = #"<label for="\#(id)">\#(label)\#(mark)</label>"#
     let control: HTML
     switch kind {
     case .hidden: return Form.hidden([Parameters.Pair(name: name, value: value)])
-    case .text: control = "<input \(attributes) \(plain)>"
+    case .text: control = "<input \(attributes) \(plain)\(list)>"
+    case .secret:
+      control = #"<input type="password" \#(attributes) autocomplete="new-password" data-secret>"#
     case .password:
       control = #"<input type="password" \#(attributes) \#(plain) autocomplete="new-password">"#
     case .number: control = #"<input \#(attributes) \#(plain) inputmode="numeric" class="short">"#
@@ -111,15 +123,10 @@ struct Field: Sendable {
         return #"<option value="\#(value: choice.value)"\#(state)>\#(choice.label)</option>"#
       }
       control = "<select \(attributes)>\(options)</select>"
-    case .moment:
-      control = """
-        <div><input type="datetime-local" step="1" \(attributes) value="\(value: value)"> \
-        <span>UTC</span>\
-        <input type="hidden" name="\(name).offset" value="\(value: offset)"></div>
-        """
+    case .moment: control = "<div>\(HTML.timeInput(name, attributes, value, offset: offset))</div>"
     }
     return """
-      <div class="field">\(title)\(control)<div id="\(id)-about">\
+      <div class="field">\(title)\(control)\(offers.html(id + "-offers"))<div id="\(id)-about">\
       \(if: !remark.isEmpty, #"<div class="problem">\#(remark)</div>"#)\
       \(if: !hint.isEmpty, #"<p class="hint">\#(hint)</p>"#)</div></div>
       """

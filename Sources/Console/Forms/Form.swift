@@ -18,6 +18,8 @@ struct Form: Sendable {
   static let backName = "_back"
   /// Lists the password fields, for the page that has only the input.
   private static let passwordsName = "_passwords"
+  /// Lists the secret fields, which no page sends back.
+  private static let secretsName = "_secrets"
 
   let title: String
   let values: FormValues
@@ -130,6 +132,8 @@ struct Form: Sendable {
         Parameters.Pair(
           name: Form.passwordsName, value: passwords.map(\.name).joined(separator: "\n")))
     }
+    let secrets = values.fields.filter(\.isSecret).map(\.name).joined(separator: "\n")
+    if !secrets.isEmpty { state.append(Parameters.Pair(name: Form.secretsName, value: secrets)) }
     // The command would store the markers in place of the passwords.
     let command =
       values.fields.contains { $0.hiddenText != nil && values.typed($0) != nil } ? nil : command
@@ -140,10 +144,13 @@ struct Form: Sendable {
     let submit: HTML = #"<button class="\#(destroys ? "danger" : "main")">\#(button)</button>"#
     let again: HTML =
       #"<button class="scriptless" name="\#(Form.previewName)" formnovalidate>Preview</button>"#
+    let hasColumns = values.fields.contains { if case .hidden = $0.kind { false } else { true } }
+    let inputs = fields(failure)
     let form: HTML = """
-      <form class="form" method="post" action="\(here)" data-form>\(Form.hidden(state))\
-      <h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\(failure.map(Form.alert))\
-      \(fields(failure))\(derived)<div class="actions">\(if: action != nil, submit)\
+      <form class="form\(if: hasColumns, " split")" method="post" action="\(here)" data-form>\
+      \(Form.hidden(state))<h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\
+      \(failure.map(Form.alert))\(hasColumns ? #"<div class="fields">\#(inputs)</div>"# : inputs)\
+      \(derived)<div class="actions">\(if: action != nil, submit)\
       \(if: preview != nil, again)\(HTML.link("Back", caller ?? origin))</div></form>
       """
     var page = Page(title, refresh: 0, [form])
@@ -159,6 +166,9 @@ struct Form: Sendable {
       if !violations.isEmpty, let failure, failure.reason == .filterSyntax {
         remark += .mistake(failure, in: values.filter)
       }
+      if field.isSecret, !values[field.name].isEmpty {
+        remark += "<p>Type it again: a secret is never sent back to the browser.</p>"
+      }
       if values.conflicts(field) {
         remark += "<p>Somebody else has set this to:</p><pre>\(field.initial)</pre>"
       }
@@ -166,7 +176,9 @@ struct Form: Sendable {
       groups[groups.count - 1].content += field.html(
         "field-\(place)", value: values[field.name], offset: values.input[field.name + ".offset"],
         remark: remark, isWrong: !violations.isEmpty)
-      if !remark.isEmpty || values.typed(field) != nil { groups[groups.count - 1].isOpen = true }
+      if field.opensGroup || !remark.isEmpty || values.typed(field) != nil {
+        groups[groups.count - 1].isOpen = true
+      }
     }
     return HTML(
       groups.map { $0.title.isEmpty ? $0.content : .fold($0.title, isOpen: $0.isOpen, $0.content) })
@@ -175,13 +187,18 @@ struct Form: Sendable {
   /// For a form that cannot be shown again, because its record is gone or the node does not answer.
   static func kept(_ visit: Visit, after problem: HTTPProblem) -> Page {
     let passwords = Set(visit.input[passwordsName].split(whereSeparator: \.isNewline))
-    let typed = visit.input.pairs.filter {
+    let secrets = secretNames(in: visit.input.pairs).filter { !visit.input[$0].isEmpty }
+    let asked = secrets.enumerated().map { place, name in
+      Field(name, "The secret's value, once more", .secret).required
+        .html("secret-\(place)", value: "", offset: "", remark: "", isWrong: false)
+    }
+    let typed = withoutSecrets(visit.input.pairs).filter {
       !$0.name.hasPrefix("_") && !passwords.contains($0.name[...]) && !$0.value.isEmpty
     }
     let shown = HTML.facts(typed.map { ($0.name, #"<pre class="document">\#($0.value)</pre>"#) })
     let again: HTML = """
-      <form method="post" action="\(visit.here)">\(hidden(visit.input.pairs))\
-      <button>Send it again</button></form>
+      <form class="form" method="post" action="\(visit.here)">\(hidden(visit.input.pairs))\
+      \(asked)<div class="actions"><button>Send it again</button></div></form>
       """
     return Page(problem.failure, problem.status, more: .section("What you sent", shown) + again)
   }
@@ -190,8 +207,20 @@ struct Form: Sendable {
     #"<div role="alert">\#(HTML.callout(.failed, .failure(failure)))</div>"#
   }
 
+  private static func secretNames(in pairs: [Parameters.Pair]) -> [String] {
+    let listed = Set(pairs.first { $0.name == secretsName }?.value.split(separator: "\n") ?? [])
+    return pairs.map(\.name).filter { listed.contains($0[...]) }
+  }
+
+  private static func withoutSecrets(_ pairs: [Parameters.Pair]) -> [Parameters.Pair] {
+    let secrets = secretNames(in: pairs)
+    return pairs.filter { !secrets.contains($0.name) }
+  }
+
   static func hidden(_ pairs: [Parameters.Pair]) -> HTML {
     HTML(
-      pairs.map { #"<input type="hidden" name="\#(value: $0.name)" value="\#(value: $0.value)">"# })
+      withoutSecrets(pairs).map {
+        #"<input type="hidden" name="\#(value: $0.name)" value="\#(value: $0.value)">"#
+      })
   }
 }

@@ -69,6 +69,17 @@ extension FormRow {
     }
   }
 
+  static func size(
+    _ path: String, _ value: any Path<UInt64>, _ flag: String, _ label: String, hint: String = ""
+  ) -> FormRow {
+    let field: @Sendable (Record) -> Field = {
+      Field(path, label, .text, FormValues.text(ofSize: $0[keyPath: value]), hint: hint)
+    }
+    return FormRow(path, flag, field) { values, record throws(Failure) in
+      record[keyPath: value] = try values.size(path) ?? 0
+    }
+  }
+
   /// For a number whose zero differs from none.
   static func count(
     _ path: String, _ value: any Path<UInt32?>, _ flag: String, _ label: String, hint: String = ""

@@ -9,8 +9,8 @@ struct FormValues: Sendable {
   /// Of a list in one field. The API takes fewer.
   private static let mostItems = 1_000
 
-  let fields: [Field]
-  let input: Parameters
+  var fields: [Field]
+  var input: Parameters
   let isPosted: Bool
   /// What fields with hidden passwords stand for. Only an action gets these, never a page.
   var restored: [String: String] = [:]
@@ -129,13 +129,27 @@ struct FormValues: Sendable {
     labels.map { "\($0.key)=\($0.value)" }.joined(separator: "\n")
   }
 
-  /// A browser's `2027-03-28T06:00`. `forms.js` adds the minutes by which the viewer's zone is ahead of
-  /// UTC on that date.
   func moment(_ name: String) throws(Failure) -> Instant? {
-    let offset = Int16(input[name + ".offset"]) ?? 0
-    return try read(name, "a date and time, such as 2027-03-28T06:00") { text in
-      Instant(stamp: text).map { $0 - .minutes(Int64(offset)) }
+    var shown = input
+    shown.set(name, self[name])
+    return try shown.moment(name)
+  }
+
+  func size(_ name: String) throws(Failure) -> UInt64? {
+    try read(name, "a whole number of bytes, KiB, MiB, GiB or TiB, such as 512MiB") { text in
+      let digits = text.prefix(while: \.isNumber)
+      let unit = digits == text ? "b" : String(text[digits.endIndex...]).trimmed.lowercased()
+      guard let power = ["b", "kib", "mib", "gib", "tib"].firstIndex(of: unit),
+        let number = UInt64(digits), number.leadingZeroBitCount >= 10 * power
+      else { return nil }
+      return number << (10 * power)
     }
+  }
+
+  /// Exact. Zero is empty, and a size of four digits needs no unit.
+  static func text(ofSize size: UInt64) -> String {
+    let power = size < 10_000 ? 0 : min(4, size.trailingZeroBitCount / 10)
+    return size == 0 ? "" : "\(size >> (10 * power))" + ["", "KiB", "MiB", "GiB", "TiB"][power]
   }
 
   /// A `moment` field for a command line; empty if it holds no time.

@@ -8,6 +8,7 @@ enum ClusterPage {
   static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
     let views: [(HTML, Link)] =
       [("Members", .cluster)]
+      + (visit.overCluster.may(.viewer) ? [("Settings", SettingsPages.link)] : [])
       + (visit.overCluster.may(.admin)
         ? [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)] : [])
     return .heading("Cluster", about: about, actions: actions)

@@ -4,7 +4,7 @@ import Units
 /// `/cluster/secrets`: which secrets are there, who uses them, and do all nodes have the key?
 enum SecretPages {
   private static let value = Field(
-    "value", "Value", .password,
+    "value", "Value", .secret,
     hint: "One line, which is never shown again. For a file, use the command below."
   ).required
 

@@ -2,8 +2,55 @@ import Messages
 import Units
 
 extension Job {
+  /// All of it but its schedules, configuration and schema.
+  func definition(_ visit: Visit) -> HTML {
+    let limit = concurrency?.limit ?? 0
+    let facts: [(String, HTML?)] = [
+      ("Handler", "\(HTML.code(handler))\(if: !runtime.isEmpty, ", a \(runtime) function")"),
+      ("Module", visit.link(module: module)),
+      ("Queue", "\(visit.link(queue: queue)), priority \(priority)"),
+      ("Timeout of an attempt", timeouts?.attempt.map { .span($0) } ?? "none"),
+      ("Start within", Job.exact(timeouts?.startWithin)),
+      ("Without contact", Job.exact(timeouts?.withoutContact).map { "it goes on for \($0)" }),
+      ("Retries", "\(retry?.retries ?? 0)"), ("Waits between attempts", waits),
+      ("If an attempt is cut off", retry?.onLost == .fail ? "the execution fails" : nil),
+      ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Limits", limits),
+      ("Labels", .labels(labels)),
+      ("Indexed labels", .labels(indexedLabels.map { Label($0.key, $0.pointer) })),
+      ("Retention", .retention(retention)), ("Version", "\(version), of \(HTML.time(updateTime))"),
+      ("Owner", .excerpt(owner)),
+    ]
+    return .facts(isCommand ? launchFacts + facts : facts + launchFacts)
+  }
+
+  private var waits: HTML? {
+    guard let retry, setsWaits || retry.retries ?? 0 > 0 else { return nil }
+    let growth = retry.backoff == .fixed ? "" : ", doubling up to \(retry.maxDelay?.exact ?? "5m")"
+    let jitter = setsWaits ? retry.jitterPercent : JobEditor.defaultJitter
+    return "\(retry.delay?.exact ?? "1s")\(growth)\(if: jitter > 0, ", with \(jitter) % jitter")"
+  }
+
+  private var limits: HTML {
+    let all = resources.orEmpty
+    func size(_ bytes: UInt64, _ what: String) -> HTML? {
+      bytes == 0 ? nil : .text("\(ByteCount(bytes)) \(what)")
+    }
+    func count(_ count: UInt32, _ what: String) -> HTML? {
+      count == 0 ? nil : "\(count.grouped) \(what)"
+    }
+    return .line(
+      size(all.memoryBytes, "of memory"), Job.exact(all.cpuTime).map { "\($0) of CPU time" },
+      count(all.cpuPermille, "thousandths of a core"), count(all.processes, "processes"),
+      count(all.openFiles, "open files"), size(all.fileBytes, "a file"),
+      size(all.scratchBytes, "in its directory"), all.strict ? "only where all are enforced" : nil)
+  }
+
+  private static func exact(_ span: Timeout?) -> HTML? {
+    span.flatMap { $0 > .zero ? .text($0.exact) : nil }
+  }
+
   /// What its page says about its process, its place, its protection and its notices.
-  var launchFacts: [(String, HTML?)] {
+  private var launchFacts: [(String, HTML?)] {
     let variables = environment.map { "\($0.key)=\(Passwords.hiding($0.value, named: $0.key))" }
     let network = resources?.network == true ? "with" : "without"
     return [
@@ -17,7 +64,7 @@ extension Job {
       ("Preferably on", .code(placement.orEmpty.preferred)),
       ("Isolation", isolation == .sandbox ? "in a sandbox, \(network) the network" : nil),
       ("Writable", Job.list(writablePaths)), ("Secrets", Job.list(secrets.map(\.text))),
-      ("Default masking", masking?.defaults == false ? "off" : nil),
+      ("Default masking", masking?.defaults.map { $0 ? "on" : "off" }),
       ("Also masked", Job.list(masking.orEmpty.rules)), ("Notices", notify.map(Job.notices)),
     ]
   }

@@ -1,52 +1,86 @@
 import Messages
 import Units
 
-/// The forms that create and change a job.
+/// The forms that create, copy and change a job.
 enum JobEditor {
-  private static let defaultJitter: UInt32 = 20
+  static let defaultJitter: UInt32 = 20
   /// These depend on each other, and are sent together.
   private static let waits = [
     "retry.backoff", "retry.delay", "retry.max_delay", "retry.jitter_percent",
   ]
 
+  private static let blank = Job(queue: "default")
+
   static func create(_ visit: Visit) async throws -> Form {
-    let name = Field(
-      "name", "Name", hint: "Lower-case letters, digits, dots, dashes and underscores.")
-    let blank = Job(queue: "default")
-    var form = Form("New job", [name.required] + fields(blank), visit, back: .jobs)
-    form.command = command(Command("job create", form["name"]), form.values)
-    return form.submits("Create") { values in
-      let job: Job = try await visit.write(
-        Methods.JobService.createJob,
-        CreateJobRequest(job: try read(values, into: Job(name: values.text("name")))))
-      return .done("Created.", at: job.link)
+    let own = visit.ownModules
+    var start = blank
+    start.module = own.contains(visit.module) ? visit.module : own.first ?? ""
+    var form = Form(
+      "New job", try await JobLayout.fields(start, isNew: true, visit), visit, back: .jobs)
+    form.command = creation(form.values)
+    try await JobDraft.preview(in: &form, from: start, visit)
+    return form.submits("Create") { [start] values in
+      .done("Created.", at: try await JobDraft(values, from: start, visit).save().link)
+    }
+  }
+
+  static func copy(_ visit: Visit) async throws -> Form {
+    let source = try await PortableJob(visit)
+    var start = source.job
+    start.name += "-copy"
+    var fields = try await JobLayout.fields(start, isNew: true, visit)
+    let others = source.schedules.filter { $0.name != "default" }
+    if !others.isEmpty, let place = fields.firstIndex(where: { $0.name == "zone" }) {
+      let box = Field(
+        "named_schedules", "Copy its \(others.count.of("named schedule")) too", .checkbox, "true",
+        hint: others.map(\.name).joined(separator: ", "))
+      fields.insert(box, at: place + 1)
+    }
+    var form = Form("Copy \(source.job.name)", fields, visit, back: source.job.link)
+    form.about = "The copy has its own history. No manifest changes it, and no event starts it."
+    // One line has neither the rules of schedules nor hidden passwords.
+    if source.schedules.isEmpty, fields.allSatisfy({ $0.hiddenText == nil }) {
+      form.command = creation(form.values)
+    }
+    try await JobDraft.preview(in: &form, from: start, schedules: source.schedules, visit)
+    return form.submits("Create") { [start] values in
+      let draft = try JobDraft(values, from: start, schedules: source.schedules, visit)
+      return .done("Created.", at: try await draft.save().link)
     }
   }
 
   static func edit(_ visit: Visit) async throws -> Form {
     let job = try await visit.job()
-    var form = Form("Edit \(job.name)", fields(job), visit, back: job.link)
+    var form = Form(
+      "Edit \(job.name)", try await JobLayout.fields(job, isNew: false, visit), visit,
+      back: job.link)
     form.about = "Executions that exist keep the definition that they were created with."
     if !job.module.isEmpty {
       form.about = "What you set here stays until a deploy of \(job.module) changes the same field."
     }
     form.version = job.version
-    form.command = command(Command("job update", job.name), form.values)
-    let base = Job(name: job.name, retry: job.retry, concurrency: job.concurrency)
+    form.command = command(Command("job update", job.name), JobDraft.jobValues(form.values))
+      .after(NewSecret(form.values)?.command)
+    try await JobDraft.preview(in: &form, from: job, visit)
     return form.submits("Save") { values in
-      // An empty mask would mean every field.
-      guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: job.link) }
-      try await visit.perform(
-        Methods.JobService.updateJob,
-        UpdateJobRequest(
-          job: try read(values, into: base), updateMask: mask(values),
-          expectedVersion: values.version))
-      return .done("Saved.", at: job.link)
+      let draft = try JobDraft(values, from: job, visit)
+      _ = try await draft.save()
+      return .done(draft.changesNothing ? "Nothing was changed." : "Saved.", at: job.link)
     }
+  }
+
+  /// Also has what the form began with.
+  private static func creation(_ values: FormValues) -> Command {
+    let shown = JobDraft.jobValues(values)
+    var all = FormValues(fields: fields(blank), input: Parameters(), isPosted: false)
+    for field in shown.fields { all.input.set(field.name, shown[field.name]) }
+    return command(Command("job create", values["name"]), all).after(NewSecret(values)?.command)
   }
 
   static func fields(_ job: Job) -> [Field] {
     var shown = job
+    // The builder would put the viewer's zone into an empty field, and so move the schedule.
+    if !job.schedule.isEmpty, job.zone.isEmpty { shown.zone = "UTC" }
     // A policy that says nothing about waits has the default jitter.
     if !job.setsWaits { shown.retry.orEmpty.jitterPercent = defaultJitter }
     // Saving such a field would also change the lines that the person has not touched.
@@ -91,7 +125,7 @@ enum JobEditor {
 }
 
 extension Job {
-  fileprivate var setsWaits: Bool {
+  var setsWaits: Bool {
     guard let retry else { return false }
     return retry.backoff != .unspecified || retry.delay != nil || retry.maxDelay != nil
       || retry.jitterPercent != 0

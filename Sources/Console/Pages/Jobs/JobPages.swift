@@ -57,7 +57,7 @@ enum JobPages {
               : "It has run, but its executions are gone: retention or somebody has deleted them."
           )),
         try await schedules(job, summary, visit),
-        .section("Definition", definition(job)),
+        .section("Definition", job.definition(visit)),
         .fold("Configuration", Payload(Passwords().hiding(in: job.config)).html()),
         .fold("Schema of the payload", Payload(job.payloadSchema).html()),
       ])
@@ -112,24 +112,6 @@ enum JobPages {
       ("Dead letters", summary.deadLetters == 0 ? nil : dead),
     ])
     return #"<div class="figures">\#(facts)</div>"#
-  }
-
-  private static func definition(_ job: Job) -> HTML {
-    let limit = job.concurrency?.limit ?? 0
-    let kind = job.runtime.isEmpty ? "" : ", a \(job.runtime) function"
-    let facts: [(String, HTML?)] = [
-      ("Handler", "\(HTML.code(job.handler))\(kind)"),
-      ("Module", .link(job.module, .module(job.module))),
-      ("Queue", "\(HTML.link(job.queue, .queue(job.queue))), priority \(job.priority)"),
-      ("Timeout of an attempt", job.timeouts?.attempt.map { .span($0) } ?? "none"),
-      ("Retries", "\(job.retry?.retries ?? 0)"),
-      ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Labels", .labels(job.labels)),
-      ("Indexed labels", .labels(job.indexedLabels.map { Label($0.key, $0.pointer) })),
-      ("Retention", .retention(job.retention)),
-      ("Version", "\(job.version), of \(HTML.time(job.updateTime))"),
-      ("Owner", .excerpt(job.owner)),
-    ]
-    return .facts(job.isCommand ? job.launchFacts + facts : facts + job.launchFacts)
   }
 
   private static func outcome(_ job: Job) -> HTML {

@@ -21,12 +21,19 @@ extension FormRow<Job> {
       hint: "Otherwise they are killed when it ends."),
   ]
 
-  static let placement: [JobRow] = [
-    text(
-      "placement.required", \.placement.orEmpty.required, "on", "Only on",
-      hint: "Labels of workers, as in host = db1 AND rack != b4."),
-    text("placement.preferred", \.placement.orEmpty.preferred, "prefer", "Preferably on"),
-  ]
+  static let host = text(
+    "placement.required", \.placement.orEmpty.required, "on", "Only on",
+    hint: "Labels of workers, as in host = db1 AND rack != b4.")
+
+  static let recipients = list(
+    "notify.to", \.notify.orEmpty.to, "notify", "If it fails, notify",
+    hint: "Mail addresses and channels, with commas."
+  ).repeated(clearedBy: "no-notify")
+
+  static let secrets = lines(
+    "secrets", \.secrets, "secret", "Secrets", hint: "\(SecretReference.textForms), one a line.",
+    text: { $0.text }, parse: { SecretReference(text: $0.trimmed) }
+  ).repeated(clearedBy: "no-secrets")
 
   static let protection: [JobRow] = [
     choice(
@@ -38,10 +45,6 @@ extension FormRow<Job> {
       "writable_paths", \.writablePaths, "writable", "Writable in the sandbox",
       hint: "Absolute paths, one a line.", text: { $0 }, parse: { $0.trimmed }
     ).repeated(clearedBy: "no-writable"),
-    lines(
-      "secrets", \.secrets, "secret", "Secrets", hint: "\(SecretReference.textForms), one a line.",
-      text: { $0.text }, parse: { SecretReference(text: $0.trimmed) }
-    ).repeated(clearedBy: "no-secrets"),
     flag(
       "masking.defaults", \.masksByDefault, "mask-defaults",
       "Mask tokens, passwords and private keys"),
@@ -52,11 +55,6 @@ extension FormRow<Job> {
   ]
 
   static let notices: [JobRow] = [
-    list(
-      "notify.to", \.notify.orEmpty.to, "notify", "Recipients",
-      hint: "Mail addresses and channels, with commas."
-    )
-    .repeated(clearedBy: "no-notify"),
     lines(
       "notify.on", \.notify.orEmpty.on, "notify-on", "Only these",
       hint:

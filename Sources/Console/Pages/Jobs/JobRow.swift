@@ -5,21 +5,35 @@ typealias JobRow = FormRow<Job>
 
 /// The fields of a job in its form.
 extension FormRow<Job> {
+  static let handlerGroup = "A handler instead of a command"
+  static let generalGroup = "Description, queue and retries"
+
   static let all = [
-    general, timing.under("Schedule"), placement.under("Hosts"), notices.under("Notices"),
-    process.under("User and environment"), protection.under("Isolation and secrets"),
+    essentials, handler.under(handlerGroup), general.under(generalGroup),
+    start.under("When and where it starts"), notices.under("Which notices"),
+    process.under("User and environment"), protection.under("Isolation and masking"),
     attempts.under("Waits and lost attempts"), limits.under("Limits of an attempt"),
     retention.under("Retention"), data.under("Labels, configuration and schema"),
   ].flatMap { $0 }
 
-  private static let general: [JobRow] = [
+  private static let essentials: [JobRow] = [
     exact(
-      "command", \.command, "command", "Command", 3,
-      hint: "A line for the shell, or a script. Give this or a handler."),
+      "command", \.command, "command", "Command", 3, hint: "A line for the shell, or a script."),
+    text(
+      "schedule", \.schedule, "schedule", "Expression", .cron,
+      hint: "Minute, hour, day, month and weekday. Empty is no schedule."),
+    text("zone", \.zone, "zone", "Time zone").with { $0.suggesting("zones") },
+    host, recipients, secrets,
+  ]
+
+  private static let handler: [JobRow] = [
+    text("module", \.module, "module", "Module"),
     text(
       "handler", \.handler, "handler", "Handler",
       hint: "A file of the module, a function as jobs/sync.py#run, or a name that workers know."),
-    text("module", \.module, "module", "Module"),
+  ]
+
+  private static let general: [JobRow] = [
     text("description", \.description, "description", "Description", .lines(2)),
     text("queue", \.queue, "queue", "Queue"),
     JobRow("priority", "priority", { .priority($0.priority) }) { values, job throws(Failure) in
@@ -37,11 +51,8 @@ extension FormRow<Job> {
     flag("enabled", \.enabledOrDefault, "enable", "Enabled"),
   ]
 
-  private static let timing: [JobRow] = [
-    text(
-      "schedule", \.schedule, "schedule", "Cron expression",
-      hint: "Of the schedule named default. Empty is none, and deletes that schedule."),
-    text("zone", \.zone, "zone", "Time zone").with { $0.suggesting("zones") },
+  private static let start: [JobRow] = [
+    text("placement.preferred", \.placement.orEmpty.preferred, "prefer", "Preferably on"),
     flag("at_boot", \.atBoot, "at-boot", "Run on each host that has booted"),
     span(
       "timeouts.start_within", \.timeouts.orEmpty.startWithin, "start-within", "Start within",
@@ -68,17 +79,19 @@ extension FormRow<Job> {
   ]
 
   private static let limits: [JobRow] = [
-    number("resources.memory_bytes", \.resources.orEmpty.memoryBytes, "memory", "Memory in bytes"),
+    size(
+      "resources.memory_bytes", \.resources.orEmpty.memoryBytes, "memory", "Memory",
+      hint: "Such as 512MiB."),
     span("resources.cpu_time", \.resources.orEmpty.cpuTime, "cpu-time", "CPU time"),
     number(
       "resources.cpu_permille", \.resources.orEmpty.cpuPermille, "cpu-permille",
       "Thousandths of a core"),
     number("resources.processes", \.resources.orEmpty.processes, "processes", "Processes"),
     number("resources.open_files", \.resources.orEmpty.openFiles, "open-files", "Open files"),
-    number("resources.file_bytes", \.resources.orEmpty.fileBytes, "file-size", "Bytes of a file"),
-    number(
+    size("resources.file_bytes", \.resources.orEmpty.fileBytes, "file-size", "Size of a file"),
+    size(
       "resources.scratch_bytes", \.resources.orEmpty.scratchBytes, "scratch-size",
-      "Bytes of its directory"),
+      "Size of its directory"),
     flag(
       "resources.strict", \.resources.orEmpty.strict, "strict-limits",
       "Run only where all limits are enforced"),
@@ -109,7 +122,7 @@ extension FormRow<Job> {
     return [
       span("\(path).age", \.[rule: rule].age, flag, "Keep \(outcome) executions for"),
       number("\(path).count", \.[rule: rule].count, "\(flag)-count", "Most \(outcome) executions"),
-      number(
+      size(
         "\(path).bytes", \.[rule: rule].bytes, "\(flag)-size", "Most bytes of \(outcome) ones"),
     ]
   }

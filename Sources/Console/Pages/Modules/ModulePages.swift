@@ -47,39 +47,20 @@ enum ModulePages {
     return Page(
       "Modules",
       [
-        .heading("Modules", actions: [visit.button("Upload…", ModuleUpload.link, isMain: true)]),
+        .heading(
+          "Modules",
+          actions: [visit.over(module: nil).button("Upload…", ModuleUpload.link, isMain: true)]),
         listing.box(example: "A part of the name, or enabled = false"),
         table.html(ifEmpty: nothing),
         listing.pager(list.nextPageToken),
       ])
   }
 
-  static func one(_ visit: Visit) async throws -> Page {
-    let module = try await visit.module()
+  static func one(_ whole: Visit) async throws -> Page {
+    let module = try await whole.module()
     let isEnabled = module.state == .enabled
-    var jobs = Table("handlers", ["Job", "Handler", .init("Runs", .wide), .actions])
-    for handler in module.handlers.prefix(200) {
-      jobs.add(
-        handler.name,
-        [
-          .link(handler.name, .job(handler.name)),
-          handler.path.isEmpty ? .muted("a command") : .code(handler.path),
-          handler.schedule.isEmpty ? .muted("when asked") : .code(handler.schedule), "",
-        ])
-    }
-    for listener in module.listeners.prefix(200) {
-      jobs.add(
-        listener.job + " " + listener.event,
-        [
-          .link(listener.job, .job(listener.job)),
-          listener.handler.isEmpty ? .muted("a command") : .code(listener.handler),
-          .line(
-            "on \(HTML.selection(EventFilter(names: [listener.event], predicate: listener.predicate)))",
-            listener.coalesce ? "coalesces by key" : nil,
-            listener.reenter > 0 ? "a chain may come back \(listener.reenter.of("time"))" : nil),
-          isEnabled ? visit.button("Replay…", Link.replay.with("job", listener.job)) : "",
-        ])
-    }
+    let jobs = try await ModuleJobTable.html(module, whole)
+    let visit = whole.over(module: module.name)
     var history = Table("history", ["Version", "Applied", .init("By", .wide), .actions])
     for (place, version) in module.history.enumerated() {
       let isNewest = !module.history[..<place].contains { $0.version == version.version }
@@ -102,7 +83,7 @@ enum ModulePages {
       .paused, "\(Badge.html(module.state)) \(HTML.author(of: module.disabled))",
       actions: visit.post("Enable", module.link / "enable"))
     return Page(
-      "Module \(module.name)", refresh: 2,
+      "Module \(module.name)", refresh: 5,
       [
         .heading(
           "\(module.name) \(HTML.muted(.excerpt(module.moduleVersion)))",
@@ -113,7 +94,7 @@ enum ModulePages {
           "Jobs",
           aside: .link(
             "With their outcomes", Link.jobs.with("filter", FilterText.term("module", module.name))),
-          jobs.html(ifEmpty: "It has none.")),
+          jobs),
         .section("Routes", routes(module)),
         .section("Earlier versions", history.html(ifEmpty: "This is its first version.")),
         .fold("Manifest", Payload(Passwords.hiding(inManifest: module.manifest)).html()),
@@ -124,7 +105,7 @@ enum ModulePages {
     var table = Table(
       "routes",
       ["Route", .init("Publishes", .named), .init("Role", .named), .init("Address", .wide)])
-    for route in module.routes.prefix(200) {
+    for route in module.routes {
       let equal =
         route.dedupPointers.isEmpty ? "payloads" : route.dedupPointers.joined(separator: ", ")
       let about = HTML.line(

@@ -6,7 +6,8 @@ extension HTML {
   static func timePicker(_ name: String, _ label: String, _ time: Instant?) -> HTML {
     let input = timeInput(
       name, #"id="time-\#(name)" name="\#(name)""#, FormValues.text(of: time), offset: "")
-    return #"<span class="picker"><label for="time-\#(name)">\#(label)</label> \#(input)</span>"#
+    return
+      #"<span class="picker" data-keep><label for="time-\#(name)">\#(label)</label> \#(input)</span>"#
   }
 
   /// `moments.js` moves it to the page's zone, and keeps the offset current.

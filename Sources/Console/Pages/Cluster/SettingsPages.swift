@@ -1,0 +1,148 @@
+import Messages
+import Units
+
+/// `/cluster/settings`: the limits and the retention that all nodes share.
+enum SettingsPages {
+  typealias Row = FormRow<Settings>
+
+  static let link = Link.cluster / "settings"
+
+  private static let groups = [
+    ("Retention", retention), ("Limits", limits), ("Times", times), ("Protection", protection),
+  ]
+  static let rows = groups.flatMap { $1.under($0) }
+
+  static func show(_ visit: Visit) async throws -> Page {
+    let stored = try await stored(visit)
+    let sections = groups.map { title, rows -> HTML in
+      var table = Table(
+        "settings-" + title.lowercased(), ["Setting", "Value", .init("Name in clusterctl", .minor)])
+      for field in rows.map({ $0.field(stored) }) {
+        table.add(field.name, [.text(field.label), value(field), .muted(.code(field.name))])
+      }
+      let edit = visit.overCluster.button(
+        "Edit \(title.lowercased())…", (link / "edit").with("group", title), for: .admin)
+      return .section(title, aside: edit, table.html)
+    }
+    let author = HTML.author(of: Pause(author: stored.author, startTime: stored.updateTime))
+    let about: HTML = author.isEmpty ? "" : "The settings were last changed \(author)."
+    return Page("Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections)
+  }
+
+  static func edit(_ visit: Visit) async throws -> Form {
+    let stored = try await stored(visit)
+    let fields = rows.map { row in
+      var field = row.field(stored)
+      field.opensGroup = field.group == visit.input["group"]
+      return field
+    }
+    var form = Form("Edit the settings", fields, visit, back: link)
+    form.about = """
+      Write spans as 90s or 7d, and sizes as 512MiB. An empty field goes back to its default. \
+      A shorter retention deletes what is beyond it.
+      """
+    (form.version, form.command) = (stored.version, command(form.values))
+    return form.submits("Save") { values in
+      // An empty mask would mean every field.
+      guard !values.changed.isEmpty else { return .done("Nothing was changed.", at: link) }
+      try await visit.perform(
+        Methods.SettingsService.updateSettings,
+        UpdateSettingsRequest(
+          settings: try read(values), updateMask: values.changed, expectedVersion: values.version))
+      return .done("Saved.", at: link)
+    }
+  }
+
+  static func read(_ values: FormValues) throws(Failure) -> Settings {
+    let settings = try rows.read(values, into: Settings())
+    for name in values.changed where !["retention.keep_last", "redaction_rules"].contains(name) {
+      let isZero =
+        (try? values.size(name)) == 0 || (try? values.span(name)).map { $0.milliseconds } == 0
+      guard isZero else { continue }
+      throw .field(name, .fieldInvalid, "zero would stand for the default: write more, or nothing")
+    }
+    return settings
+  }
+
+  static func command(_ values: FormValues) -> Command? {
+    let emptied = values.changed.filter { values.text($0).isEmpty }
+    let assigned = values.changed.flatMap { name in values.lines(name).map { "\(name)=\($0)" } }
+    let reset = emptied.isEmpty ? nil : Command(noun: "settings", "reset", emptied)
+    return assigned.isEmpty ? reset : Command(noun: "settings", "set", assigned).after(reset)
+  }
+
+  private static func stored(_ visit: Visit) async throws -> Settings {
+    try await visit.read(Methods.SettingsService.getSettings, GetSettingsRequest())
+  }
+
+  private static func value(_ field: Field) -> HTML {
+    let unset = ["retention.cancelled.age": "as failed ones", "retention.keep_last": "usually 3"]
+    switch field.kind {
+    case .checkbox: return field.initial.isEmpty ? "no" : "yes"
+    case _ where field.initial.isEmpty: return .muted(.text(unset[field.name] ?? "not set"))
+    case .lines:
+      return HTML(field.initial.split(separator: "\n").map { .code(String($0)) }, separator: "<br>")
+    default: return .text(UInt64(field.initial)?.grouped ?? field.initial)
+    }
+  }
+
+  private static let retention: [Row] = [
+    rule("retention.completed", \.retention.orEmpty.completed, "completed executions"),
+    rule("retention.failed", \.retention.orEmpty.failed, "failed executions"),
+    rule("retention.cancelled", \.retention.orEmpty.cancelled, "cancelled executions"),
+    [.count("retention.keep_last", \.retention.orEmpty.keepLast, "", "Always keep a job's newest")],
+    rule("event_retention", \.eventRetention, "events"),
+    [.span("audit_age", \.auditAge, "", "Keep audit events for")],
+    [.span("idempotency_age", \.idempotencyAge, "", "Keep idempotency keys for")],
+  ].flatMap { $0 }
+
+  private static let limits: [Row] = [
+    .size("payload_bytes", \.payloadBytes, "", "Largest payload"),
+    .size("result_bytes", \.resultBytes, "", "Largest result"),
+    .size("event_bytes", \.eventBytes, "", "Largest event"),
+    .size("log_bytes_per_attempt", \.logBytesPerAttempt, "", "Largest log of an attempt"),
+    .number("queue_depth", \.queueDepth, "", "Most executions in a queue"),
+    .number("jobs", \.jobs, "", "Most jobs"),
+    .number("schedules", \.schedules, "", "Most schedules"),
+    .number("consumers", \.consumers, "", "Most consumers"),
+    .number("sessions", \.sessions, "", "Most workers"),
+    .number("idempotency_keys", \.idempotencyKeys, "", "Most idempotency keys"),
+    .number("chain_depth", \.chainDepth, "", "Longest chain of events and executions"),
+    .number("chain_budget", \.chainBudget, "", "Most executions from one cause"),
+  ]
+
+  private static let times: [Row] = [
+    .span("session_ttl", \.sessionTtl, "", "A silent worker is lost after"),
+    .span("kill_grace", \.killGrace, "", "Between SIGTERM and SIGKILL"),
+    .span("lateness", \.lateness, "", "New schedules miss a due time after"),
+    .span("catch_up_window", \.catchUpWindow, "", "New schedules catch up as far back as"),
+  ]
+
+  private static let protection: [Row] = [
+    .flag("confine_roles", \.confineRoles, "", "Keep narrowed roles to their events and queues"),
+    .flag("events_must_be_declared", \.eventsMustBeDeclared, "", "Refuse events without a type"),
+    .flag("no_default_masking", \.noDefaultMasking, "", "Leave tokens and passwords in logs"),
+    .lines(
+      "redaction_rules", \.redactionRules, "", "Also mask in all logs",
+      hint: "Regular expressions, one a line.", text: { $0 }, parse: { $0 }),
+  ]
+
+  private static func rule(_ path: String, _ rule: any Row.Path<Retention.Rule?>, _ noun: String)
+    -> [Row]
+  {
+    [
+      .span("\(path).age", \.[rule: rule].age, "", "Keep \(noun) for"),
+      .number("\(path).count", \.[rule: rule].count, "", "Most \(noun)"),
+      .size("\(path).bytes", \.[rule: rule].bytes, "", "Most space for \(noun)"),
+    ]
+  }
+}
+
+extension Settings {
+  fileprivate subscript(
+    rule path: any WritableKeyPath<Settings, Retention.Rule?> & Sendable
+  ) -> Retention.Rule {
+    get { self[keyPath: path].orEmpty }
+    set { self[keyPath: path].orEmpty = newValue }
+  }
+}

@@ -1,0 +1,93 @@
+import Messages
+import Units
+
+/// Puts first the fields that matter for a job, and offers in them what the cluster has.
+enum JobLayout {
+  private static let placeholders = [
+    "name": "nightly-backup", "command": "/usr/local/bin/backup.sh --all",
+    "placement.required": "Any host", "notify.to": "Nobody", "secrets": "None",
+  ]
+
+  static func fields(_ job: Job, isNew: Bool, _ visit: Visit) async throws -> [Field] {
+    var rest = JobEditor.fields(job)
+    func take(_ name: String) -> [Field] {
+      rest.firstIndex { $0.name == name }.map { [rest.remove(at: $0).under("")] } ?? []
+    }
+    let name = Field(
+      "name", "Name", .text, job.name,
+      hint: "Lower-case letters, digits, dots, dashes and underscores.")
+    var first = isNew ? [name.required] : []
+    var folded = visit.overCluster.may(.admin) ? NewSecret.fields : []
+    if !job.module.isEmpty || !job.handler.isEmpty { first += take("module") }
+    if !job.handler.isEmpty {
+      first += take("handler")
+      folded += take("command").map { $0.under("A command instead of a handler") }
+    }
+    rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
+    let offers = visit.showsFields ? try await offers(visit) : [:]
+    return (first + rest).map { field in
+      var field = field
+      field.offers = offers[field.name] ?? Offers()
+      field.placeholder = placeholders[field.name] ?? ""
+      field.opensGroup = !isNew && field.group == JobRow.generalGroup
+      return field
+    }
+  }
+
+  private static func offers(_ visit: Visit) async throws -> [String: Offers] {
+    let size = UInt32(Offers.maxCount)
+    var all: [String: Offers] = [:]
+    if let list: ListWorkersResponse = try await visit.readIfServed(
+      Methods.WorkerService.listWorkers, ListWorkersRequest(pageSize: size))
+    {
+      let places = Offers(items: places(of: list.workers), isCut: !list.nextPageToken.isEmpty)
+      (all["placement.required"], all["placement.preferred"]) = (places, places)
+    }
+    if let list: ListModulesResponse = try await visit.readIfServed(
+      Methods.ModuleService.listModules, ListModulesRequest(pageSize: 100))
+    {
+      let usable = list.modules.filter {
+        $0.state == .enabled && visit.over(module: $0.name, queue: nil, name: nil).may(.operator)
+      }
+      let handlers = usable.flatMap { module in
+        (module.handlers.map(\.path) + module.listeners.map(\.handler)).sorted()
+          .map { Offers.Item(value: $0, module: module.name) }
+      }
+      all["module"] = Offers(usable.map(\.name), isCut: !list.nextPageToken.isEmpty)
+      all["handler"] = Offers(items: handlers)
+    }
+    if let list: ListQueuesResponse = try await visit.readIfServed(
+      Methods.QueueService.listQueues, ListQueuesRequest(pageSize: size))
+    {
+      all["queue"] = Offers(list.queues.map(\.name), isCut: !list.nextPageToken.isEmpty)
+    }
+    if let list: ListNoticeChannelsResponse = try await visit.readIfServed(
+      Methods.NoticeService.listNoticeChannels, ListNoticeChannelsRequest(pageSize: size))
+    {
+      all["notify.to"] = Offers(
+        list.channels.map(\.name), separator: ", ", isCut: !list.nextPageToken.isEmpty)
+    }
+    // A refused call would be an audit event.
+    if visit.overCluster.may(.admin),
+      let list: ListSecretsResponse = try await visit.readIfServed(
+        Methods.SecretService.listSecrets, ListSecretsRequest(pageSize: size))
+    {
+      let items = list.secrets.filter { !$0.noJobs }.flatMap { secret in
+        let modules: [String?] = secret.modules.isEmpty ? [nil] : secret.modules
+        return modules.map {
+          Offers.Item(value: NewSecret.reference(to: secret.name), label: secret.name, module: $0)
+        }
+      }
+      all["secrets"] = Offers(items: items, separator: "\n", isCut: !list.nextPageToken.isEmpty)
+    }
+    return all
+  }
+
+  /// The hosts, and then the other labels.
+  private static func places(of workers: [Worker]) -> [Offers.Item] {
+    let hosts = workers.map { $0.labels.first { $0.key == "host" }?.value ?? $0.host }
+    let others = workers.flatMap(\.labels).filter { $0.key != "host" }
+    return hosts.sorted().map { Offers.Item(value: FilterText.term("host", $0), label: $0) }
+      + others.map { FilterText.term($0.key, $0.value) }.sorted().map { Offers.Item(value: $0) }
+  }
+}

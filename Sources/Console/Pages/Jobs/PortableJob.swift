@@ -1,0 +1,121 @@
+import HummingbirdCore
+import Masking
+import Messages
+import Units
+
+/// A job and its schedules without what the cluster has added: what a copy or a file is made from.
+struct PortableJob: Sendable {
+  private static let maxSchedules: UInt32 = 500
+
+  private(set) var job: Job
+  let schedules: [Schedule]
+
+  init(_ stored: Job, _ schedules: [Schedule]) {
+    job = stored
+    (job.id, job.version, job.creator, job.owner, job.bundle, job.runtime) = ("", 0, "", "", "", "")
+    (job.createTime, job.updateTime, job.nextRunTime, job.lastRunTime) = (nil, nil, nil, nil)
+    (job.lastState, job.lastExecution, job.lastSuccess, job.lastFailure) = (
+      .unspecified, "", nil, nil
+    )
+    (job.counts, job.warnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
+    job.nextRunSkipped = false
+    // These have no effect.
+    (job.target, job.childPolicy, job.concurrency.orEmpty.keyPointer) = (nil, .unspecified, "")
+    self.schedules = schedules.sorted { $0.name < $1.name }.map { stored in
+      var one = stored
+      (one.id, one.version, one.job, one.creator, one.words, one.warnings) = ("", 0, "", "", "", [])
+      (one.createTime, one.updateTime, one.nextRunTime, one.lastRunTime) = (nil, nil, nil, nil)
+      (one.lastExecution, one.lastState, one.lastSuccessTime) = ("", .unspecified, nil)
+      (one.runs, one.skips, one.missed, one.buffered, one.liveExecutions) = (0, 0, 0, 0, 0)
+      (one.skippedTimes, one.skipNext, one.toBeComputed, one.nextRunSkipped) = ([], 0, false, false)
+      one.pause = nil
+      if one.zone.isEmpty { one.zone = "UTC" }
+      return one
+    }
+  }
+
+  init(_ visit: Visit) async throws {
+    let job = try await visit.job()
+    let list: ListSchedulesResponse = try await visit.read(
+      Methods.ScheduleService.listSchedules,
+      ListSchedulesRequest(pageSize: Self.maxSchedules, job: job.name))
+    guard list.nextPageToken.isEmpty else {
+      throw Failure(
+        .failedPrecondition, .fieldInvalid,
+        "the job has more than \(list.schedules.count) schedules: use 'clusterctl job export'")
+    }
+    self.init(job, list.schedules)
+  }
+
+  static func export(_ visit: Visit) async throws -> Response {
+    let source = try await PortableJob(visit)
+    return .download(source.job.name + ".json", Bytes(try source.file().utf8))
+  }
+
+  /// What `clusterctl job apply` reads.
+  func file() throws -> String {
+    let shown = withoutPasswords
+    var members = [JSON.Member("jobs", .array([try shown.json()]))]
+    if shown.job != job || shown.schedules != schedules {
+      // `job apply` refuses this key, so the markers cannot replace the passwords by accident.
+      let note =
+        "Replace each \(Masker.marker) and delete this line, or use: clusterctl job export \(job.name)"
+      members.insert(JSON.Member("passwordsAreHidden", .string(note)), at: 0)
+    }
+    return (Payload(Bytes(JSON.object(members).encoded.utf8)).text ?? "") + "\n"
+  }
+
+  private var withoutPasswords: PortableJob {
+    var (job, schedules) = (job, schedules)
+    job.config = Passwords().hiding(in: job.config)
+    job.command = Passwords.hiding(inText: job.command)
+    job.input = Passwords.hiding(inText: job.input)
+    job.environment = job.environment.map {
+      Label($0.key, Passwords.hiding($0.value, named: $0.key))
+    }
+    let passwords = Passwords(schemas: [job.payloadSchema])
+    for place in schedules.indices {
+      schedules[place].payload = passwords.hiding(in: schedules[place].payload)
+    }
+    return PortableJob(job, schedules)
+  }
+
+  private func json() throws -> JSON {
+    var json = try JSON(parsing: job.json).withTypedSpans().setting("schedule", nil)
+    if !job.schedule.isEmpty { json = json.setting("zone", nil) }
+    // In a file, an absent jitter is the default and not zero.
+    if job.setsWaits, job.retry?.jitterPercent == 0 {
+      json = json.setting("retry", json["retry"]?.setting("jitterPercent", .number("0")))
+    }
+    let list = try schedules.map { try JSON(parsing: $0.json).withTypedSpans() }
+    return json.setting("schedules", list.isEmpty ? nil : .array(list))
+  }
+}
+
+extension JSON {
+  private static let spanKeys: Set = [
+    "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
+    "successWithin", "jitter", "spread", "catchUpWindow", "lateness",
+  ]
+  private static let userKeys: Set = [
+    "config", "payload", "payloadSchema", "labels", "environment",
+  ]
+
+  /// A file has `1m30s500ms` where the API has `90.500s`.
+  fileprivate func withTypedSpans(key: String = "") -> JSON {
+    switch self {
+    case .object(let members) where !JSON.userKeys.contains(key):
+      return .object(members.map { Member($0.key, $0.value.withTypedSpans(key: $0.key)) })
+    case .string(let text) where JSON.spanKeys.contains(key):
+      let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
+      let span = Timeout(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")
+      return .string(span?.exact ?? text)
+    default: return self
+    }
+  }
+
+  fileprivate func setting(_ key: String, _ value: JSON?) -> JSON {
+    guard case .object(let members) = self else { return self }
+    return .object(members.filter { $0.key != key } + (value.map { [Member(key, $0)] } ?? []))
+  }
+}

@@ -1,0 +1,172 @@
+import Messages
+import Units
+
+/// A module's jobs as they are in force, with what the manifest says where that differs.
+struct ModuleJobTable {
+  private static let pageSize: UInt32 = 250
+  private static let maxSchedulePages = 4
+  private static let maxShownSchedules = 3
+
+  private let handlers: [String: Module.Handler]
+  private let listeners: [String: [Module.Listener]]
+  /// The manifest's entries, by job.
+  private var entries: [String: JSON] = [:]
+  private var schedules: [String: [Schedule]] = [:]
+  private var hasAllSchedules = false
+
+  private init(_ module: Module) {
+    handlers = Dictionary(module.handlers.map { ($0.job, $0) }) { $1 }
+    listeners = Dictionary(grouping: module.listeners, by: \.job)
+    let parts = (try? JSON(parsing: module.manifest))?["capabilities"]
+    for (list, jobs) in [
+      (parts?["events"]?["listeners"], module.listeners.map(\.job)),
+      (parts?["jobs"]?["handlers"], module.handlers.map(\.job)),
+    ] {
+      guard case .array(let items)? = list else { continue }
+      for (item, job) in zip(items, jobs) { entries[item["name"]?.text ?? job] = item }
+    }
+  }
+
+  static func html(_ module: Module, _ visit: Visit) async throws -> HTML {
+    let listing = Listing(visit, searching: "name")
+    let list: ListJobsResponse = try await visit.read(
+      Methods.JobService.listJobs,
+      ListJobsRequest(pageSize: pageSize, pageToken: listing.pageToken, module: module.name))
+    var all = ModuleJobTable(module)
+    try await all.readSchedules(module.name, visit)
+    var rows = list.jobs.map { (name: $0.name, cells: all.cells($0, visit)) }
+    let isEnabled = module.state == .enabled
+    if listing.pageToken.isEmpty, list.nextPageToken.isEmpty {
+      for name in Set(all.handlers.keys).union(all.listeners.keys).subtracting(rows.map(\.name)) {
+        let why = Badge.html(isEnabled ? "only in the manifest" : "out of service", .paused)
+        rows.append((name, [.text(name), .code(all.declaredHandler(name) ?? ""), "", why, ""]))
+      }
+    }
+    var table = Table(
+      "handlers",
+      ["Job", "Handler", .init("Runs", .wide), .init("Differs from the manifest", .wide), .actions])
+    // Those that differ come first.
+    rows.sort { ($0.cells[3].isEmpty ? 1 : 0, $0.name) < ($1.cells[3].isEmpty ? 1 : 0, $1.name) }
+    for row in rows { table.add(row.name, row.cells) }
+    let note: HTML = """
+      <p class="hint">\(rows.count.of("job")) on this page. Compared with the manifest: handler, \
+      command, due times, queue, priority, timeout, retries, concurrency, hosts and configuration.\
+      \(if: !all.hasAllSchedules, " The module has too many schedules to show or compare them all.")</p>
+      """
+    return rows.isEmpty
+      ? table.html(ifEmpty: "It has none.") : table.html + note + listing.pager(list.nextPageToken)
+  }
+
+  private mutating func readSchedules(_ module: String, _ visit: Visit) async throws {
+    var request = ListSchedulesRequest(pageSize: 500, filter: FilterText.term("module", module))
+    for _ in 0..<Self.maxSchedulePages where !hasAllSchedules {
+      let page: ListSchedulesResponse = try await visit.read(
+        Methods.ScheduleService.listSchedules, request)
+      for schedule in page.schedules { schedules[schedule.job, default: []].append(schedule) }
+      (request.pageToken, hasAllSchedules) = (page.nextPageToken, page.nextPageToken.isEmpty)
+    }
+  }
+
+  private func cells(_ job: Job, _ visit: Visit) -> [HTML] {
+    let (own, events) = (schedules[job.name] ?? [], listeners[job.name] ?? [])
+    var runs = own.prefix(Self.maxShownSchedules).map { schedule -> HTML in
+      let isOff = schedule.pause != nil || schedule.enabled == false
+      return "\(schedule.when)\(if: isOff, " \(Badge.html("paused", .paused))")"
+    }
+    if own.count > runs.count { runs.append(.link("and \(own.count - runs.count) more", job.link)) }
+    runs += events.map { listener in
+      .line(
+        "on \(HTML.selection(EventFilter(names: [listener.event], predicate: listener.predicate)))",
+        listener.coalesce ? "coalesces by key" : nil,
+        listener.reenter > 0 ? "a chain may come back \(listener.reenter.of("time"))" : nil)
+    }
+    if job.atBoot { runs.append("when a host has booted") }
+    if runs.isEmpty, hasAllSchedules { runs = [.muted("when asked")] }
+    return [
+      .link(job.name, job.link), job.isCommand ? .muted("a command") : .code(job.handler),
+      "\(if: !job.isEnabled, "\(Badge.html(state: "DISABLED")) ")\(HTML(runs, separator: "; "))",
+      differences(job),
+      events.isEmpty || !job.isEnabled
+        ? "" : visit.over(job).button("Replay…", Link.replay.with("job", job.name)),
+    ]
+  }
+
+  private func declaredHandler(_ job: String) -> String? {
+    handlers[job]?.path ?? listeners[job]?.first?.handler
+  }
+
+  private func differences(_ job: Job) -> HTML {
+    guard let handler = declaredHandler(job.name) else {
+      return Badge.html("added by hand", .warning)
+    }
+    var found: [HTML] = []
+    func compare(_ name: String, _ actual: String, _ declared: String) {
+      guard actual != declared else { return }
+      found.append(
+        declared.isEmpty ? "no \(name)" : "\(name) <code>\(HTML.excerpt(declared))</code>")
+    }
+    compare("handler", job.handler, handler)
+    if let declared = handlers[job.name] {
+      compare("timeout", job.timeouts?.attempt?.exact ?? "", declared.timeout?.exact ?? "")
+      compare("retries", "\(job.retry?.retries ?? 0)", "\(declared.retries ?? 0)")
+    }
+    if let entry = entries[job.name] {
+      compare("queue", job.queue, entry["queue"]?.text ?? "default")
+      compare("priority", "\(job.priority)", "\(entry["priority"]?.integer ?? 5)")
+      compare(
+        "concurrency", "\(job.concurrency?.limit ?? 0)", "\(entry["concurrency"]?.integer ?? 0)")
+      compare("hosts", job.placement?.required ?? "", entry["placement"]?["required"]?.text ?? "")
+      // These may have passwords.
+      if job.command != entry["command"]?.text ?? "" { found.append("another command") }
+      if (try? JSON(parsing: job.config)) ?? .null != entry["config"] ?? .null {
+        found.append("another configuration")
+      }
+      if hasAllSchedules { found += Self.differences(schedules[job.name] ?? [], from: entry) }
+    }
+    guard !found.isEmpty else { return "" }
+    return "\(Badge.html("changed", .warning)) It has \(HTML(found, separator: ", "))"
+  }
+
+  private static func differences(_ actual: [Schedule], from entry: JSON) -> [HTML] {
+    var declared: [String: JSON] = [:]
+    if let cron = entry["schedule"], !["", Job.bootSchedule].contains(cron.text ?? "") {
+      declared["default"] = .object([JSON.Member("cron", cron)])
+    }
+    if case .array(let items)? = entry["schedules"] {
+      for item in items { declared[item["name"]?.text ?? "default"] = item }
+    }
+    var found = actual.filter { declared[$0.name] == nil }.map { "no schedule \($0.name)" as HTML }
+    for (name, item) in declared.sorted(by: { $0.key < $1.key }) {
+      let timing = item["cron"] ?? item["every"] ?? item["at"] ?? .null
+      let schedule = actual.first { $0.name == name }
+      if schedule?.has(timing) != true {
+        found.append("the schedule \(HTML.code(timing.text ?? "every \(timing.encoded) ms"))")
+      }
+      let zone = [item, entry].compactMap { $0["timezone"]?.text }.first { !$0.isEmpty } ?? "UTC"
+      if let schedule, zone != (schedule.zone.isEmpty ? "UTC" : schedule.zone) {
+        found.append("the zone \(zone)")
+      }
+    }
+    return found
+  }
+}
+
+extension Schedule {
+  /// Whether it has a manifest's `cron`, `every` or `at`. Spellings that only the node reads pass.
+  fileprivate func has(_ declared: JSON) -> Bool {
+    let text = (declared.text ?? "\(declared.encoded)ms").trimmed
+    switch timing {
+    case .cron(let own)?: return own.trimmed == text
+    case .interval(let own)?:
+      let units: [Interval.Unit: Int64] = [
+        .second: 1, .minute: 60, .hour: 3_600, .day: 86_400, .week: 604_800,
+      ]
+      guard let span = Timeout(text: text.replacing("@every ", with: "")) else {
+        return text.split(separator: " ").count < 5
+      }
+      return units[own.unit].map { $0 * Int64(own.every) } == span.milliseconds / 1_000
+    case .atTime(let own)?: return Instant(stamp: text).map { $0 == own } ?? text.contains(":")
+    case nil: return false
+    }
+  }
+}
