@@ -15,10 +15,12 @@ class Jobs(ConsoleTest):
     def test_life_of_a_job(self):
         self.open("/jobs")
         self.press("New job…")
+        self.unfold("A handler instead of a command")
+        self.unfold("Description, queue and retries")
         self.fill({"Name": "sweep", "Handler": "done.sh", "Module": "datacenter", "Retries": "1"})
         self.unfold("Labels, configuration and schema")
         self.fill({"Labels": "team=ops", "Configuration": '{"depth": 2}'})
-        self.sees("clusterctl job create sweep --handler done.sh")
+        self.sees("clusterctl job create sweep --module datacenter --handler done.sh")
         self.press("Create")
         self.is_told("Created.")
         job = self.site.get("/jobs/sweep")
