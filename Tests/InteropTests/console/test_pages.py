@@ -11,6 +11,7 @@ from playwright.sync_api import expect
 # The name of its screenshots, the address with the ids from `Datacenter.fill`, and what it says.
 PAGES = [
     ("overview", "/", "disk quota exceeded on /export"),
+    ("event-graph", "/events/-/graph", "datacenter/alerts"),
     ("search", "/search?q=report", "Writes the capacity report"),
     ("executions", "/executions", "16 of 25 hosts"),
     ("execution-failed", "/executions/{failed}", "writing 412 rows"),
@@ -48,6 +49,9 @@ PAGES = [
     ("audit", "/cluster/audit", "Audit"),
 ]
 FORMS = [
+    ("ticked-requeue", "/executions/-/requeue/ticked?id.{failed}=on", "1 execution"),
+    ("ticked-cancel", "/executions/-/cancel/ticked?id.{running}=on", "1 execution"),
+    ("ticked-discard", "/executions/-/discard/ticked?id.{failed}=on", "1 execution"),
     ("executions-requeue", "/executions/-/requeue?filter=dead_letter=true", "1 execution"),
     ("executions-cancel", "/executions/-/cancel?filter=state=RUNNING", "2 executions"),
     ("executions-discard", "/executions/-/discard?filter=dead_letter=true", "1 execution"),
