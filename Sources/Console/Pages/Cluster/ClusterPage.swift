@@ -6,11 +6,11 @@ enum ClusterPage {
   static let members = Link.cluster / "members"
 
   static func heading(about: HTML = "", actions: [HTML] = [], _ visit: Visit) -> HTML {
-    let views: [(HTML, Link)] =
-      [("Members", .cluster)]
-      + (visit.overCluster.may(.viewer) ? [("Settings", SettingsPages.link)] : [])
-      + (visit.overCluster.may(.admin)
-        ? [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)] : [])
+    var views: [(HTML, Link)] = [("Members", .cluster)]
+    if visit.overCluster.may(.viewer) { views.append(("Settings", SettingsPages.link)) }
+    if visit.overCluster.may(.admin) {
+      views += [("Access", .access), ("Secrets", .secrets), ("Audit", .audit)]
+    }
     return .heading("Cluster", about: about, actions: actions)
       + .tabs("Views", views.map { ($0, $1, $1.segments == visit.here.segments) })
   }
