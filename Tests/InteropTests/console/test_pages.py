@@ -128,6 +128,7 @@ FORMS = [
 ]
 # What is no page: the method, the address, and the status and a part of the answer.
 DATA = [
+    ("GET", "/search/jobs?q=Kern", 200, "patch-kernel"),
     ("GET", "/executions/{failed}/payload", 200, "fra1"),
     ("GET", "/executions/{completed}/result", 200, "10.4.0.17"),
     ("GET", "/executions/{failed}/log?attempt=2", 200, "attempt 2 of 4"),

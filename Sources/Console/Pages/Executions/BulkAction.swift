@@ -56,7 +56,9 @@ enum BulkAction: String, CaseIterable, Sendable {
   func ticked(_ visit: Visit) async throws -> Form {
     let ids = visit.input.ticked("id")
     guard (1...BulkAction.maxTicked).contains(ids.count) else {
-      throw Failure.field("id", .fieldInvalid, "tick 1 to \(BulkAction.maxTicked) rows of the list")
+      var form = Form(verb + " executions", [], visit, back: .executions)
+      form.about = "Tick 1 to \(BulkAction.maxTicked) rows of the list."
+      return form
     }
     var found: [Execution] = []
     for id in ids {
