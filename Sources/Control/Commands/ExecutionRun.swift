@@ -46,7 +46,6 @@ struct ExecutionRun: ClusterCommand {
         clusterctl execution run sync-inventory --wait
         clusterctl execution run report --payload '{"month":"2027-03"}' -o name
         clusterctl execution run report --delay 2h --dedup-key 2027-03
-        clusterctl job run backup --on host=db2 --wait
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions
@@ -106,4 +105,21 @@ struct ExecutionRun: ClusterCommand {
       return (made, answer.disposition == .kept)
     }
   }
+}
+
+/// The same below `job`. A type that has two parents would name the first in the help of both.
+struct JobRun: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "run", abstract: "Run a job, as 'execution run' does.",
+    discussion: """
+      Examples:
+        clusterctl job run backup --wait
+        clusterctl job run backup --on host=db2
+      """)
+
+  @OptionGroup var command: ExecutionRun
+
+  var global: GlobalOptions { command.global }
+
+  func run(on cluster: Cluster) async throws { try await command.run(on: cluster) }
 }

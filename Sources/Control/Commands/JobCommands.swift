@@ -7,7 +7,7 @@ struct JobCommand: AsyncParsableCommand {
     commandName: "job", abstract: "Manage jobs: the definitions of what can be run.",
     subcommands: [
       JobList.self, JobGet.self, JobCreate.self, JobUpdate.self, JobEnable.self, JobDisable.self,
-      ExecutionRun.self, JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
+      JobRun.self, JobOutcomes.self, JobExport.self, JobApply.self, JobDelete.self,
     ], defaultSubcommand: JobList.self, aliases: ["jobs"])
 }
 
