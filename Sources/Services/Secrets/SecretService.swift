@@ -60,7 +60,7 @@ struct SecretService {
         "secret.value", bytes: UInt64(secret.value.count), most: UInt64(SealedValue.maxValueBytes)
       ).clientFailure
     }
-    let plain = request.encoded()
+    let plain = call.request
     var hashes = [Hash128(of: plain)]
     if !secret.value.isEmpty {
       let key = try node.sealingKey(node.readMachine { $0.activeSecretKey })
