@@ -116,6 +116,7 @@ main:focus-visible { outline: none }
   display: flex; flex-wrap: wrap; align-items: center; gap: 0 16px; min-height: 48px;
   color-scheme: dark; background: #14233a; color: var(--text);
 }
+.bar form .muted { margin-right: 4px }
 .bar :is(input, button) { background: none }
 .brand { display: flex; gap: 8px; color: inherit; font-weight: 600; text-decoration: none }
 .bar nav { position: relative; display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
@@ -154,14 +155,16 @@ main:focus-visible { outline: none }
   position: fixed; z-index: 5; inset: auto 12px 12px; display: grid; justify-items: center; gap: 4px;
   pointer-events: none;
 }
-.floating > * { pointer-events: auto }
+.floating :is(a, button) { pointer-events: auto }
+/* A form has its button down there. */
+header:has(+ main[data-refresh="0"]) .floating { bottom: 76px }
 #connection { padding: 8px 12px; border-color: var(--failed); border-left-width: 4px }
 #held:not([hidden]) { display: flex; align-items: center; gap: 12px; padding: 3px 3px 3px 12px }
 #held { font-size: 12px }
 .trial { position: fixed; top: 0; width: 100%; visibility: hidden }
 header:has([data-kind="404"]) ~ main .actions { display: none }
 header:has([data-kind=lost]) .health > :first-child { visibility: hidden }
-main { padding-block: 8px 16px }
+main { padding-block: 12px 16px }
 footer { padding-block: 8px 96px }
 #keys { padding: 24px; max-width: 440px; border: 1px solid var(--edge); border-radius: 8px }
 #keys { background: var(--page); color: inherit }
@@ -383,6 +386,11 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   td.wide { order: 1; width: auto; flex: 1 1 72% }
   #events td.wide { max-width: 100% }
   td.actions { order: 2; margin-left: auto }
+  tr:has(> td.actions > :only-child) { position: relative; min-height: 61px; padding-right: 96px }
+  td.actions:has(> :only-child) { position: absolute; right: 12px; width: 84px }
+  td.actions > .button:only-child, td.actions > :only-child button {
+    padding-inline: 6px; white-space: normal; overflow-wrap: normal; line-height: 16px; text-align: center;
+  }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
   .facts { column-gap: 12px }
   .heading :is(button, .button), #strip .button { padding-inline: 8px; font-size: 12px }

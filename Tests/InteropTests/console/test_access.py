@@ -170,7 +170,7 @@ class Access(ConsoleTest):
         eventually("n1 misses the others", lambda: self.page.goto(address).status == 503)
         self.sees("no majority", "signing in needs one", "clusterctl status")
         with self.assertRaises(subprocess.CalledProcessError) as status:
-            self.site.ctl("status", token=self.viewer)
+            self.site.ctl("status", "--timeout", "5s", token=self.viewer)
         self.assertRegex(status.exception.output, "(?i)n2.*down")
 
     def test_a_grant_sent_twice_makes_one_token(self):

@@ -33,7 +33,8 @@ enum ClusterPage {
           hasFigures ? .text(member.lag.grouped) : "",
           hasFigures ? .text(ByteCount(member.freeBytes).description) : "",
           .span(member.uptime),
-          .text(member.version), actions(member, visit.overCluster),
+          .text(member.version),
+          status.members.count > 1 ? actions(member, visit.overCluster) : "",
         ])
     }
     let spare =

@@ -10,7 +10,10 @@ enum WorkerPages {
       ListWorkersRequest(pageToken: listing.pageToken, filter: listing.filter), visit)
     var table = Table(
       "workers",
-      ["Worker", "State", "Slots", .init("Serves", .wide), "Runs", .init("Host", .minor), .actions])
+      [
+        "Worker", "State", "Slots", .init("Serves", .wide), .init("Runs", .named),
+        .init("Host", .minor), .actions,
+      ])
     for (place, worker) in list.workers.sorted(by: { $0.name < $1.name }).enumerated() {
       // Viewers are not shown the ids of sessions.
       let link = Link.workers / (worker.id.isEmpty ? worker.name : worker.id)
@@ -32,7 +35,9 @@ enum WorkerPages {
             idle, worker.drain.map { .excerpt($0.note) }, serves(worker),
             .labels(Array(worker.labels.prefix(6))) + rest(worker.labels.count - 6))
             + abilities(worker),
-          leases + rest(worker.leases.count - 3),
+          // The column would come and go with each short run.
+          worker.busy == 0 && visit.overCluster.may(.viewer)
+            ? .muted("nothing") : leases + rest(worker.leases.count - 3),
           .muted(.excerpt(host)),
           worker.state == .active
             ? visit.overCluster.button("Drain…", link / "drain")
@@ -76,7 +81,9 @@ enum WorkerPages {
 
   private static func abilities(_ worker: Worker) -> HTML {
     guard let found = worker.capabilities, !found.features.isEmpty else { return "" }
-    let users: HTML = found.users.isEmpty ? "" : "as \(some(found.users)); "
+    let users: HTML =
+      found.users.isEmpty
+      ? "" : found.users.contains("*") ? "as any user; " : "as \(some(found.users)); "
     return #"<p class="hint">\#(users)features \#(some(found.features, limit: 12))</p>"#
   }
 
