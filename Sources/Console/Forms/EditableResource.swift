@@ -29,7 +29,8 @@ extension EditableResource {
   var link: Link { Self.home / name }
 
   func editButtons(_ visit: Visit) -> [HTML] {
-    [visit.button("Edit…", link / "edit"), visit.button("Delete…", link / "delete")]
+    let visit = visit.over(name: name)
+    return [visit.button("Edit…", link / "edit"), visit.button("Delete…", link / "delete")]
   }
 
   /// - Parameter next: the token of the next page.
@@ -37,7 +38,7 @@ extension EditableResource {
     _ title: String, tabs: HTML, _ listing: Listing, _ table: Table, next: String, example: String,
     ifEmpty hint: HTML, _ visit: Visit
   ) -> Page {
-    let new = visit.button("New \(noun)…", home / "-" / "new", isMain: true)
+    let new = visit.over(name: nil).button("New \(noun)…", home / "-" / "new", isMain: true)
     return Page(
       title, refresh: 2,
       [

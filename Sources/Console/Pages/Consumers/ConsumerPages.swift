@@ -49,8 +49,9 @@ enum ConsumerPages {
     let consumer = try await Consumer.find(visit)
     let actions = [
       consumer.pause == nil ? pauseButton(consumer, visit) : "",
-      visit.button("Seek…", consumer.link / "seek"),
-      visit.button("Replay…", Link.replay.with("consumer", consumer.name)),
+      visit.over(name: consumer.name).button("Seek…", consumer.link / "seek"),
+      visit.over(name: consumer.name).button(
+        "Replay…", Link.replay.with("consumer", consumer.name)),
     ]
     let figures = HTML.facts([
       ("Lag", lag(consumer)), ("Oldest", .span(consumer.oldestPendingTime.map { visit.now - $0 })),
@@ -151,7 +152,8 @@ enum ConsumerPages {
     -> HTML
   {
     let buttons = ["Requeue", "Discard"].map {
-      visit.button("\($0)\(extent)…", (consumer.link / $0.lowercased()).with("filter", filter))
+      visit.over(name: consumer.name).button(
+        "\($0)\(extent)…", (consumer.link / $0.lowercased()).with("filter", filter))
     }
     return HTML(buttons, separator: " ")
   }
@@ -209,7 +211,7 @@ enum ConsumerPages {
 
   private static func pauseButton(_ consumer: Consumer, _ visit: Visit) -> HTML {
     consumer.pause == nil
-      ? visit.button("Pause…", consumer.link / "pause")
-      : visit.post("Resume", consumer.link / "resume")
+      ? visit.over(name: consumer.name).button("Pause…", consumer.link / "pause")
+      : visit.over(name: consumer.name).post("Resume", consumer.link / "resume")
   }
 }
