@@ -3,20 +3,27 @@ import Units
 
 /// `/jobs`: which are failing, when each runs, and how its last runs went.
 enum JobsPage {
+  private static let filterFields = [
+    "name", "module", "queue", "handler", "command", "user", "owner", "enabled", "failing",
+    "last_state", "create_time", "labels",
+  ]
   private static let views = [
     ("", "All"), ("failing", "Failing"), ("stuck", "Stuck"), ("disabled", "Disabled"),
   ]
 
   static func render(_ visit: Visit) async throws -> Page {
-    var listing = Listing(visit, searching: "name")
+    let search = TypedSearch(visit.input["filter"], fields: filterFields)
+    var listing = Listing(
+      visit, at: visit.here, typed: search.isFilter ? search.filter() : "", within: [], problem: nil
+    )
     let (pager, only) = (SummaryPager(visit), visit.input["only"].lowercased())
     let order = visit.input["order"].isEmpty ? "name" : visit.input["order"]
-    let hasFilter = isFilter(listing.typed)
     let list: SummarizeJobsResponse = try await listing.read(
       Methods.JobService.summarizeJobs,
       SummarizeJobsRequest(
-        pageSize: Listing.pageSize, skip: pager.skip, filter: hasFilter ? listing.typed : "",
-        orderBy: order, module: visit.module, words: hasFilter ? "" : listing.typed,
+        pageSize: Listing.pageSize, skip: pager.skip, filter: listing.filter,
+        orderBy: order, module: visit.module,
+        words: search.isFilter ? "" : search.words.joined(separator: " "),
         only: only.uppercased()), visit)
     var table = try await table(list.jobs, isOfFailing: only == "failing", visit)
     table.order = (order, visit.here)
@@ -37,18 +44,6 @@ enum JobsPage {
         list.cutWarning, table.html(ifEmpty: nothing(list, listing, only: only, visit)),
         pager.html(shown: list.jobs.count, of: list.total),
       ])
-  }
-
-  /// A filter begins with a comparison. Commands and descriptions have colons and `>` too, so these
-  /// count only after the name of a field.
-  static func isFilter(_ text: String) -> Bool {
-    guard let end = text.firstIndex(where: "=:<>".contains) else { return false }
-    let words = text[..<end].split(whereSeparator: " (!".contains).filter { $0 != "NOT" }
-    guard let word = words.first, words.count == 1, !word.hasPrefix("--") else { return false }
-    let field = word.drop { $0 == "-" }
-    return text[end] == "=" || field.hasPrefix("labels.")
-      || ["name", "module", "queue", "handler", "owner", "command", "user", "create_time"].contains(
-        field)
   }
 
   private static func table(_ jobs: [JobSummary], isOfFailing: Bool, _ visit: Visit) async throws
