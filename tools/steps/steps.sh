@@ -139,6 +139,7 @@ describe console "each page in Chromium, and the actions on jobs, events, module
   "schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
   local cases=(test_access test_cluster test_commands test_events test_jobs test_notices)
+  cases+=(test_proxy test_budget test_forms test_frame test_overview test_search test_timetable)
   cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
   [ "$full" = no ] || cases=()
   tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"

@@ -74,5 +74,6 @@ class Walk:
         folder = min(linked).rpartition("/")[0]
         scripts = {f"{folder}/{path.name}" for path in CONSOLE.glob("Assets/*.js")}
         files = [self.fetch(address) for address in linked | scripts]
-        assert all(file.status == 200 for file in files), [f.address for f in files]
+        missing = [file.address for file in files if file.status != 200]
+        assert not missing, missing
         return sum(file.sent_bytes for file in files)

@@ -17,7 +17,9 @@ import json
 import re
 import signal
 import sys
+import threading
 import time
+from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from typing import Any
 
@@ -56,17 +58,19 @@ def make(node: Node) -> tuple[dict[str, Any], list[Worker]]:
     return facts, list(history.workers.values())
 
 
-def work(workers: list[Worker]) -> None:
-    while True:
-        for worker in workers:
-            try:
-                worker.lease(time.time(), "0.4s")
-                for run in [run for run in worker.runs if run.end <= time.time()]:
-                    worker.finish(run)
-            except EstateError as refusal:
-                # A visitor may have taken the execution or the worker away.
-                print(f"{worker.host}: {refusal}", file=sys.stderr)
-                time.sleep(1)
+def work(worker: Worker, stopping: threading.Event) -> None:
+    worker.node = worker.node.with_own_connection()
+    while not stopping.is_set():
+        try:
+            wait = min([2, *(run.end - time.time() for run in worker.runs)])
+            worker.lease(time.time, max(wait, 0.01))
+            for run in [run for run in worker.runs if run.end <= time.time()]:
+                worker.finish(run)
+        except EstateError as refusal:
+            # A visitor may have taken the execution or the worker away.
+            print(f"{worker.host}: {refusal}", file=sys.stderr)
+            stopping.wait(5)
+    worker.close()
 
 
 def serve(node: Node) -> None:
@@ -84,12 +88,14 @@ def serve(node: Node) -> None:
     record.touch(0o600)
     record.write_text(json.dumps(facts, indent=2))
     print(f"the console is at {facts['url']}, and its tokens are in {record}", flush=True)
-    try:
-        work(workers)
-    except KeyboardInterrupt:
-        node.connection.close()
-        for worker in workers:
-            worker.close()
+    stopping = threading.Event()
+    with ThreadPoolExecutor(len(workers)) as pool:
+        try:
+            next(as_completed(pool.submit(work, worker, stopping) for worker in workers)).result()
+        except KeyboardInterrupt:
+            pass
+        finally:
+            stopping.set()
 
 
 def main() -> None:

@@ -20,7 +20,7 @@ class History:
         node.start(at=self.now)
         age = {"age": f"{(DAYS + 5) * DAY}s"}
         kept = {"retention": {"completed": age, "failed": age}, "eventRetention": age}
-        # The workers take turns, so each is silent for long.
+        # Here the workers take turns, so each is silent for long.
         settings = kept | {"sessionTtl": "600s"}
         node.call("PUT", f"/settings?updateMask={','.join(settings)}", settings)
         self.workers = connect(node, plan)
@@ -70,7 +70,7 @@ class History:
     def start(self, jobs: list[Job]) -> None:
         for host, missing in Counter(job.module.host for job in jobs).items():
             while missing > 0:
-                started = self.workers[host].lease(self.now, "20s")
+                started = self.workers[host].lease(lambda: self.now, 20)
                 if not started:
                     names = ", ".join(job.name for job in jobs if job.module.host == host)
                     raise EstateError(f"{missing} of {names} did not start at {self.now}")

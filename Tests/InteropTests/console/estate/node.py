@@ -22,6 +22,11 @@ class Node:
         self.connection = http.client.HTTPConnection("127.0.0.1", port + 80, timeout=120)
         self.token = ""
 
+    def with_own_connection(self) -> "Node":
+        other = Node(self.directory, self.programs, self.port)
+        other.token = self.token
+        return other
+
     def start(self, at: float | None = None) -> None:
         """With `at`, the wall clock stands still at that time until `set_clock`."""
         environment = dict(os.environ)

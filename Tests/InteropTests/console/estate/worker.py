@@ -1,6 +1,7 @@
 """A worker that runs nothing, and reports what the plan says."""
 
 import base64
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
@@ -75,10 +76,11 @@ class Worker:
     def send(self, verb: str, **body: Any) -> Any:
         return self.node.post(f"/sessions/{self.session}:{verb}", lastGrant=self.last_grant, **body)
 
-    def lease(self, now: float, wait: str) -> int:
+    def lease(self, clock: Callable[[], float], wait: float) -> int:
         """Starts what is there, and returns how many runs these are."""
-        answer = self.send("lease", count=48, wait=wait, held=[run.held for run in self.runs])
-        leases = answer.get("leases", [])
+        held = [run.held for run in self.runs]
+        answer = self.send("lease", count=48, wait=f"{wait:.3f}s", held=held)
+        now, leases = clock(), answer.get("leases", [])
         for lease in leases:
             self.last_grant = max(self.last_grant, int(lease["grant"]))
             run = Run(self, lease, now, now + 1)

@@ -1,0 +1,40 @@
+"""Takes the pictures of the README and the manual, from a new estate or from CARILLON_ESTATE."""
+
+import argparse
+from pathlib import Path
+
+from browser import chromium
+from estate_case import shared_estate
+from nodes import ROOT
+
+# The name, the address, the height and the colours.
+PICTURES = [
+    ("overview", "/", 860, "light"),
+    ("jobs", "/jobs", 800, "light"),
+    ("job", "/jobs/payment-export", 800, "dark"),
+    ("timeline", "/schedules/-/coming", 800, "light"),
+    ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),
+    ("graph", "/events/-/graph", 800, "light"),
+    ("execution", "/executions/{failed}", 800, "light"),
+]
+
+
+def main():
+    parser = argparse.ArgumentParser("tools/pictures", description=__doc__)
+    parser.add_argument("--out", type=Path, default=ROOT / "docs/images", help="(docs/images)")
+    folder = parser.parse_args().out
+    estate = shared_estate()
+    failed = estate.executions('dead_letter = true AND error:"disk quota"')[0]["id"]
+    with chromium().new_context(timezone_id="Europe/Berlin", locale="en-GB") as context:
+        estate.sign_in(context, "admin")
+        page = context.new_page()
+        for name, address, height, colours in PICTURES:
+            page.set_viewport_size({"width": 1280, "height": height})
+            page.emulate_media(color_scheme=colours)
+            answer = page.goto(estate.url + address.format(failed=failed), wait_until="networkidle")
+            assert answer.ok, f"{address}: {answer.status}"
+            page.screenshot(path=folder / f"{name}.png", caret="initial")
+
+
+if __name__ == "__main__":
+    main()
