@@ -173,7 +173,7 @@ private struct CrontabReader {
       recipients = all.filter(JobCheck.isMailAddress)
       let difference =
         "MAILTO gets a notice when a job begins to fail and when it recovers, not a mail for all output; "
-        + "the cluster needs a mail server: 'clusterctl notice setup'"
+        + "'clusterctl notice setup' shows or sets the mail server"
       return (recipients.isEmpty ? [] : [difference])
         + all.filter { !JobCheck.isMailAddress($0) }.map {
           "MAILTO \($0.cited) is no address with a domain, and gets no notices; add --notify"

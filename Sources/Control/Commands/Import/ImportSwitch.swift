@@ -79,7 +79,7 @@ struct ImportSets: ParsableArguments {
     var quiet = cluster
     quiet.printsWarnings = false
     let changed = try await ImportApplier.each(jobs) { [quiet] in try await change($0, quiet) }
-    Terminal.warn(ImportReport.warnings(of: changed))
+    Terminal.warn(ImportReport.warnings(of: changed.filter { $0.enabled != false }))
     let names = changed.map(\.name).sorted()
     let tree = JSON.object([JSON.Member(verb, .array(names.map(JSON.string)))])
     Printer(format: cluster.output).tree(tree, name: names.joined(separator: "\n")) {
