@@ -29,15 +29,16 @@ async function copyLink({ target }) {
 function keepPlace() {
   // The way back may lead through a form that asks first.
   if (document.querySelector("[data-form]")) return;
+  const address = location.pathname + location.search;
   const remember = ({ target }) => {
     const key = target.closest("tr")?.dataset.key;
-    if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
+    if (key) sessionStorage.setItem("place", JSON.stringify({ address, key, top: scrollY }));
   };
   addEventListener("submit", remember);
   addEventListener("click", (event) => event.target.matches("a.button") && remember(event));
   const place = JSON.parse(sessionStorage.getItem("place"));
   sessionStorage.removeItem("place");
-  if (place?.address !== location.href) return;
+  if (place?.address !== address) return;
   scrollTo(0, place.top);
   document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
 }
