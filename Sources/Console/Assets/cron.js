@@ -125,8 +125,12 @@ class Builder {
     this.days[0].setCustomValidity(problem);
     this.hint.textContent = isLate ? "Shorter months are left out. “Last” runs in each." : problem;
     if (this.once) {
-      this.once.closest(".field").hidden = preset !== "none";
-      if (preset !== "none") this.once.value = "";
+      const field = this.once.closest(".field");
+      // The time is not sent beside an expression, and comes back with its preset.
+      if (field.hidden !== (preset !== "none")) {
+        field.hidden = !field.hidden;
+        [this.once.value, this.onceValue] = [this.onceValue ?? "", this.once.value];
+      }
     }
     if (this.zone && !this.hasSuggested && (preset !== "none" || this.once)) {
       this.zone.value ||= zone();

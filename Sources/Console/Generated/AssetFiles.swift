@@ -532,8 +532,12 @@ class Builder {
     this.days[0].setCustomValidity(problem);
     this.hint.textContent = isLate ? "Shorter months are left out. “Last” runs in each." : problem;
     if (this.once) {
-      this.once.closest(".field").hidden = preset !== "none";
-      if (preset !== "none") this.once.value = "";
+      const field = this.once.closest(".field");
+      // The time is not sent beside an expression, and comes back with its preset.
+      if (field.hidden !== (preset !== "none")) {
+        field.hidden = !field.hidden;
+        [this.once.value, this.onceValue] = [this.onceValue ?? "", this.once.value];
+      }
     }
     if (this.zone && !this.hasSuggested && (preset !== "none" || this.once)) {
       this.zone.value ||= zone();
@@ -1330,15 +1334,16 @@ async function copyLink({ target }) {
 function keepPlace() {
   // The way back may lead through a form that asks first.
   if (document.querySelector("[data-form]")) return;
+  const address = location.pathname + location.search;
   const remember = ({ target }) => {
     const key = target.closest("tr")?.dataset.key;
-    if (key) sessionStorage.setItem("place", JSON.stringify({ address: location.href, key, top: scrollY }));
+    if (key) sessionStorage.setItem("place", JSON.stringify({ address, key, top: scrollY }));
   };
   addEventListener("submit", remember);
   addEventListener("click", (event) => event.target.matches("a.button") && remember(event));
   const place = JSON.parse(sessionStorage.getItem("place"));
   sessionStorage.removeItem("place");
-  if (place?.address !== location.href) return;
+  if (place?.address !== address) return;
   scrollTo(0, place.top);
   document.querySelector(`tr[data-key="${CSS.escape(place.key)}"] a`)?.focus({ preventScroll: true });
 }
@@ -1596,10 +1601,11 @@ export function write({ preset, every, minute, time, days, day }) {
   background: linear-gradient(to right, var(--line) 1px, transparent 0) 0 / calc(100% / var(--hours));
 }
 .timeline rect { fill: var(--tone); stroke: var(--tone) }
-.timeline .quiet rect { fill: var(--page) }
+.timeline rect.quiet { fill: var(--page) }
 .timeline a:hover rect { stroke-width: 3 }
 .timeline text { fill: var(--muted); font-size: 11px }
 .timeline .clock { display: none; grid-column: 2; color: var(--muted) }
+.timeline .clock time { padding: 4px 0 0 2px; border-left: 1px solid var(--edge) }
 .timeline .legend {
   display: flex; flex-wrap: wrap; grid-column: 1 / -1; gap: 0 16px; margin-top: 8px; color: var(--muted);
 }

@@ -58,7 +58,7 @@ enum ForecastPage {
     return """
       <form class="filter" id="filter" action="\(Link.forecast)" data-keep>\
       \(listing.input(example: SchedulesPage.example))\
-      \(HTML.timePicker("from", "Begin at", from))\
+      \(HTML.timePicker("from", "Begin at", from ?? Instant(seconds: visit.now.seconds / 3_600 * 3_600)))\
       <button>Show</button>\(if: from != nil, .link("Now", Link.forecast.with("filter", listing.typed)))\
       </form>\(listing.refusal)\(if: isWrong, problem)
       """
@@ -94,7 +94,8 @@ enum ForecastPage {
       let remarks: [HTML] = [
         item.link, item.skipped ? item.badge : "",
         job?.failingSince == nil ? "" : Badge.html("failing", .failed),
-        .muted(.excerpt(item.note, bytes: 300)),
+        item.note.isEmpty
+          ? .muted(.excerpt(job?.description ?? "", bytes: 80)) : .excerpt(item.note, bytes: 300),
       ]
       table.add(
         "\(item.schedule) \(item.due.stamp)",

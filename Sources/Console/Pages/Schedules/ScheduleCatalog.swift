@@ -19,14 +19,14 @@ struct ScheduleCatalog {
 
   init(_ visit: Visit) async throws {
     listing = Listing(visit, searching: "job", within: [visit.moduleTerm])
-    let isFilter = ScheduleCatalog.isFilter(listing.typed)
-    filter = isFilter ? listing.filter : visit.moduleTerm
+    let search = TypedSearch(listing.typed)
+    filter = search.isFilter ? listing.filter : visit.moduleTerm
     try await readSchedules(visit)
     guard !schedules.isEmpty else { return }
     for schedule in schedules { expressionCounts[schedule.expression, default: 0] += 1 }
     try await readJobs(visit)
-    let words = Set(listing.typed.lowercased().split(whereSeparator: \.isWhitespace))
-    guard !isFilter, !words.isEmpty else { return }
+    let words = search.words.map { $0.lowercased() }
+    guard !search.isFilter, !words.isEmpty else { return }
     schedules = schedules.filter { schedule in
       let job = jobs[schedule.job]
       let text = [
@@ -35,12 +35,6 @@ struct ScheduleCatalog {
       ].joined(separator: " ").lowercased()
       return words.allSatisfy { text.contains($0) }
     }
-  }
-
-  /// The colon of `02:00` is no operator.
-  private static func isFilter(_ text: String) -> Bool {
-    text.contains(where: "=<>".contains)
-      || zip(text, text.dropFirst()).contains { !$0.isNumber && $1 == ":" }
   }
 
   private mutating func readSchedules(_ visit: Visit) async throws {

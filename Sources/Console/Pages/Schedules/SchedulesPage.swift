@@ -133,6 +133,7 @@ enum SchedulesPage {
       let skips = Int(schedule.skipNext) + schedule.skippedTimes.count
       let remarks = HTML.line(
         schedule.when, schedule.standstill,
+        job?.failingSince == nil ? nil : Badge.html("failing", .failed),
         job?.disabled == true ? Badge.html("job disabled", .paused) : nil,
         skips == 0 ? nil : "skips \(skips.of("due time"))",
         HTML(schedule.warnings.map { .excerpt($0) }), .muted(.excerpt(schedule.description)))

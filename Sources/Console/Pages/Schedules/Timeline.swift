@@ -31,7 +31,7 @@ struct Timeline {
       <span class="corner">Due per hour</span><nav aria-label="Hours">\(links)</nav>\
       \(lanes.map(lane))<div class="clock" aria-hidden="true">\(axis)</div>\
       <p class="legend"><span class="running">due, as long as it usually runs</span>\
-      <span class="failed">with a job that is failing</span>\
+      <span class="failed">the share whose job is failing</span>\
       <span class="quiet">will not run</span></p></div>
       """
   }
@@ -48,7 +48,8 @@ struct Timeline {
     let isChosen = chosen.map { $0.seconds / 3_600 } == hour
     let figure: HTML = isCut ? "?" : count == 0 ? "0" : "<b>\(count.grouped)</b>"
     return """
-      <a href="\(link(Instant(seconds: hour * 3_600)))"\(if: isChosen, #" aria-current="true""#)>\
+      <a href="\(link(Instant(seconds: hour * 3_600)))#total"\
+      \(if: isChosen, #" aria-current="true""#)>\
       \(clock(hour)) \(figure)<span class="unseen"> due</span></a>
       """
   }
@@ -76,17 +77,23 @@ struct Timeline {
   private func mark(_ items: Items, before limit: Int64) -> HTML {
     guard let due = items.map(\.due).min() else { return "" }
     let running = items.filter { !$0.skipped && !$0.note.contains("will not run") }
-    let isFailing = running.contains { jobs[$0.job]?.failingSince != nil }
-    let look: Badge.Look = running.isEmpty ? .quiet : isFailing ? .failed : .running
+    let failing = running.count { jobs[$0.job]?.failingSince != nil }
+    let look: Badge.Look = running.isEmpty ? .quiet : .running
     let length = max(600, (items.compactMap(\.usualDuration).max()?.milliseconds ?? 0) / 1_000)
     let left = due.seconds - hours.lowerBound * 3_600
+    func bar(_ look: Badge.Look, height: Int) -> HTML {
+      """
+      <rect class="\(look.rawValue)" x="\(share(left))" y="\(20 - height)" width="\(share(length))" \
+      height="\(height)"/>
+      """
+    }
     let names = Set(items.map(\.job)).sorted()
     let more = names.count > 6 ? " and \(names.count - 6) more" : ""
     let count: HTML = #"<text x="\#(share(left + length))" dx="3" y="16">\#(items.count)</text>"#
     return """
-      <a href="\(link(due))" tabindex="-1" class="\(look.rawValue)">\
+      <a href="\(link(due))#total" tabindex="-1">\
       <title>\(names.prefix(6).joined(separator: ", "))\(more)</title>\
-      <rect x="\(share(left))" y="5" width="\(share(length))" height="14" rx="2"/>\
+      \(bar(look, height: 16))\(if: failing > 0, bar(.failed, height: max(2, 16 * failing / items.count)))\
       \(if: items.count > 1 && due.seconds + length + 1_500 < limit, count)</a>
       """
   }
