@@ -14,6 +14,7 @@ struct ScheduleFields: Sendable {
     .latest: "Run once for all", .each: "Run each", .nothing: "Only record it",
   ]
   private static let anchor = "interval.anchor_time"
+  private static let shownPrefix = "_shown."
   private static let limitsTitle = "Start, end and jitter"
 
   private static let overlap = Row.choice(
@@ -81,7 +82,8 @@ struct ScheduleFields: Sendable {
       moment(
         Self.anchor, "Counted from", base.anchorTime, hint: "A due time of an @every expression."),
     ]
-    return timing + [Self.overlap.field(base)] + range.map { $0.under(Self.limitsTitle) }
+    let shown = (range + [timing[1]]).map { Field.hidden(Self.shownPrefix + $0.name, $0.initial) }
+    return shown + timing + [Self.overlap.field(base)] + range.map { $0.under(Self.limitsTitle) }
       + rows.map { $0.field(base) }
   }
 
@@ -126,12 +128,13 @@ struct ScheduleFields: Sendable {
     return rows.command(command, values)
   }
 
-  /// A browser sends the same time in another zone, and without its fraction.
+  /// A browser sends an untouched time in another zone, so it is compared with what the form began with.
+  /// It then stays as it is stored, also if somebody else has changed it meanwhile.
   private func moment(_ name: String, _ old: Instant?, _ values: FormValues) throws(Failure)
     -> Instant?
   {
     let time = try values.moment(name)
-    return time?.seconds == old?.seconds ? old : time
+    return FormValues.text(of: time) == values[Self.shownPrefix + name] ? old : time
   }
 
   private func timing(_ values: FormValues) throws(Failure) -> Schedule.Timing? {

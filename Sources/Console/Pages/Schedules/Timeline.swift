@@ -93,7 +93,8 @@ struct Timeline {
     return """
       <a href="\(link(due))#total" tabindex="-1">\
       <title>\(names.prefix(6).joined(separator: ", "))\(more)</title>\
-      \(bar(look, height: 16))\(if: failing > 0, bar(.failed, height: max(2, 16 * failing / items.count)))\
+      \(bar(look, height: 16))\
+      \(if: failing > 0, bar(.failed, height: max(2, 16 * failing / items.count)))\
       \(if: items.count > 1 && due.seconds + length + 1_500 < limit, count)</a>
       """
   }
