@@ -17,7 +17,7 @@ struct WorkerFlags: ParsableArguments {
 
   @Option(
     help: ArgumentHelp(
-      "The users that jobs may name beside the worker's own, or '*' for all. Needs root.",
+      "As whom jobs may run, or '*' for all (default: the worker's user). Needs root.",
       valueName: "name,..."))
   var workerUsers: String?
 

@@ -75,7 +75,7 @@ class OneMachine(unittest.TestCase):
         label = 'note=%h ${HOME} "a" \\'
         join = f"clusterctl worker join-command db1 --service --user ann --label '{label}'"
         sh(f'eval "$({join})"')
-        sh("clusterctl job create touch --on host=db1 --user ann --command 'touch a /tmp/a'")
+        sh("clusterctl job create touch --on host=db1 --command 'touch a /tmp/a'")
         sh("clusterctl execution run touch --wait --timeout 60s")
         self.assertEqual(sh("stat -c %U /home/ann/a /tmp/a"), "ann\nann\n")
         self.assertIn(label, sh("clusterctl worker get db1"))

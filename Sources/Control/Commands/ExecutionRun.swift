@@ -68,6 +68,9 @@ struct ExecutionRun: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let (made, isDuplicate) = try await submit(on: cluster)
     guard wait, !dryRun else {
+      if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
+        Terminal.warn(["it waits: \(waiting.detail)"])
+      }
       return Printer(format: cluster.output).object(made, name: made.id) {
         isDuplicate
           ? ["execution \(made.id) is live with this key; no other is created"]

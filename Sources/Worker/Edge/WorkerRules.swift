@@ -13,7 +13,7 @@ public struct WorkerRules: Sendable {
     case sandbox
   }
 
-  /// The users that jobs may name beside the worker's own; `*` is anybody.
+  /// The users as whom jobs may run; `*` is anybody, and none is the worker's own.
   public var users: [String] = []
   public var runsCommands = true
   public var isolation = Isolation.host
@@ -40,7 +40,17 @@ public struct WorkerRules: Sendable {
       throw .init(
         description: "only root can become '\(name)': start the worker as root, or as that user")
     }
-    return others
+    var seen: Set<String> = []
+    return names.filter { seen.insert($0).inserted }
+  }
+
+  /// The first is that of a job that names none. A worker is root to become others, so jobs get root
+  /// only if the list has it.
+  var allowedUsers: [String] {
+    guard let own = HostUser.current?.name,
+      users.isEmpty || users.contains(own) || users.contains("*")
+    else { return users }
+    return [own] + users.filter { $0 != own }
   }
 
   public static func roots(_ paths: [String]) throws(WorkerOptions.Conflict) -> [String] {
@@ -78,12 +88,14 @@ public struct WorkerRules: Sendable {
 
   /// Whom the job runs as; nil for the worker's own user. May wait for a directory service.
   func user(of launch: Launch) throws(HandlerProgram.Refusal) -> HostUser? {
-    let name = launch.user
-    if name.isEmpty || name == HostUser.current?.name { return nil }
-    guard users.contains(name) || users.contains("*") else {
+    if launch.user.isEmpty, users.isEmpty || users.contains("*") { return nil }
+    let allowed = allowedUsers
+    let name = launch.user.isEmpty ? allowed[0] : launch.user
+    guard allowed.contains(name) || allowed.contains("*") else {
       throw .init(
         description: "this worker may not become the user '\(name)': see its --worker-users")
     }
+    if name == HostUser.current?.name { return nil }
     guard let user = HostUser.named(name) else {
       throw .init(description: "there is no user '\(name)' on \(HostFiles.hostName)")
     }

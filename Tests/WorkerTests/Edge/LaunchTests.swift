@@ -1,4 +1,5 @@
 import Messages
+import Sandbox
 import Testing
 import Units
 
@@ -42,6 +43,16 @@ import Units
         #expect(failure.error.contains(name))
       }
     }
+  }
+
+  @Test func jobsGetTheWorkersOwnUserOnlyIfItsListHasIt() throws {
+    let own = try #require(HostUser.current?.name)
+    var rules = WorkerRules()
+    rules.users = ["daemon", "bin"]
+    #expect(try rules.user(of: Launch())?.name == "daemon")
+    #expect(throws: HandlerProgram.Refusal.self) { try rules.user(of: Launch(user: own)) }
+    rules.users = ["daemon", own]
+    #expect(try rules.user(of: Launch()) == nil)
   }
 
   @Test func theWorkerChecksLeasesAgainstItsOwnRules() {

@@ -25,7 +25,7 @@ struct WorkerJoin: ClusterCommand {
   var service = false
   @Option(help: ArgumentHelp("A further label; may be repeated.", valueName: "key=value"))
   var label: [String] = []
-  @Option(help: "A user that jobs may name, or '*'; may be repeated. The worker then runs as root.")
+  @Option(help: "As whom jobs may run, or '*'; may be repeated. The worker itself runs as root.")
   var user: [String] = []
   @Option(help: "A queue that the worker and its token serve; may be repeated (default: all).")
   var queue: [String] = []
@@ -57,6 +57,9 @@ struct WorkerJoin: ClusterCommand {
       throw ValidationError("--queue '\(name)' is no queue: \(WorkerOptions.queueNameRule)")
     }
     if user.contains("") { throw ValidationError("--user is empty") }
+    if flags.contains(where: { $0 == "--data" || $0.hasPrefix("--data=") }) {
+      throw ValidationError("write --data before the --")
+    }
     if service, data != nil { throw ValidationError("the service has its own --data") }
     if try labels().contains(where: { $0.key == "host" }) {
       throw ValidationError("the label 'host' is the first argument: leave --label host out")
