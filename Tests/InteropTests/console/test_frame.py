@@ -1,0 +1,144 @@
+"""What all pages share: holding still, the switches and ticks."""
+
+import datetime
+import re
+
+from browser import PHONE, ConsoleTest, violations
+from estate_case import EstateTest
+from playwright.sync_api import expect
+
+
+class Holding(ConsoleTest):
+    def paused_queue(self, name):
+        self.site.job(name, queue=name)
+        self.site.post(f"/queues/{name}:pause")
+
+    def resume_button(self, prefix):
+        """That of the queue PREFIX-b, above which PREFIX-a would come."""
+        self.paused_queue(f"{prefix}-b")
+        self.open(f"/queues?filter={prefix}")
+        return self.control("Resume", self.row(f"{prefix}-b"))
+
+    def is_held(self, why):
+        expect(self.page.locator("#held")).to_be_visible()
+        self.sees(why, within=self.page.locator("#held"))
+
+    def test_a_click_hits_the_row_that_was_pointed_at(self):
+        self.resume_button("mouse").hover()
+        self.paused_queue("mouse-a")
+        self.is_held("while you point at it")
+        self.assertEqual(violations(self.page), [])
+        self.page.mouse.down()
+        self.page.mouse.up()
+        self.is_told("mouse-b is resumed")
+
+    def test_growth_above_waits_until_the_pointer_leaves(self):
+        button = self.resume_button("above")
+        button.hover()
+        place = button.bounding_box()
+        self.site.ctl("freeze", "--note", "a power test")
+        self.addCleanup(self.site.ctl, "unfreeze")
+        self.is_held("Everything is frozen")
+        self.assertEqual(button.bounding_box(), place)
+        self.page.mouse.move(0, 0)
+        self.sees("a power test", within=self.page.get_by_role("banner"))
+        expect(self.page.locator("#held")).to_be_hidden()
+
+    def test_the_focus_holds_only_what_would_move_it(self):
+        button = self.resume_button("keys")
+        button.focus()
+        self.paused_queue("keys-c")
+        self.sees("keys-c")
+        self.site.post("/queues/keys-b:resume")
+        self.is_held("while it has the focus")
+        expect(button).to_be_focused()
+
+    def test_a_touch_screen_holds_the_buttons_in_view(self):
+        self.page = self.profile(viewport=PHONE, has_touch=True, is_mobile=True).new_page()
+        self.resume_button("touch")
+        self.paused_queue("touch-a")
+        self.is_held("so that no button moves")
+        expect(self.row("touch-a")).to_have_count(0)
+        self.control("Update", self.page.locator("#held")).tap()
+        self.sees("touch-a")
+
+    def test_ticks_stay_with_their_rows(self):
+        self.site.job("ticked", queue="unserved")
+        first, _, last = ids = [self.site.enqueue("ticked") for _ in range(3)]
+        self.open('/executions?filter=job="ticked"')
+        self.field(f"Tick {first}").check()
+        self.field(f"Tick {last}").click(modifiers=["Shift"])
+        new = self.site.enqueue("ticked")
+        self.control("1 new").click()
+        expect(self.field(f"Tick {new}")).not_to_be_checked()
+        for execution in ids:
+            expect(self.field(f"Tick {execution}")).to_be_checked()
+        self.sees("3 ticked")
+        self.field("Tick all rows").check()
+        self.sees("4 ticked")
+
+    def test_a_column_comes_with_its_first_value(self):
+        self.site.job("quiet", queue="quiet")
+        self.open("/queues?filter=quiet")
+        title = self.main.get_by_role("columnheader", name="Why they wait")
+        expect(title).to_have_count(0)
+        self.site.post("/queues/quiet:pause")
+        expect(title).to_be_visible()
+
+    def test_the_zone_is_named_and_remembered(self):
+        day = datetime.datetime.now(datetime.UTC).date() + datetime.timedelta(days=3)
+        self.site.ctl("freeze", "--until", f"{day}T12:00:07Z")
+        self.addCleanup(self.site.ctl, "unfreeze")
+        self.page = self.profile(timezone_id="Asia/Tokyo").new_page()
+        self.open("/freezes")
+        switch, end = self.page.get_by_label("Times in"), self.row("IN FORCE").locator("time").last
+        expect(switch).to_have_value("Asia/Tokyo")
+        expect(end).to_have_text(re.compile(" 21:00$"))
+        switch.focus()
+        switch.select_option("America/Lima")
+        expect(end).to_have_text(re.compile(" 07:00$"))
+        self.page.reload()
+        expect(switch).to_have_value("America/Lima")
+        expect(end).to_have_text(re.compile(" 07:00$"))
+
+
+class Frame(EstateTest):
+    def test_the_module_is_remembered_and_leaves_other_pages_alone(self):
+        def refreshed(page):
+            with page.expect_response(lambda r: "carillon-refresh" in r.request.headers) as answer:
+                page.reload()
+            return set(re.findall(r'<tr data-key="([^"]+)"', answer.value.text()))
+
+        jobs = self.site.get("/jobs", filter='module = "billing"', pageSize=200)["jobs"]
+        billing = {job["name"] for job in jobs}
+        other = self.profile().new_page()
+        other.goto(self.site.url + "/jobs")
+        self.open("/jobs")
+        switch = self.page.locator("#module-switch")
+        switch.locator("summary").click()
+        # The open menu covers parts of the links below it.
+        self.assertEqual([v for v in violations(self.page) if "target-size" not in v], [])
+        self.press("billing", within=switch)
+        own = refreshed(self.page)
+        self.assertTrue(own and own <= billing, own)
+        self.assertTrue(refreshed(other) - billing)
+        self.open("/schedules")
+        self.sees("Only billing", within=switch)
+
+    def test_a_narrowed_operator_meets_no_dead_end(self):
+        job = self.site.get("/jobs", filter='module = "billing"')["jobs"][0]["name"]
+        execution = self.site.executions('module = "billing"')[0]["id"]
+        self.become("operator")
+        for path in "/", f"/jobs/{job}", f"/executions/{execution}", "/modules/billing", "/workers":
+            with self.subTest(path):
+                self.open(path)
+                queues = self.main.locator("[href^='/queues/'], [action^='/queues/']")
+                self.assertEqual(queues.count(), 0)
+        expect(self.main).not_to_contain_text("…")
+
+    def test_the_navigation_of_a_phone_is_one_row(self):
+        self.page.set_viewport_size(PHONE)
+        self.open("/cluster")
+        links = self.page.get_by_role("navigation", name="Pages").get_by_role("link")
+        self.assertEqual(len({link.bounding_box()["y"] for link in links.all()}), 1)
+        expect(links.last).to_be_in_viewport(ratio=1)
