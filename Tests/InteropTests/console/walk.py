@@ -34,6 +34,11 @@ class Fetched:
         found = re.findall(r'\s(?:href|src|\w*action|data-[\w-]+)="(/[^"#]*)', self.text)
         return [html.unescape(link) for link in found]
 
+    @property
+    def targets(self):
+        """Where one can go from here. The buttons for ticked rows lead nowhere without rows."""
+        return [link for link in self.links if f'formaction="{link}"' not in self.text]
+
 
 class Walk:
     def __init__(self, connection, cookie, base=""):
@@ -56,7 +61,7 @@ class Walk:
         while waiting:
             page = self.fetch(waiting.popleft())
             yield page
-            for link in page.links:
+            for link in page.targets:
                 parts = urlsplit(link)
                 route = route_of(parts.path.removeprefix(self.base + "/"))
                 names = sorted(parse_qs(parts.query))
