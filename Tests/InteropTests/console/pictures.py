@@ -9,13 +9,13 @@ from nodes import ROOT
 
 # The name, the address, the height and the colours.
 PICTURES = [
-    ("overview", "/", 860, "light"),
+    ("overview", "/", 817, "light"),
     ("jobs", "/jobs", 800, "light"),
     ("job", "/jobs/payment-export", 800, "dark"),
     ("timeline", "/schedules/-/coming", 800, "light"),
     ("schedule", "/schedules/subscription-sync/default/edit", 800, "light"),
     ("graph", "/events/-/graph", 800, "light"),
-    ("execution", "/executions/{failed}", 800, "light"),
+    ("execution", "/executions/{failed}", 480, "light"),
 ]
 
 
