@@ -29,10 +29,14 @@ enum DurationCharts {
       let sign = signs[outcome].map { " (\($0))" } ?? ""
       return count == 0 ? "" : Chart.key(outcome.look, "\(count) \(outcome.rawValue)\(sign)")
     }
+    let ends = runs.compactMap(\.endTime)
+    let spansDays = (ends.last ?? .epoch) - (ends.first ?? .epoch) > .hours(6 * 24)
     return .section(
       "Last runs",
       chart.html(keys: keys + [longest.map { .muted("Longest \($0.brief)") } ?? ""]) {
-        .time(runs.dropFirst($0).first?.endTime)
+        let end = runs.dropFirst($0).first?.endTime
+        guard spansDays, let stamp = end?.stamp else { return .time(end) }
+        return #"<time datetime="\#(stamp)" data-format="day">\#(String(stamp.prefix(10)))</time>"#
       })
   }
 

@@ -59,7 +59,7 @@ struct OutcomeChart {
   private func html(_ scope: String, _ remark: HTML) -> HTML {
     let highest = bars.map { $0.values.reduce(0, +) }.max() ?? 0
     guard highest > 0 else { return #"<p class="empty">Nothing has ended in this time.</p>"# }
-    var chart = Chart(columns: range.count, ChartScale(count: highest))
+    var chart = Chart(columns: range.count, ChartScale(count: max(3, highest)))
     for (place, bar) in bars.enumerated() where !bar.isEmpty {
       let parts = RunOutcome.allCases.compactMap { outcome in bar[outcome].map { (outcome, $0) } }
       let text = parts.reversed().map { "\($1.grouped) \($0.rawValue)" }.joined(separator: ", ")

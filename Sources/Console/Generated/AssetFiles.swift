@@ -939,15 +939,20 @@ export function reasonToHold(change) {
 /* The jobs list has two wide columns: the job, and when it runs. */
 #jobs td.wide:has(.hint) > a:first-child { font-weight: 600 }
 #jobs td.wide:has(.hint) > * + :not(p) { margin-left: 4px; font-size: 12px }
+#jobs .wide ~ .wide .muted { font-size: 12px }
 @media (min-width: 861px) {
-  #jobs .wide { width: 55% }
-  #jobs .wide ~ .wide { width: 45% }
+  #jobs .wide { width: 58% }
+  #jobs .wide ~ .wide { width: 42% }
 }
 @media (max-width: 860px) {
-  .tiles a { padding: 8px 12px }
+  .tiles { display: flex; flex-wrap: wrap }
+  .tiles a { flex: 1 1 auto; min-width: 68px; padding: 6px 10px }
+  .tiles + .tabs { gap: 0; font-size: 12px }
+  .tiles + .tabs a { padding-inline: 8px }
+  #jobs th.wide:has(a) { width: auto }
   .tiles b { font-size: 18px; line-height: 24px }
   #jobs td.wide { order: 0; flex-basis: 85% }
-  #jobs td.wide ~ .wide { flex-basis: 55% }
+  #jobs td.wide ~ .wide { flex-basis: 100% }
 }
 
 """###),

@@ -101,13 +101,14 @@ struct Attention {
     let shown = isFailing ? last : dead
     let hasSucceeded = !isFailing && job.lastSuccess != nil
     return [
-      isFailing ? Badge.html("FAILING", .failed) : Badge.html("DEAD LETTERS", .quiet),
+      isFailing ? Badge.html("FAILING", .failed) : Badge.html("DEAD LETTER", .quiet),
       .link(job.name, shown.map { .execution($0.id) } ?? job.link),
       .line(
         hasSucceeded ? Badge.html("has succeeded since", .done) : nil,
         job.disabled ? Badge.html(state: "DISABLED") : nil, shown?.why,
-        job.failuresInARow > 1 ? .muted("\(job.failuresInARow.grouped) in a row") : nil,
-        job.deadLetterLink),
+        job.failuresInARow > max(1, job.deadLetters)
+          ? .muted("\(job.failuresInARow.grouped) in a row") : nil,
+        job.deadLetters == 1 && shown?.deadLetter == true ? nil : job.deadLetterLink),
       bars(job), .time(job.failingSince ?? shown?.endTime), actions,
     ]
   }

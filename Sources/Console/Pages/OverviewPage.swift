@@ -33,8 +33,10 @@ enum OverviewPage {
       Methods.JobService.listJobDays, ListJobDaysRequest(module: visit.module))
     // Minutes are counted for the cluster and for each job, but not for a set of jobs.
     let isWhole = visit.module.isEmpty && visit.overCluster.may(.viewer)
+    // The figures read every job and its days.
+    let refresh = min(Page.slowRefresh, 1 + Int(clamping: summary.count("JOBS") / 200))
     return Page(
-      verdict, refresh: summary.note == nil ? 1 : Page.slowRefresh,
+      verdict, refresh: summary.note == nil ? refresh : Page.slowRefresh,
       [
         .heading(.text(verdict), actions: [FreezePages.button(visit)]),
         HTML(down),
