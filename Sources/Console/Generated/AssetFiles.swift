@@ -1647,6 +1647,9 @@ export function write({ preset, every, minute, time, days, day }) {
 .search-bar:not(:has([name=time] [value=between]:checked)) .between { display: none }
 .by-state { display: flex; flex-wrap: wrap; gap: 4px 20px; margin-top: 4px; padding: 0; list-style: none }
 #events td.named { max-width: 420px }
+/* A stream's table has all its columns. Key and Started show with their first value. */
+[data-follow] #events:not(:has(td:nth-child(4) > *)) tr > :nth-child(4),
+[data-follow] #events:not(:has(td:nth-child(6) > *)) tr > :nth-child(6) { display: none }
 
 /* What the search has found */
 .hits, .flow { border: 1px solid var(--line); border-radius: var(--radius); background: var(--page) }
@@ -1673,6 +1676,9 @@ export function write({ preset, every, minute, time, days, day }) {
 .flow .if path { stroke-dasharray: 4 3 }
 #starts td { white-space: normal; line-height: 26px }
 @media (max-width: 860px) {
+  .search-bar > hr { display: none }
+  #stream .named a { display: inline-block; padding-block: 2px }
+  #executions td:has(.narrow) { flex: 1 1 calc(100% - 160px) }
   #starts td { flex-basis: 100% }
   #events td.named { max-width: 100%; white-space: normal }
 }

@@ -70,7 +70,7 @@ struct EventGraphPage {
     let way =
       to.x - from.x == columnStep
       ? "C\(startX + bend) \(startY) \(endX - bend - 6) \(endY) \(endX - 6) \(endY)"
-      : "h10v\(rowStep / 2)H\(endX - 14)V\(endY)"
+      : "h10v-\(rowStep / 2)H\(endX - 14)V\(endY)"
     let closes = part.closingEdges.contains(edge)
     let title: HTML = "<title>if \(edge.condition.prefix(bytes: 200))</title>"
     return """

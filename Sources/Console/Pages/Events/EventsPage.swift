@@ -31,7 +31,7 @@ enum EventsPage {
     let list = try await query.read(&listing, visit)
     let passwords = try await visit.eventPasswords()
     let top = [
-      heading(query, visit),
+      heading(query, list.events, visit),
       tabs(query.isDelayed ? .delayedEvents : .events, delayed: list.delayedCount),
       try await controls(query, listing, visit),
       SearchBar.unfinished(
@@ -68,9 +68,11 @@ enum EventsPage {
       ])
   }
 
-  private static func heading(_ query: EventQuery, _ visit: Visit) -> HTML {
+  private static func heading(_ query: EventQuery, _ shown: [Event], _ visit: Visit) -> HTML {
     let replay = ReplayForm.link(for: query.selection)
-      .with("filter.include_system", visit.input["system"])
+      .with(
+        "filter.include_system", shown.contains(where: \.system) ? "true" : visit.input["system"]
+      )
       .with("range.start_time", FormValues.text(of: query.time.start))
       .with("range.end_time", FormValues.text(of: query.time.end))
     return .heading(
