@@ -219,7 +219,7 @@ class LongSearch(ConsoleTest):
     def test_a_search_that_stopped_early_goes_on(self):
         wanted = self.site.enqueue("rotate-keys", delay="3600s")
         self.site.post("/executions:batch", requests=[{"job": "report", "delay": "3600s"}] * 2500)
-        self.open("/executions?filter=Rotate&time=1h")
+        self.open("/executions?filter=job:rotate+OR+error:rotate&time=1h")
         self.sees("The search stopped after", "with 0 found")
         expect(self.main.locator(".empty")).to_have_count(0)
         self.press("Go on searching")

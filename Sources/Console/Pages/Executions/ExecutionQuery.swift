@@ -53,19 +53,32 @@ struct ExecutionQuery {
     isOldestFirst = visit.input["order"] == "create_time"
   }
 
-  /// A word that no job has in its name is looked for only in errors. The node then skips all that
-  /// completed.
+  /// "In the name or in the error" has no index. Most words are in only one of the two, and each of
+  /// these has one.
   private static func filter(for words: [String], _ visit: Visit) async throws -> String {
-    var terms: [String] = []
+    var (terms, namesJobs) = ([String](), false)
     for word in words {
-      let part = word.lowercased()
-      let jobs: ListJobsResponse = try await visit.read(
+      let (part, inError) = (word.lowercased(), FilterText.term("error", word, ":"))
+      // Twenty of the longest names fit into a filter.
+      let list: ListJobsResponse = try await visit.read(
         Methods.JobService.listJobs,
-        ListJobsRequest(pageSize: 1, filter: FilterText.term("name", part.prefix(bytes: 256), ":")))
-      let inError = FilterText.term("error", word, ":")
-      let isInNoName = jobs.jobs.isEmpty && jobs.nextPageToken.isEmpty
-      terms.append(isInNoName ? inError : FilterText.term("job", part, ":") + " OR " + inError)
+        ListJobsRequest(pageSize: 20, filter: FilterText.term("name", part.prefix(bytes: 256), ":"))
+      )
+      let hasAll = list.nextPageToken.isEmpty
+      if hasAll, list.jobs.isEmpty {
+        terms.append(inError)
+      } else if hasAll, !namesJobs, try await matchesNothing(inError, visit) {
+        terms.append(list.jobs.map { FilterText.term("job", $0.name) }.joined(separator: " OR "))
+        namesJobs = true
+      } else {
+        terms.append(FilterText.term("job", part, ":") + " OR " + inError)
+      }
     }
     return FilterText.all(terms)
+  }
+
+  private static func matchesNothing(_ term: String, _ visit: Visit) async throws -> Bool {
+    let list = try await visit.executions(term, most: 1)
+    return list.executions.isEmpty && list.nextPageToken.isEmpty
   }
 }
