@@ -129,7 +129,8 @@ export async function keepCurrent() {
   }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
-    await sleep(1000 * Math.max(seconds, Math.min(failures, 10)));
+    // Each trial of a held change lays the page out again.
+    await sleep(1000 * Math.max(seconds, waiting ? 3 : 0, Math.min(failures, 10)));
     if (document.hidden || "still" in document.documentElement.dataset) continue;
     try {
       failures = (await refresh()) ? 0 : failures + 2;

@@ -21,7 +21,8 @@ export function listenToTicks() {
     if (!target.matches(".tick input")) return;
     let boxes = boxesOf(target.closest(".table"));
     if (target.closest("td")) {
-      const ends = [target, shiftKey && boxes.includes(last) ? last : target].map((b) => boxes.indexOf(b));
+      const other = shiftKey && boxes.includes(last) ? last : target;
+      const ends = [boxes.indexOf(target), boxes.indexOf(other)];
       boxes = boxes.slice(Math.min(...ends), Math.max(...ends) + 1);
       last = target;
     }

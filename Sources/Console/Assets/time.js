@@ -47,15 +47,15 @@ function partsOf(date, timeZone) {
   return Object.fromEntries(parts.map(({ type, value }) => [type, value]));
 }
 
-// `02:30` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them. Another zone than the
-// page's is named. The formats are `exact`, with seconds, and `clock` and `day`, which are only that part.
+// `02:30` today, `Sat 02:30` within three days, where no weekday repeats, and `24 Dec 02:30` beyond.
+// Another zone than the page's is named. The format `exact` has seconds; `clock` and `day` are one part.
 export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
   const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
   if (format === "clock") return clock;
   if (format === "day") return `${at.day} ${at.month}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
-  if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
+  if (Math.abs(date - now) < 3 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }
 

@@ -121,7 +121,8 @@ main:focus-visible { outline: none }
 .brand { display: flex; gap: 8px; color: inherit; font-weight: 600; text-decoration: none }
 .bar nav { position: relative; display: flex; flex: 1; overflow-x: auto; scrollbar-width: none }
 .bar nav a {
-  padding: 14px 8px; color: var(--muted); text-decoration: none; white-space: nowrap; outline-offset: -4px;
+  padding: 14px 8px; color: var(--muted); text-decoration: none; white-space: nowrap;
+  outline-offset: -4px;
 }
 .bar nav a:hover { color: var(--text) }
 .bar nav [aria-current] { color: var(--text); box-shadow: inset 0 -3px var(--link) }
@@ -139,7 +140,8 @@ main:focus-visible { outline: none }
 #module-switch { position: relative; margin: 0 }
 #module-switch:not([data-module=""]) summary { background: var(--link); color: var(--page) }
 .menu, .floating > *, .ticks {
-  border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page); color: var(--text);
+  border: 1px solid var(--edge); border-radius: var(--radius); background: var(--page);
+  color: var(--text);
   box-shadow: 0 4px 16px #0003;
 }
 .menu { position: absolute; z-index: 4; top: 32px; width: 220px; max-height: 70vh; overflow: auto }
@@ -155,7 +157,7 @@ main:focus-visible { outline: none }
   position: fixed; z-index: 5; inset: auto 12px 12px; display: grid; justify-items: center; gap: 4px;
   pointer-events: none;
 }
-.floating :is(a, button) { pointer-events: auto }
+.floating > * { pointer-events: auto }
 /* A form has its button down there. */
 header:has(+ main[data-refresh="0"]) .floating { bottom: 76px }
 #connection { padding: 8px 12px; border-color: var(--failed); border-left-width: 4px }
@@ -181,7 +183,9 @@ section { margin-top: 24px; min-width: 0 }
 .heading, .actions { display: flex; flex-wrap: wrap; align-items: center; gap: 8px }
 .heading { justify-content: space-between; min-height: 32px }
 section > .heading { margin-bottom: 4px }
-.columns { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr)); gap: 0 32px }
+.columns {
+  display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 400px), 1fr)); gap: 0 32px;
+}
 .verdict { margin: 8px 0 4px; font-size: 16px; line-height: 24px }
 .verdict .badge { font-size: 14px; line-height: 22px }
 .callout {
@@ -207,10 +211,14 @@ section > .heading { margin-bottom: 4px }
 .terms .chip { display: inline-block; padding-block: 2px; text-decoration: none }
 .tabs { display: flex; flex-wrap: wrap; gap: 4px; margin: 12px 0 }
 .heading .tabs { margin: 0 }
-.tabs a { padding: 4px 10px; border-radius: 6px; color: inherit; text-decoration: none; white-space: nowrap }
+.tabs a {
+  padding: 4px 10px; border-radius: 6px; color: inherit; text-decoration: none; white-space: nowrap;
+}
 .tabs a:hover, .tabs [aria-current] { background: var(--panel) }
 .tabs [aria-current] { background: var(--page); box-shadow: inset 0 0 0 1px var(--edge) }
-.facts { display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 4px 24px; margin-top: 8px }
+.facts {
+  display: grid; grid-template-columns: max-content minmax(0, 1fr); gap: 4px 24px; margin-top: 8px;
+}
 .facts div { display: grid; grid-column: span 2; grid-template-columns: subgrid }
 dt { color: var(--muted) }
 .figures .facts { display: flex; flex-wrap: wrap; gap: 8px; margin-top: 16px }
@@ -258,7 +266,9 @@ th a:hover, th[aria-sort] { color: var(--text) }
 [aria-sort=ascending] a::after { content: " ↑" / "" }
 [aria-sort=descending] a::after { content: " ↓" / "" }
 td { height: var(--row); border-top: 1px solid var(--line); unicode-bidi: isolate }
-td:not(.wide, .actions) { max-width: 320px; overflow: clip; overflow-clip-margin: 4px; text-overflow: ellipsis }
+td:not(.wide, .actions) {
+  max-width: 320px; overflow: clip; overflow-clip-margin: 4px; text-overflow: ellipsis;
+}
 tr > :first-child { padding-left: 12px }
 tr > :last-child { padding-right: 12px }
 tbody tr:hover, tbody tr:focus-within { background: var(--panel) }
@@ -271,7 +281,9 @@ td :is(button, .button) { min-height: 24px; padding: 1px 8px; font-size: 12px }
 .narrow { display: inline-block; padding: 2px 6px; color: var(--muted) }
 @media (hover: hover) { tr:not(:hover, :focus-within) .narrow { opacity: 0 } }
 #events td.wide { max-width: 0; overflow: hidden; text-overflow: ellipsis; white-space: nowrap }
-.arrivals { position: absolute; top: -16px; left: 50%; translate: -50%; min-height: 24px; padding-block: 1px }
+.arrivals {
+  position: absolute; top: -16px; left: 50%; translate: -50%; min-height: 24px; padding-block: 1px;
+}
 .tick { width: 36px; padding-right: 8px }
 .tick input[type=checkbox] { width: 16px; height: 16px; margin: 0; vertical-align: -3px }
 tbody tr:has(> .tick :checked) { background: color-mix(in srgb, var(--link) 9%, var(--page)) }
@@ -289,7 +301,9 @@ button, .button, input, select, textarea {
 }
 button, .button { display: inline-block; text-decoration: none; white-space: nowrap; cursor: pointer }
 button:hover, .button:hover { background: var(--panel) }
-:is(button, .button):is(.main, .danger) { border-color: transparent; color: var(--page); font-weight: 600 }
+:is(button, .button):is(.main, .danger) {
+  border-color: transparent; color: var(--page); font-weight: 600;
+}
 :is(button, .button).main { background: var(--link) }
 button.danger { background: var(--failed) }
 button.plain { padding-inline: 0; border: 0; background: none; color: var(--muted); font-size: 12px }
@@ -389,14 +403,19 @@ textarea { font: 12px/18px var(--mono); resize: vertical }
   tr:has(> td.actions > :only-child) { position: relative; min-height: 61px; padding-right: 96px }
   td.actions:has(> :only-child) { position: absolute; right: 12px; width: 84px }
   td.actions > .button:only-child, td.actions > :only-child button {
-    padding-inline: 6px; white-space: normal; overflow-wrap: normal; line-height: 16px; text-align: center;
+    padding-inline: 6px; white-space: normal; overflow-wrap: normal; line-height: 16px;
+    text-align: center;
   }
   td[data-name]::before { content: attr(data-name) " "; color: var(--muted); font-size: 12px }
   .facts { column-gap: 12px }
-  .heading :is(button, .button), #strip .button { padding-inline: 8px; font-size: 12px }
+  .heading :is(button, .button), #strip .button, .ticks button { padding-inline: 8px; font-size: 12px }
+  .tabs a { padding-inline: 6px }
+  .ticks { gap: 4px }
   .about { margin-top: 8px }
   .callout > :first-child { flex-basis: 200px }
-  .due-times { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px; font-size: 12px }
+  .due-times {
+    display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 4px; font-size: 12px;
+  }
   .due-times li { padding: 4px 8px }
   .due-times time { white-space: normal }
   .due-times .now { grid-column: 1 / -1; padding: 0; border: 0; border-top: 2px solid var(--link) }
@@ -1142,7 +1161,8 @@ export async function keepCurrent() {
   }
   for (let failures = 0; ; ) {
     const seconds = Number(main.dataset.refresh) || 5;
-    await sleep(1000 * Math.max(seconds, Math.min(failures, 10)));
+    // Each trial of a held change lays the page out again.
+    await sleep(1000 * Math.max(seconds, waiting ? 3 : 0, Math.min(failures, 10)));
     if (document.hidden || "still" in document.documentElement.dataset) continue;
     try {
       failures = (await refresh()) ? 0 : failures + 2;
@@ -1826,7 +1846,8 @@ export function listenToTicks() {
     if (!target.matches(".tick input")) return;
     let boxes = boxesOf(target.closest(".table"));
     if (target.closest("td")) {
-      const ends = [target, shiftKey && boxes.includes(last) ? last : target].map((b) => boxes.indexOf(b));
+      const other = shiftKey && boxes.includes(last) ? last : target;
+      const ends = [boxes.indexOf(target), boxes.indexOf(other)];
       boxes = boxes.slice(Math.min(...ends), Math.max(...ends) + 1);
       last = target;
     }
@@ -1886,15 +1907,15 @@ function partsOf(date, timeZone) {
   return Object.fromEntries(parts.map(({ type, value }) => [type, value]));
 }
 
-// `02:30` today, `Sat 02:30` within six days, and `24 Dec 02:30` beyond them. Another zone than the
-// page's is named. The formats are `exact`, with seconds, and `clock` and `day`, which are only that part.
+// `02:30` today, `Sat 02:30` within three days, where no weekday repeats, and `24 Dec 02:30` beyond.
+// Another zone than the page's is named. The format `exact` has seconds; `clock` and `day` are one part.
 export function timeText(date, timeZone = chosen, now = new Date(), format = "") {
   const [at, today] = [partsOf(date, timeZone), partsOf(now, timeZone)];
   const clock = `${at.hour}:${at.minute}${format === "exact" ? `:${at.second}` : ""}`;
   if (format === "clock") return clock;
   if (format === "day") return `${at.day} ${at.month}`;
   let day = `${at.day} ${at.month} ${at.year === today.year ? "" : `${at.year} `}`;
-  if (Math.abs(date - now) < 6 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
+  if (Math.abs(date - now) < 3 * 86400e3) day = at.day === today.day ? "" : `${at.weekday} `;
   return day + clock + (timeZone === chosen ? "" : ` ${at.timeZoneName}`);
 }
 

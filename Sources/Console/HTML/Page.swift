@@ -53,7 +53,8 @@ extension Page {
         #"<a href="\#(place.target)"\#(if: isCurrent, #" aria-current="page""#)>\#(place.name)</a>"#
     }
     let person: HTML = """
-      <form method="post" action="\(Link("sign-out"))"><span class="muted">\(visit.identity.principal)</span> \
+      <form method="post" action="\(Link("sign-out"))">\
+      <span class="muted">\(visit.identity.principal)</span> \
       <button>Sign out</button></form>
       """
     return frame(
