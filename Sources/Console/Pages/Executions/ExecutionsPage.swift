@@ -63,8 +63,12 @@ enum ExecutionsPage {
       return listing.nothing(
         "execution", otherwise: "Nothing has run yet. \(HTML.link("Run a job", .jobs))")
     }
+    let wider = HTML.link(
+      "Search ids, workers and the rest", Link("search").with("q", listing.typed))
+    let hint: HTML = "Words are looked for in names of jobs and in errors. \(wider). "
     return """
       No \(if: !listing.pageToken.isEmpty, "further ")execution matches. \
+      \(if: !query.search.isFilter && !listing.typed.isEmpty, hint)\
       \(if: !visit.input["job"].isEmpty, "Job takes a whole name. ")\(HTML.link("Show all", .executions))
       """
   }
