@@ -22,6 +22,14 @@ extension ForecastResponse.Item {
   }
 }
 
+extension HTML {
+  /// With seconds if any of these has some, so that the due times of one minute differ.
+  static func timeStyle(for times: [Instant]) -> (Instant) -> HTML {
+    let hasSeconds = times.contains { $0.seconds % 60 != 0 }
+    return { hasSeconds ? exactTime($0) : time($0) }
+  }
+}
+
 /// `/schedules/-/coming`: what runs tonight. `from` moves the 24 hours, and `at` the list within them.
 enum ForecastPage {
   private static let maxFrequentRows = 100
@@ -89,6 +97,7 @@ enum ForecastPage {
         "Due", .init("Schedule", .wide), .init("Module", .minor), .init("Usually", .number),
         .actions,
       ])
+    let time = HTML.timeStyle(for: shown.map(\.due))
     for item in shown {
       let job = catalog.jobs[item.job]
       let remarks: [HTML] = [
@@ -100,7 +109,7 @@ enum ForecastPage {
       table.add(
         "\(item.schedule) \(item.due.stamp)",
         [
-          .time(item.due), HTML(remarks, separator: " "), .text(job?.module ?? ""),
+          time(item.due), HTML(remarks, separator: " "), .text(job?.module ?? ""),
           .span(item.usualDuration), item.skipButton(visit.over(job: item.job, job)),
         ])
     }

@@ -25,12 +25,13 @@ enum SchedulePage {
     let preview: PreviewScheduleResponse? = try? await visit.read(
       Methods.ScheduleService.previewSchedule,
       PreviewScheduleRequest(schedule: schedule.id, count: 1))
+    let time = HTML.timeStyle(for: coming.map(\.due))
     var ahead = Table("coming", ["Due", "State", .init("Remarks", .wide), .actions])
     for item in coming {
       ahead.add(
         item.dueTime?.stamp ?? "",
         [
-          .time(item.dueTime), item.badge, .text(item.note),
+          time(item.due), item.badge, .text(item.note),
           item.skipButton(visit),
         ])
     }
@@ -39,7 +40,7 @@ enum SchedulePage {
       behind.add(
         decision.key,
         [
-          .time(decision.time), decision.badge, decision.story,
+          time(decision.time), decision.badge, decision.story,
           decision.action,
         ])
     }
@@ -69,8 +70,9 @@ enum SchedulePage {
         .section(
           "Past", aside: .link("All executions", runs),
           behind.html(ifEmpty: "No due time has come yet.")),
-        .section("Coming", ahead.html(ifEmpty: "It has no further due time.")),
-        .section("Definition", definition(schedule)),
+        .columns(
+          .section("Coming", ahead.html(ifEmpty: "It has no further due time.")),
+          .section("Definition", definition(schedule))),
         .fold("Payload", Payload(payload).html()),
       ])
   }
