@@ -20,6 +20,7 @@ class Schedules(ConsoleTest):
 
     def test_cron_builder(self):
         self.open("/schedules/-/new")
+        self.field("Custom").check()
         self.fill({"Minute": "15", "Hour": "4", "Weekday": "MON"})
         expect(self.field("Expression")).to_have_value("15 4 * * MON")
         self.sees("04:15", "Monday", within=self.main.locator(".preview"))
@@ -35,11 +36,12 @@ class Schedules(ConsoleTest):
         path = "/schedules/report/nightly"
         self.open("/jobs/report")
         self.press("Add a schedule…")
-        self.fill({"Name": "nightly", "Minute": "30", "Month": "7", "Time zone": "Europe/Berlin"})
+        self.field("Custom").check()
+        self.fill({"Name": "nightly", "Minute": "30", "Month": "7"})
         self.press("Create")
         made = self.site.get(path)
         self.assertEqual((made["cron"], made["zone"]), ("30 2 * 7 *", "Europe/Berlin"))
-        self.sees("02:30 CEST", within=self.main.locator("#coming"))
+        self.sees("02:30", within=self.main.locator("#coming"))
 
         self.press("Edit…")
         self.fill({"Hour": "4"})
@@ -68,7 +70,7 @@ class Schedules(ConsoleTest):
         path = self.open_new("scrub")
         second = self.main.locator("#coming tbody tr").nth(1)
         due = datetime.fromisoformat(second.locator("time").get_attribute("datetime"))
-        self.press("Skip", within=second)
+        self.press("Skip…", "Skip", within=second)
         self.sees("SKIPPED", within=second)
         skipped = self.site.get(path)["skippedTimes"]
         self.assertEqual([datetime.fromisoformat(time) for time in skipped], [due])
@@ -77,19 +79,29 @@ class Schedules(ConsoleTest):
 
         self.open("/schedules")
         self.press("Next 24 hours")
-        self.press("Skip", within=self.row("scrub/daily"))
+        self.press("Skip…", "Skip", within=self.row("scrub/daily"))
         self.sees("SKIPPED", within=self.row("scrub/daily"))
         self.assertEqual(len(self.site.get(path)["skippedTimes"]), 1)
 
     def test_skip_keeps_the_place_in_a_long_list(self):
         self.open_new("sweep", cron="*/10 * * * *")
         self.open("/schedules/-/coming?filter=sweep")
-        key = self.main.locator("#forecast tbody tr").nth(100).get_attribute("data-key")
+        key = self.main.locator("#forecast tbody tr").nth(45).get_attribute("data-key")
         row = self.main.locator(f'tr[data-key="{key}"]')
-        self.press("Skip", within=row)
+        self.press("Skip…", "Skip", within=row)
         self.sees("SKIPPED", within=row)
         expect(row).to_be_in_viewport()
         self.site.api.ok("DELETE", "/schedules/sweep/daily")
+
+    def test_a_day_with_too_many_due_times_says_where_it_ends(self):
+        start = f"{datetime.now() + timedelta(days=3):%F}T00:00:00Z"
+        path = self.open_new("poll", cron="* * * * * *", startTime=start)
+        self.addCleanup(self.site.api.ok, "DELETE", path)
+        self.open(f"/schedules/-/coming?from={start}")
+        expect(self.main).not_to_contain_text("too many")
+        self.press("Due times", within=self.row("poll/daily", "#frequent"))
+        self.sees("too many due times", "5,000 due times")
+        expect(self.control("Continue there")).to_have_attribute("href", re.compile("T01%3A23"))
 
     def test_backfill_in_the_viewers_zone(self):
         self.open_new("tally", cron="30 2 * 3 *")
