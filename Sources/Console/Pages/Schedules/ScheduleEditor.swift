@@ -1,3 +1,4 @@
+import Gateway
 import Messages
 import Units
 
@@ -18,9 +19,17 @@ enum ScheduleEditor {
     return form.submits("Create") { values in
       var schedule = try definition.read(values).schedule
       (schedule.job, schedule.name) = (values.text("job"), values.text("name"))
-      let made: Schedule = try await visit.write(
-        Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
-      return .done("Created.", at: made.link)
+      do {
+        let made: Schedule = try await visit.write(
+          Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
+        return .done("Created.", at: made.link)
+      } catch let problem as HTTPProblem where problem.failure.violations.isEmpty {
+        switch problem.failure.code {
+        case .alreadyExists: throw problem.at("name")
+        case .notFound, .permissionDenied: throw problem.at("job")
+        default: throw problem
+        }
+      }
     }
   }
 
