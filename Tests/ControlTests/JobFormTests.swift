@@ -37,6 +37,25 @@ import Units
     }
   }
 
+  @Test func everyFieldIsExported() throws {
+    for leaf in EveryField.leaves(of: Job.self) where !["name", "schedule"].contains(leaf.path) {
+      let text = leaf.field.kind == .span ? "1m500ms" : EveryField.sample(for: leaf).text
+      let stored = Job(name: "j", handler: "h")
+      let job = try JobEditor.read(posted(stored, [leaf.path: text]), into: stored)
+      let file = try FileObject(file: "j.json", text: Bytes(PortableJob(job, []).file().utf8))
+      #expect(try JobFile.jobs(in: file).map(\.job) == [job], "\(leaf.path)")
+    }
+  }
+
+  @Test func everySettingHasAField() throws {
+    let fields = SettingsPages.rows.map { $0.field(Settings()) }
+    for leaf in MessageType(Settings.self).leaves {
+      let (text, json) = EveryField.sample(for: leaf)
+      let settings = try SettingsPages.read(FormValues(posting: [leaf.path: text], to: fields))
+      #expect(try EveryField.value(at: leaf.path, in: settings) == json, "\(leaf.path)")
+    }
+  }
+
   @Test func jitterStaysUnlessItIsChanged() throws {
     let stored = Job(name: "j", retry: RetryPolicy(retries: 3))
     let delayed = try JobEditor.read(posted(stored, ["retry.delay": "2s"]), into: stored)
