@@ -149,7 +149,7 @@ struct Form: Sendable {
     let form: HTML = """
       <form class="form\(if: hasColumns, " split")" method="post" action="\(here)" data-form>\
       \(Form.hidden(state))<h1>\(title)</h1>\(if: !about.isEmpty, "<p>\(about)</p>")\
-      \(failure.map(Form.alert))\(hasColumns ? #"<div class="fields">\#(inputs)</div>"# : inputs)\
+      \(failure.map(alert(naming:)))\(hasColumns ? #"<div class="fields">\#(inputs)</div>"# : inputs)\
       \(derived)<div class="actions">\(if: action != nil, submit)\
       \(if: preview != nil, again)\(HTML.link("Back", caller ?? origin))</div></form>
       """
@@ -203,8 +203,19 @@ struct Form: Sendable {
     return Page(problem.failure, problem.status, more: .section("What you sent", shown) + again)
   }
 
-  static func alert(_ failure: Failure) -> HTML {
-    #"<div role="alert">\#(HTML.callout(.failed, .failure(failure)))</div>"#
+  /// The API's message has paths, so the labels of the fields come first.
+  private func alert(naming failure: Failure) -> HTML {
+    let labels = values.fields.filter { field in
+      !field.label.isEmpty && failure.violations.contains { field.covers($0.field) }
+    }.map { "“\($0.label)”" }
+    let lead: HTML = labels.isEmpty ? "" : "<p><b>Check \(labels.joined(separator: ", ")).</b></p>"
+    return Form.alert(markup: lead + .failure(failure))
+  }
+
+  static func alert(_ failure: Failure) -> HTML { alert(markup: .failure(failure)) }
+
+  private static func alert(markup: HTML) -> HTML {
+    #"<div role="alert">\#(HTML.callout(.failed, markup))</div>"#
   }
 
   private static func secretNames(in pairs: [Parameters.Pair]) -> [String] {

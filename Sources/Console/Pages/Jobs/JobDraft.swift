@@ -39,6 +39,12 @@ struct JobDraft: Sendable {
   static func jobValues(_ form: FormValues) -> FormValues {
     var values = form
     values.fields.removeAll { !paths.contains($0.name) }
+    // A bare name is no selector, and can only mean a host.
+    for name in ["placement.required", "placement.preferred"] where !form.text(name).isEmpty {
+      let text = form.text(name)
+      guard text.allSatisfy({ $0.isLetter || $0.isNumber || "._-".contains($0) }) else { continue }
+      values.input.set(name, FilterText.term("host", text))
+    }
     let lines = form.lines("secrets")
     if let name = NewSecret(form)?.name, !name.isEmpty,
       !lines.contains(where: { SecretReference(text: $0.trimmed)?.name == name })
@@ -120,8 +126,14 @@ struct JobDraft: Sendable {
       if problem.failure.code == .alreadyExists { throw problem.at("name") }
       let module = values.text("module")
       let isForeign = !visit.over(module: module, queue: nil, name: nil).may(.operator)
+      if isForeign, !visit.ownModules.isEmpty {
+        var failure = problem.failure
+        failure.message =
+          "your role covers only the jobs of \(visit.ownModules.joined(separator: ", "))"
+        throw HTTPProblem(problem.status, failure).at("module")
+      }
       let isMissing = problem.failure.code == .notFound && module != base.module
-      throw isForeign || isMissing ? problem.at("module") : problem
+      throw isMissing ? problem.at("module") : problem
     }
   }
 

@@ -23,7 +23,7 @@ extension FormRow<Job> {
 
   static let host = text(
     "placement.required", \.placement.orEmpty.required, "on", "Only on",
-    hint: "Labels of workers, as in host = db1 AND rack != b4.")
+    hint: "A host, or labels of workers, as in host = db1 AND rack != b4.")
 
   static let recipients = list(
     "notify.to", \.notify.orEmpty.to, "notify", "If it fails, notify",
