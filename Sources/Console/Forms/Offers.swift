@@ -1,4 +1,4 @@
-/// What exists and could stand in a field. Other text may be typed too. `offers.js` makes buttons of them.
+/// What exists and could stand in a field, beside other text. `offers.js` makes buttons of them.
 struct Offers: Sendable {
   struct Item: Hashable, Sendable {
     var value: String

@@ -70,6 +70,8 @@ FORMS = [
     ("jobs-disable", "/jobs/-/disable?job.report=on", "will be disabled"),
     ("job-delete", "/jobs/patch-kernel/delete", "2 of its executions run"),
     ("schedule-new", "/schedules/-/new?job=report", "02:00"),
+    ("schedules-pause", "/schedules/-/pause?schedule=report/nightly", "report/nightly"),
+    ("schedules-resume", "/schedules/-/resume?schedule=report/nightly", "report/nightly"),
     ("schedule-edit", "/schedules/report/nightly/edit", "02:30"),
     ("schedule-pause", "/schedules/report/nightly/pause", "clusterctl schedule pause"),
     ("schedule-resume", "/schedules/backup-database/evening/resume", "clusterctl schedule resume"),
