@@ -902,11 +902,13 @@ function pointedAt() {
   return hasMoved || target?.closest("td.actions") ? around(target) : [];
 }
 
-function describe(part, page) {
+// A wider state shifts a row sideways, which matters only to a pointer.
+function describe(part, page, isPointedAt) {
   if (!part.isConnected) return "";
   const [box, origin] = [part.getBoundingClientRect(), page.getBoundingClientRect()];
   const target = part.getAttribute("href") ?? part.closest("form")?.getAttribute("action");
-  return [Math.round(box.left - origin.left), Math.round(box.top - origin.top), target].join();
+  const left = isPointedAt ? Math.round(box.left - origin.left) : 0;
+  return [left, Math.round(box.top - origin.top), target].join();
 }
 
 // The lines of a log are many, and no refresh changes them.
@@ -921,14 +923,15 @@ function copyOf(node, twins) {
 export function reasonToHold(change) {
   const aims = [
     ["while rows are ticked", all("td.tick :checked")],
-    [isTouch ? "so that no button moves" : "while you point at it", pointedAt()],
+    [isTouch ? "so that no button moves" : "while you point at it", pointedAt(), true],
     ["while it has the focus", focused?.matches(":focus-visible") ? around(focused) : []],
   ].filter(([, parts]) => parts.length);
   if (!aims.length) return undefined;
   const twins = new Map();
   const copies = all("body > :is(header, main)").map((part) => copyOf(part, twins));
   const page = element("div", { className: "trial", inert: true }, ...copies);
-  const measure = () => aims.map(([, parts]) => parts.map((p) => describe(twins.get(p), page)).join());
+  const measure = () =>
+    aims.map(([, parts, pointed]) => parts.map((p) => describe(twins.get(p), page, pointed)).join());
   document.body.append(page);
   try {
     const before = measure();

@@ -225,7 +225,7 @@ class Jobs(ConsoleTest):
         keyboard.press("/")
         with self.page.expect_navigation():
             keyboard.type("jammed\n")
-        self.enter(re.compile("jammed"))
+        self.enter("All executions with these words")
         keyboard.press("j")
         expect(self.control(f"…{failed[-7:]}")).to_be_focused()
         for name in f"…{failed[-7:]}", "Requeue…", "Requeue":
