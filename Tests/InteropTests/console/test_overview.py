@@ -145,7 +145,8 @@ class TickedJobs(ConsoleTest):
         self.press("Enable 2 jobs")
         self.sees("1 of 2 jobs enabled", "pump-a")
         self.assertTrue(self.site.get("/jobs/pump-b")["enabled"])
-        self.assertEqual(self.open("/jobs/-/run").status, 400)
+        self.open("/jobs/-/run")
+        self.sees("Tick 1 to")
 
     def test_only_what_was_promised_runs_and_only_once(self):
         self.site.job("fan-a")

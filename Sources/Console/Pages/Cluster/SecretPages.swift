@@ -110,7 +110,7 @@ enum SecretPages {
   }
 
   private static func holders(_ all: SecretKeys) -> HTML {
-    var table = Table("keys", ["Node", .init("Keys in its file", .wide)])
+    var table = Table("key-files", ["Node", .init("Keys in its file", .wide)])
     for node in all.nodes {
       let keys = node.keys.map { id -> HTML in
         "\(HTML.code(id))\(if: all.keys.contains { $0.id == id }, " (in use)")"

@@ -22,9 +22,9 @@ enum TickedJobs: String, CaseIterable {
   func form(_ visit: Visit) async throws -> Form {
     let names = visit.input.ticked(TickedJobs.parameter)
     guard (1...Int(Listing.pageSize)).contains(names.count) else {
-      throw Failure.field(
-        TickedJobs.parameter, .fieldInvalid,
-        "tick 1 to \(Listing.pageSize) rows of the list, not \(names.count)")
+      var form = Form("Ticked jobs", [], visit, back: .jobs)
+      form.about = "Tick 1 to \(Listing.pageSize) jobs in the list, not \(names.count)."
+      return form
     }
     var (table, fit) = (Table("ticked", ["Job", .init("What happens", .wide)]), [String]())
     for name in names where visit.purpose != .submit {
