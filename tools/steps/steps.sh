@@ -136,10 +136,10 @@ describe notices "notices from three nodes to a real SMTP server and to webhooks
 step_notices() { tests Tests/InteropTests/notices/run --bin $bin; }
 
 describe console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
-  "schedules, logs, bad input, axe, and screenshots in .build/screenshots"
+  "forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
   local cases=(test_access test_cluster test_commands test_events test_jobs test_notices)
-  cases+=(test_proxy test_budget test_forms test_frame test_overview test_search test_timetable)
+  cases+=(test_proxy test_budget test_overview)
   cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
   [ "$full" = no ] || cases=()
   tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
