@@ -27,13 +27,14 @@ enum NodeFacts {
     "CompleteExecutionRequest": ["complete"], "ExtendLeaseRequest": ["extend"],
     "FailExecutionRequest": ["fail"], "ReportProgressRequest": ["progress"],
     "ResolveSecretsRequest": ["execution"],
+    "TestNoticeRequest": ["recipient"], "DiscardNoticesRequest": ["recipient"],
   ]
 
   /// By method, the fields of its resource that it needs and other methods do not.
   private static let requiredInResource: [Substring: [String]] = [
-    "CreateJob": ["name", "handler"], "CreateSchedule": ["job"],
+    "CreateJob": ["name"], "CreateSchedule": ["job"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
-    "CreateSecret": ["name", "value"],
+    "CreateSecret": ["name", "value"], "CreateNoticeChannel": ["name"],
   ]
 
   static func isServed(_ route: Route) -> Bool {
