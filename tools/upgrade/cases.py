@@ -626,9 +626,9 @@ CHANNEL = {"name": "channel-~", "addresses": ["ops@example.org"]}
 
 NOTICES: list[Case] = [
     ("NoticeService.UpdateNoticeSettings", "|UNIMPLEMENTED", {"settings": {"digest_window": "30s"}}),
-    ("NoticeService.UpdateNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": CHANNEL}),
-    ("NoticeService.DeleteNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": "channel-~"}),
-    ("NoticeService.TestNotice", "NOT_FOUND|UNIMPLEMENTED", {"recipient": "channel-~"}),
+    ("NoticeService.UpdateNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": {**CHANNEL, "name": "none-~"}}),
+    ("NoticeService.DeleteNoticeChannel", "NOT_FOUND|UNIMPLEMENTED", {"channel": "none-~"}),
+    ("NoticeService.TestNotice", "NOT_FOUND|UNIMPLEMENTED", {"recipient": "none-~"}),
     ("NoticeService.DiscardNotices", "|UNIMPLEMENTED", {"recipient": "channel-~"}),
     ("NoticeService.CreateNoticeChannel", "|UNIMPLEMENTED", {"channel": CHANNEL}, {"c": "id?"}),
     ("NoticeService.CreateNoticeChannel", "ALREADY_EXISTS", {"channel": CHANNEL}),
@@ -641,8 +641,8 @@ NOTICES: list[Case] = [
 SECRET = {"name": "db/secret-~", "value": Text("hunter2")}
 
 SECRETS: list[Case] = [
-    ("SecretService.UpdateSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": SECRET}),
-    ("SecretService.DeleteSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": "db/secret-~"}),
+    ("SecretService.UpdateSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": {**SECRET, "name": "db/none-~"}}),
+    ("SecretService.DeleteSecret", "NOT_FOUND|UNIMPLEMENTED", {"secret": "db/none-~"}),
     ("SecretService.ResolveSecrets", "SESSION_EXPIRED|UNIMPLEMENTED", {"session": NO_ID, "execution": NO_ID}),
     ("SecretService.RotateSecretKey", "|UNIMPLEMENTED", {"force": True}),
     ("SecretService.CreateSecret", "|UNIMPLEMENTED", {"secret": SECRET}, {"s": "id?"}),
