@@ -4,7 +4,6 @@ import json
 import random
 import re
 import shlex
-import time
 from datetime import UTC, datetime
 
 import real_cron
@@ -135,7 +134,10 @@ class CrontabTests(NodeCase):
 
     def test_the_pause_is_not_made_up(self):
         answer = self.load("@every 1s a\n")
-        time.sleep(3)
+        eventually(
+            "three skipped due times",
+            lambda: int(self.api.ok("GET", "/schedules")["schedules"][0].get("skips", 0)) >= 3,
+        )
         switched = datetime.now(UTC)
         self.follow(answer)
         eventually("a run", lambda: self.api.ok("GET", "/executions").get("executions"))
