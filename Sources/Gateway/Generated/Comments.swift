@@ -386,7 +386,7 @@ enum Comments {
     carillon.v1.Job.input The standard input of a command, instead of the payload.
     carillon.v1.Job.environment Variables for the command or handler. Nothing in the values is expanded.
     carillon.v1.Job.directory Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
-    carillon.v1.Job.user As whom it runs; empty is the worker's own user. It waits for a worker that may become this one.
+    carillon.v1.Job.user As whom it runs; if empty, the worker decides. It waits for a worker that may become this one.
     carillon.v1.Job.wait_for_background The attempt lasts until the processes that it left in the background have ended. Else they are killed.
     carillon.v1.Job.at_boot Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
     carillon.v1.Job.writable_paths What a handler in a sandbox may write beside its own directory: absolute paths.
@@ -559,7 +559,7 @@ enum Comments {
     carillon.v1.Capabilities What a worker's host can run. It may change during a session.
     carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
     carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
-    carillon.v1.Capabilities.users As whom it can run a handler, its own user first; `*` is anybody.
+    carillon.v1.Capabilities.users As whom it can run a handler, its default first; `*` is anybody.
     carillon.v1.Capabilities.boot_id Differs after each boot of its host.
     carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
     carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.

@@ -78,7 +78,7 @@ public struct Job: WireMessage {
   public var environment: [Label] = []
   /// Where it starts: an absolute path. Empty is the user's home for a command, else a new directory.
   public var directory: String = ""
-  /// As whom it runs; empty is the worker's own user. It waits for a worker that may become this one.
+  /// As whom it runs; if empty, the worker decides. It waits for a worker that may become this one.
   public var user: String = ""
   /// The attempt lasts until the processes that it left in the background have ended. Else they are killed.
   public var waitForBackground: Bool = false

@@ -95,7 +95,7 @@ public struct Capabilities: WireMessage {
   /// What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`,
   /// and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
   public var features: [String] = []
-  /// As whom it can run a handler, its own user first; `*` is anybody.
+  /// As whom it can run a handler, its default first; `*` is anybody.
   public var users: [String] = []
   /// Differs after each boot of its host.
   public var bootId: String = ""
