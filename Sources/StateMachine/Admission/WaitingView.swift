@@ -5,6 +5,9 @@ extension Rendering {
   /// Why an execution waits, for users. If nothing keeps it from starting, it waits for its turn.
   static func waiting(_ machine: StateMachine, _ slot: Int32) -> Waiting {
     let live = machine.executions[slot]
+    if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
+    if live.blocks.contains(.predecessor) { return waitingForPredecessor(machine, slot) }
+    if !live.blocks.isEmpty { return waitingInFlow(machine, slot) }
     let job = machine.jobs[job: live.job]
     let queue = machine.queues[live.queue]
     var workers = Admission.Workers()

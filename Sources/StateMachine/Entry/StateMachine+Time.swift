@@ -3,7 +3,7 @@ public import Units
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
-    notices
+    notices, gates
 
   static let ordered = allCases
 }
@@ -43,6 +43,7 @@ extension StateMachine {
     case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
     case .notices: heldSince == nil ? soonestNoticeCheck : nil
+    case .gates: gates.buckets.nextOpening
     }
   }
 
@@ -63,6 +64,7 @@ extension StateMachine {
       case .delayedEvents: publishDueEvents(&output)
       case .consumers: advanceConsumers(&output)
       case .notices: advanceWatches(&output)
+      case .gates: advanceGates(&output)
       }
     }
   }
@@ -75,12 +77,8 @@ extension StateMachine {
       delays.removeFirst()
       guard executions.isDelayed(item) else { continue }
       let execution = executions[item.slot]
-      executions[item.slot].isReady = true
       queues[execution.queue].delayed -= 1
-      jobs.makeReady(
-        execution.version, in: execution.queue, on: execution.placement,
-        ReadyQueue.Item(due: execution.due, id: execution.id, slot: item.slot),
-        priority: execution.priority)
+      makeReady(execution, at: item.slot)
     }
   }
 
@@ -115,6 +113,7 @@ extension StateMachine {
   /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
     finishNotices(&output)
+    applyChangedLimits()
     removeStaleTimers()
     removeFinishedSweeps()
     if !entry.touchedRoots.isEmpty { writeChangedRoots(&output) }

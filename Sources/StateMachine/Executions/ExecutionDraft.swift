@@ -19,6 +19,7 @@ struct ExecutionDraft {
   var cause = RecordID.none
   var root = RecordID.none
   var placement: PlacementRule?
+  var options = ExecutionOptions()
 
   init(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     if !request.contentType.isEmpty {
@@ -52,6 +53,7 @@ struct ExecutionDraft {
     if request.placement != nil {
       placement = try PlacementRule(request.placement, "\(path)placement")
     }
+    options = try ExecutionOptions(request, path)
     if !request.causation.isEmpty {
       cause = try Bounds.id(request.causation, "\(path)causation")
       root = cause
@@ -74,5 +76,6 @@ extension NewExecution {
     cause = draft.cause
     root = draft.root
     placement = draft.placement
+    options = draft.options
   }
 }

@@ -164,7 +164,7 @@ extension ExecutionTable {
   @inline(__always)
   func isDelayed(_ item: TimerHeap.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && !self[item.slot].isReady
-      && self[item.slot].notBefore == item.when
+      && self[item.slot].notBefore == item.when && self[item.slot].blocks.isEmpty
   }
 
   /// Whether a timer of `StateMachine.deadlines` still has to end something.

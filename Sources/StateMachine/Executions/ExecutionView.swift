@@ -42,6 +42,7 @@ extension Rendering {
     execution.queue = queue
     execution.priority = UInt32(live.priority)
     execution.placement = live.placement?.message
+    live.options.fill(&execution)
     execution.attempt = UInt32(live.attempt)
     execution.cancelling = live.cancelling != nil
     execution.cancelReason = live.cancelNote ?? ""
@@ -86,6 +87,7 @@ extension Rendering {
     execution.dueTime = creation.due
     execution.labels = creation.labels
     execution.placement = creation.placement?.message
+    creation.options.fill(&execution)
     execution.creator = creation.principal
     execution.dedupKey = creation.dedupKey
     execution.origin = origin(creation.origin)

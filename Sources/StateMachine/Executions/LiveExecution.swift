@@ -6,7 +6,7 @@ struct LiveExecution: Sendable, Hashable {
   enum Phase: UInt8, Sendable, Hashable {
     /// A free slot of the table.
     case free = 0
-    /// PENDING, or DELAYED if `notBefore` has not come.
+    /// PENDING; DELAYED if `notBefore` has not come; BLOCKED if it has `blocks`.
     case waiting = 1
     case running = 2
   }
@@ -22,6 +22,7 @@ struct LiveExecution: Sendable, Hashable {
   var queue: Int32 = -1
   /// Whether it is in its version's `ReadyQueue`; not stored.
   var isReady = false
+  var blocks: Blocks = []
   /// Slots of the same job's executions before and after it; kept by `ExecutionTable`, not stored.
   var previous: Int32 = -1
   var next: Int32 = -1
@@ -76,6 +77,7 @@ struct LiveExecution: Sendable, Hashable {
   var footprint: Footprint?
   /// Its own, beside that of its job.
   var placement: PlacementRule?
+  var options = ExecutionOptions()
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
@@ -100,7 +102,7 @@ struct LiveExecution: Sendable, Hashable {
   func state(at time: Instant) -> ExecutionState {
     switch phase {
     case .running: .running
-    case .waiting, .free: notBefore <= time ? .pending : .delayed
+    case .waiting, .free: !blocks.isEmpty ? .blocked : notBefore <= time ? .pending : .delayed
     }
   }
 
@@ -162,10 +164,14 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 64 != 0 { record.id(requeuedFrom) }
     if !labelHashes.isEmpty { record.numbers(labelHashes) }
     // The fields of machine version 9 follow a second mask, which is left out if it is 0.
-    let more: UInt8 = (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2)
+    let more: UInt8 =
+      (footprint == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (options.isEmpty ? 0 : 4)
+      | (blocks.isEmpty ? 0 : 8)
     if more != 0 { record.byte(more) }
     footprint?.write(to: &record)
     placement?.write(to: &record)
+    if more & 4 != 0 { options.write(to: &record) }
+    if more & 8 != 0 { record.byte(blocks.rawValue) }
   }
 
   /// A decoded record; the caller finds the slots.
@@ -224,6 +230,8 @@ struct LiveExecution: Sendable, Hashable {
     let more = record.isAtEnd ? 0 : record.byte()
     if more & 1 != 0 { live.footprint = Footprint(from: &record) }
     if more & 2 != 0 { live.placement = .read(from: &record) }
+    if more & 4 != 0 { live.options = ExecutionOptions(from: &record) }
+    if more & 8 != 0 { live.blocks = Blocks(rawValue: record.byte()) }
     return record.isDamaged
       ? nil : Decoded(execution: live, job: job, version: version, queue: queue)
   }

@@ -41,6 +41,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
   /// Of a requeue, from machine version 9 on.
   var inherited: ExecutionCause?
   var placement: PlacementRule?
+  var options = ExecutionOptions()
   public var labels: [Label] = []
   public var contentType = ""
   /// Payloads above this many bytes have a record of their own, so that lists need not read them.
@@ -102,6 +103,9 @@ public struct NewExecutionRecord: Hashable, Sendable {
     if backfill != .none { record.id(backfill) }
     inherited?.write(to: &record)
     placement?.write(to: &record)
+    guard !options.isEmpty else { return }
+    if placement == nil { PlacementRule.writeNone(to: &record) }
+    options.write(to: &record)
   }
 
   public init?(job: RecordID, id: RecordID, _ bytes: Bytes) {
@@ -142,6 +146,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
     if origin == .backfill { backfill = record.id() }
     if origin == .requeue, !record.isAtEnd { inherited = ExecutionCause(from: &record) }
     if !record.isAtEnd { placement = .read(from: &record) }
+    if !record.isAtEnd { options = ExecutionOptions(from: &record) }
     if record.isDamaged { return nil }
   }
 }

@@ -47,6 +47,7 @@ extension StateMachine {
     queues[execution.queue].running -= 1
     counts.running -= 1
     jobs[job: execution.job].running -= 1
+    if !execution.options.isEmpty { countRunning(execution, -1) }
   }
 
   /// Returns a running execution to the queue, where it waits until `notBefore`.

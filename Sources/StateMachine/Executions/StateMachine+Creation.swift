@@ -34,6 +34,8 @@ struct NewExecution {
   var requeuedFrom = RecordID.none
   var inherited: ExecutionCause?
   var placement: PlacementRule?
+  var options = ExecutionOptions()
+  var blocks: Blocks = []
   var principal = ""
   var trace = ""
 
@@ -87,6 +89,11 @@ extension StateMachine {
     live.chain = new.chain
     live.requeuedFrom = new.requeuedFrom
     live.placement = new.placement
+    if jobs[job: new.job].limits != nil {
+      new.options.limits = limitOptions(new.options.limits, job: new.job, payload: new.payload)
+    }
+    live.options = new.options
+    live.blocks = new.blocks
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
       dedup[live.dedup] = id
@@ -126,6 +133,7 @@ extension StateMachine {
     creation.requeuedFrom = new.requeuedFrom
     creation.inherited = new.inherited
     creation.placement = new.placement
+    creation.options = new.options
     creation.labels = new.labels
     if new.payload.count <= NewExecutionRecord.inlineLimit {
       creation.payload = new.payload
@@ -200,6 +208,7 @@ extension StateMachine {
       if let place = sessions.place(of: execution.session) {
         sessions[place].leases.append(execution.id)
       }
+      if !execution.options.isEmpty { countRunning(execution, 1) }
       setEndTimer(slot)
     } else {
       queues[execution.queue].waiting += 1
@@ -211,12 +220,11 @@ extension StateMachine {
   /// Makes a waiting execution ready, or sets the timer for its `notBefore`.
   mutating func addWaiting(_ slot: Int32) {
     let execution = executions[slot]
-    if execution.notBefore <= time {
-      executions[slot].isReady = true
-      jobs.makeReady(
-        execution.version, in: execution.queue, on: execution.placement,
-        ReadyQueue.Item(due: execution.due, id: execution.id, slot: slot),
-        priority: execution.priority)
+    if !execution.options.isEmpty { countWaiting(execution, 1) }
+    if !execution.blocks.isEmpty {
+      queues[execution.queue].countBlocked(execution.blocks, 1)
+    } else if execution.notBefore <= time {
+      makeReady(execution, at: slot)
     } else {
       executions[slot].isReady = false
       queues[execution.queue].delayed += 1
@@ -231,12 +239,15 @@ extension StateMachine {
   /// Removes an execution that starts or ends from the ready ones. By then it must have left the
   /// waiting phase, or its slot must be free.
   mutating func removeWaiting(_ before: LiveExecution) {
-    guard before.isReady else {
-      if before.phase == .waiting { queues[before.queue].delayed -= 1 }
-      return
+    guard before.phase == .waiting else { return }
+    if before.isReady {
+      removeReady(before)
+    } else if before.blocks.isEmpty {
+      queues[before.queue].delayed -= 1
+    } else {
+      queues[before.queue].countBlocked(before.blocks, -1)
     }
-    jobs.removeReady(
-      before.version, in: before.queue, on: before.placement, priority: before.priority, executions)
+    if !before.options.isEmpty { countWaiting(before, -1) }
   }
 
   private static func trim(_ delays: inout TimerHeap, of table: ExecutionTable) {

@@ -81,7 +81,7 @@ extension StateMachine {
       var (pending, delayed, first) = (0, 0, Instant.distantFuture)
       for slot in slots {
         sum.running += queues[slot].running
-        pending += queues[slot].waiting - queues[slot].delayed
+        pending += queues[slot].pending
         delayed += queues[slot].delayed
         first = min(first, oldest[Int(slot)])
       }
@@ -90,6 +90,9 @@ extension StateMachine {
           WorkFigures.Depth(reason: QueueDepths.unclassified, count: pending, oldest: first))
       }
       if delayed > 0 { sum.depths.append(WorkFigures.Depth(reason: "NOT_BEFORE", count: delayed)) }
+      for depth in QueueDepths.blocked(in: slots.map { queues[$0] }) {
+        sum.depths.append(WorkFigures.Depth(reason: depth.reason, count: Int(depth.count)))
+      }
       return sum
     }
 
@@ -105,11 +108,11 @@ extension StateMachine {
 
   /// The reasons of what is ready in the first of these queues, as far as `pairs` allows.
   private func classify(_ slots: ArraySlice<Int32>, pairs: Int) -> [Int32: [WorkFigures.Depth]] {
-    let chosen = slots.filter { queues[$0].waiting > queues[$0].delayed }
+    let chosen = slots.filter { queues[$0].pending > 0 }
       .prefix(max(1, pairs / max(1, sessions.sessions.count)))
     let asked = chosen.map { slot in
       var queue = Queue(name: queues[slot].name)
-      queue.pending = UInt64(queues[slot].waiting - queues[slot].delayed)
+      queue.pending = UInt64(queues[slot].pending)
       return queue
     }
     let depths = QueueDepths.adding(to: asked, in: self).map { queue in

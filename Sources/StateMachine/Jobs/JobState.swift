@@ -38,6 +38,12 @@ struct JobState: Sendable {
   /// Where in its entry the last start was. It is not stored, since it only orders what a leader
   /// proposes.
   var startPosition: UInt32 = 0
+  /// The last start of the job's common groups, while later ones were of other groups. Not stored.
+  private var keptTurn: ReadyIndex.LastStart?
+  /// Those of the newest definition; `JobTable` keeps them up to date.
+  var limits: JobLimits?
+  /// Set while its rate, a hold or a full pool lets nothing start. Only matching reads it.
+  var isGated = false
 
   /// Whether the job is deleted or out of service, and what happens to its live executions.
   enum Deletion: UInt8, Sendable, Hashable {
@@ -97,9 +103,13 @@ struct JobState: Sendable {
     ReadyIndex.LastStart(time: counts.lastStarted, position: startPosition)
   }
 
+  /// Where the groups of executions without placement and limits of their own stand in the order.
+  var turn: ReadyIndex.LastStart { keptTurn ?? lastStart }
+
   // `JobTable` updates its index after each access that changes a job, so these change it once.
 
-  mutating func recordStart(at time: Instant, position: UInt32) {
+  mutating func recordStart(at time: Instant, position: UInt32, keepsTurn: Bool = false) {
+    keptTurn = keepsTurn ? turn : nil
     startPosition = position
     running += 1
     counts.lastStarted = time

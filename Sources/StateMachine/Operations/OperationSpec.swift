@@ -81,7 +81,7 @@ public struct OperationSpec: Hashable, Sendable {
     case .cancel: selection.keepStates { !$0.isTerminal }
     case .purge, .reprioritize:
       selection.queue = subject
-      selection.keepStates { $0 == .pending || $0 == .delayed }
+      selection.keepStates { $0 == .pending || $0 == .delayed || $0 == .blocked }
     case .discard: selection.onlyDeadLetters = true
     case .requeue:
       selection.keepStates { failedOnly ? $0.isFailure : $0.isTerminal }

@@ -102,12 +102,8 @@ extension StateMachine {
     guard before.priority != priority else { return }
     executions[slot].priority = priority
     if before.isReady {
-      jobs.removeReady(
-        before.version, in: before.queue, on: before.placement, priority: before.priority,
-        executions)
-      jobs.makeReady(
-        before.version, in: before.queue, on: before.placement,
-        ReadyQueue.Item(due: before.due, id: before.id, slot: slot), priority: priority)
+      removeReady(before)
+      makeReady(executions[slot], at: slot)
     }
     putLive(slot, &output)
     output.notices.append(.changed(execution: before.id))

@@ -33,9 +33,13 @@ final class PlacementRule: Sendable, Hashable {
 
   func write(to record: inout RecordWriter) { record.append(bytes) }
 
+  /// For a record that goes on after the place of the rule.
+  static func writeNone(to record: inout RecordWriter) { record.append([0, 0] as Bytes) }
+
   static func read(from record: inout RecordReader) -> PlacementRule? {
-    let rule = try? PlacementRule(Placement(required: record.text(), preferred: record.text()))
-    if rule == nil { record.fail() }
+    let placement = Placement(required: record.text(), preferred: record.text())
+    let rule = try? PlacementRule(placement)
+    if rule == nil, placement != Placement() { record.fail() }
     return rule
   }
 

@@ -49,7 +49,21 @@ struct QueueDepths {
       let delayed = Queue.Depth(reason: name(.notBefore), count: queues[place].delayed)
       queues[place].depths.append(delayed)
     }
+    for place in queues.indices where queues[place].blocked > 0 {
+      guard let slot = machine.queues.slot(named: queues[place].name) else { continue }
+      queues[place].depths += blocked(in: [machine.queues[slot]])
+    }
     return queues
+  }
+
+  static func blocked(in queues: [QueueState]) -> [Queue.Depth] {
+    func depth(_ reason: Waiting.Reason, _ count: (QueueState) -> Int) -> Queue.Depth {
+      Queue.Depth(reason: name(reason), count: UInt64(queues.reduce(0) { $0 + count($1) }))
+    }
+    return [
+      depth(.approval, \.unapproved), depth(.predecessor, \.succeeding),
+      depth(.parents) { $0.blocked - $0.unapproved - $0.succeeding },
+    ].filter { $0.count > 0 }
   }
 
   private init(comparisonsLeft: Int) { self.comparisonsLeft = comparisonsLeft }

@@ -23,6 +23,23 @@ struct QueueState: Sendable, Hashable {
   /// How many of the waiting ones wait for their `notBefore`.
   var delayed = 0
   var running = 0
+  /// How many of the waiting ones are BLOCKED; how many of those for an approval, and by a dedup key.
+  private(set) var blocked = 0
+  private(set) var unapproved = 0
+  private(set) var succeeding = 0
+  /// Set while its rate or a hold lets nothing start. Only matching reads it.
+  var isGated = false
+
+  var pending: Int { waiting - delayed - blocked }
+
+  mutating func countBlocked(_ blocks: Blocks, _ change: Int) {
+    blocked += change
+    if blocks.contains(.approval) {
+      unapproved += change
+    } else if blocks.contains(.predecessor) {
+      succeeding += change
+    }
+  }
 
   func encoded() -> Bytes {
     var record = RecordWriter()

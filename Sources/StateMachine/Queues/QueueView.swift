@@ -17,7 +17,8 @@ extension Rendering {
     queue.createTime = time(state.created)
     queue.updateTime = time(state.updated)
     queue.running = UInt64(max(0, state.running))
-    queue.pending = UInt64(max(0, state.waiting - state.delayed))
+    queue.pending = UInt64(max(0, state.pending))
+    queue.blocked = UInt64(state.blocked)
     queue.delayed = UInt64(max(0, state.delayed))
     queue.workers = UInt32(
       clamping: machine.sessions.sessions.count {

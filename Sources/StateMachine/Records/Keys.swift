@@ -112,6 +112,8 @@ public enum Keys {
     case deadEvent = 0x2F
     case session = 0x30
     case host = 0x31
+    /// By `GateID`: what a rate has used, and a hold.
+    case bucket = 0x3F
     case live = 0x40
     case deadLetter = 0x41
     case root = 0x42

@@ -141,6 +141,7 @@ extension StateMachine {
       case .host:
         guard let hash = key.number(), let host = HostRecord(value) else { return false }
         machine.hosts[hash] = host
+      case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
       case .live: return loadLive(key, value)
       case .deadLetter:
         guard let id = key.number(), let letter = DeadLetterRecord(RecordID(id), value) else {
@@ -247,6 +248,7 @@ extension StateMachine {
       let leases = sessions[place].leases
       sessions[place].leases = leases.sorted { token(of: $0) < token(of: $1) }
     }
+    finishLoadingLimits()
     events.rebuild(from: modules.modules)
     for slot in jobs.order where !jobs[job: slot].deletion.allowsRetries {
       insert(sweep(of: slot))

@@ -50,7 +50,8 @@ extension StateMachine {
     for slot in queues.sortedSlots() {
       let queue = queues[slot]
       add(
-        "queue", queue.encoded(), "\(queue.name) \(queue.waiting) \(queue.delayed) \(queue.running)"
+        "queue", queue.encoded(),
+        "\(queue.name) \(queue.waiting) \(queue.pending) \(queue.delayed) \(queue.running)"
       )
     }
     for schedule in schedules.schedules {
@@ -79,7 +80,7 @@ extension StateMachine {
     for (key, since) in searchIndex.labelKeys.sorted(by: { $0.key < $1.key }) {
       lines.append("label \(key) \(since)")
     }
-    lines += ledger.memoryLines + secrets.memoryLines
+    lines += ledger.memoryLines + secrets.memoryLines + gateLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines

@@ -89,6 +89,7 @@ struct ExecutionFilter: Sendable {
     (states.contains(.pending) ? LiveBrief.pending : 0)
       | (states.contains(.running) ? LiveBrief.running : 0)
       | (states.contains(.delayed) ? LiveBrief.delayed : 0)
+      | (states.contains(.blocked) ? LiveBrief.blocked : 0)
   }
 
   /// What the state alone says about a field.

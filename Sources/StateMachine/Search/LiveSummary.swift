@@ -7,7 +7,7 @@ struct LiveBrief: Sendable {
   var labels: UInt32 = 0
   var job: UInt16 = 0
   var queue: UInt8 = 0
-  /// One of the three bits below; 0 for a free slot.
+  /// One of the four bits below; 0 for a free slot.
   var state: UInt8 = 0
 
   init() {}
@@ -27,6 +27,7 @@ struct LiveBrief: Sendable {
   static let pending: UInt8 = 1
   static let running: UInt8 = 2
   static let delayed: UInt8 = 4
+  static let blocked: UInt8 = 8
 }
 
 /// The briefs of one chunk of `ExecutionTable`, and bounds by which a search skips all of them. The
@@ -39,11 +40,11 @@ struct LiveSummary: Sendable {
   private(set) var jobs: UInt64 = 0
   private(set) var queues: UInt64 = 0
   /// By `LiveBrief.state`.
-  private var counts = SIMD8<Int32>.zero
+  private var counts = SIMD16<Int32>.zero
 
   /// The states that occur, as in `LiveBrief.state`.
   var states: UInt8 {
-    [LiveBrief.pending, LiveBrief.running, LiveBrief.delayed].reduce(0) {
+    [LiveBrief.pending, LiveBrief.running, LiveBrief.delayed, LiveBrief.blocked].reduce(0) {
       counts[Int($1)] > 0 ? $0 | $1 : $0
     }
   }
@@ -80,7 +81,8 @@ extension LiveExecution {
     switch phase {
     case .free: 0
     case .running: LiveBrief.running
-    case .waiting: isReady ? LiveBrief.pending : LiveBrief.delayed
+    case .waiting:
+      isReady ? LiveBrief.pending : blocks.isEmpty ? LiveBrief.delayed : LiveBrief.blocked
     }
   }
 }

@@ -40,6 +40,7 @@ extension StateMachine {
       executions[slot].attempt &+= 1
     }
     executions[slot].start(token, sessions[place].id, at: time, for: timeout)
+    if !before.options.isEmpty { chargeShare(of: before) }
     removeWaiting(before)
     if version != before.version {
       executions[slot].version = version
@@ -51,8 +52,10 @@ extension StateMachine {
     queues[before.queue].running += 1
     counts.waiting -= 1
     counts.running += 1
-    jobs[job: before.job].recordStart(at: time, position: entry.position)
-    if before.placement != nil { jobs.endTurn(of: before) }
+    let isApart = before.hasOwnGroup
+    jobs[job: before.job].recordStart(at: time, position: entry.position, keepsTurn: isApart)
+    if isApart { jobs.endTurn(of: before) }
+    if hasGates(slot) { passGates(slot, &output) }
     touch(before.job)
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }

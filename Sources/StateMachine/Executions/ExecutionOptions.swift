@@ -1,0 +1,67 @@
+import Messages
+import Units
+
+/// The values that few executions have. Those without any pay one word for them.
+struct ExecutionOptions: Sendable, Hashable {
+  private struct Sections: Sendable, Hashable {
+    var limits: LimitOptions?
+    var attempts: Boxed<AttemptOptions>?
+    var flow: Boxed<FlowOptions>?
+
+    var mask: UInt8 { (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) }
+  }
+
+  private var sections: Boxed<Sections>?
+
+  init() {}
+
+  init(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
+    if let limits = try LimitOptions(request, path) { self.limits = limits }
+    if let attempts = try AttemptOptions(request, path) { self.attempts = attempts }
+    if let flow = try FlowOptions(request, path) { self.flow = flow }
+  }
+
+  @inline(__always)
+  var isEmpty: Bool { if case .none = sections { true } else { false } }
+
+  var limits: LimitOptions? {
+    get { sections?.value.limits }
+    set { change { $0.limits = newValue } }
+  }
+
+  var attempts: AttemptOptions? {
+    get { sections?.value.attempts?.value }
+    set { change { $0.attempts = newValue.map(Boxed.init) } }
+  }
+
+  var flow: FlowOptions? {
+    get { sections?.value.flow?.value }
+    set { change { $0.flow = newValue.map(Boxed.init) } }
+  }
+
+  private mutating func change(_ body: (inout Sections) -> Void) {
+    var changed = sections?.value ?? Sections()
+    body(&changed)
+    sections = changed.mask == 0 ? nil : Boxed(changed)
+  }
+
+  func fill(_ execution: inout Execution) {
+    limits?.fill(&execution)
+    attempts?.fill(&execution)
+    flow?.fill(&execution)
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(sections?.value.mask ?? 0)
+    limits?.write(to: &record)
+    attempts?.write(to: &record)
+    flow?.write(to: &record)
+  }
+
+  init(from record: inout RecordReader) {
+    let mask = record.byte()
+    if mask & 1 != 0 { limits = LimitOptions(from: &record) }
+    if mask & 2 != 0 { attempts = AttemptOptions(from: &record) }
+    if mask & 4 != 0 { flow = FlowOptions(from: &record) }
+  }
+}

@@ -1,0 +1,89 @@
+import Messages
+import Units
+
+/// The keys and claims of one execution.
+struct LimitOptions: Sendable, Hashable {
+  static let maxWeight: UInt32 = 1_000
+  static let maxKeyBytes = 256
+  static let maxClaims = 8
+
+  /// Nil if neither the request nor the job names one; empty if the payload lacks it.
+  var concurrencyKey: String?
+  var rateKey: String?
+  var fairnessKey: String?
+  /// 0 is the job's.
+  var weight: UInt32 = 0
+  /// Those of its request.
+  var pools: [PoolClaim] = []
+  /// What its last attempt took. The job's claims may change while it runs.
+  var taken: [PoolClaim] = []
+  /// Which keys came from the payload: 1 for concurrency, 2 for fairness. Another payload replaces them.
+  var fromPayload: UInt8 = 0
+
+  init() {}
+
+  /// Nil if the request sets none of them.
+  init?(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
+    if request.concurrencyKey.isEmpty, request.fairnessKey.isEmpty, request.fairnessWeight == 0,
+      request.pools.isEmpty
+    {
+      return nil
+    }
+    try Bounds.check(text: request.concurrencyKey, "\(path)concurrency_key", Self.maxKeyBytes)
+    try Bounds.check(text: request.fairnessKey, "\(path)fairness_key", Self.maxKeyBytes)
+    guard request.fairnessWeight <= Self.maxWeight else {
+      throw .outOfRange(
+        "\(path)fairness_weight", value: Int64(request.fairnessWeight), least: 1,
+        most: Int64(Self.maxWeight))
+    }
+    guard request.pools.count <= Self.maxClaims else {
+      throw .tooMany("\(path)pools", count: request.pools.count, most: Self.maxClaims)
+    }
+    if !request.concurrencyKey.isEmpty { concurrencyKey = request.concurrencyKey }
+    if !request.fairnessKey.isEmpty { fairnessKey = request.fairnessKey }
+    weight = request.fairnessWeight
+    pools = request.pools.map(\.withUnits)
+  }
+
+  var hasKeys: Bool { concurrencyKey != nil || rateKey != nil || fairnessKey != nil }
+
+  func fill(_ execution: inout Execution) {
+    execution.concurrencyKey = concurrencyKey ?? ""
+    execution.fairnessKey = fairnessKey ?? ""
+    if execution.pools.isEmpty { execution.pools = taken.isEmpty ? pools : taken }
+  }
+
+  func write(to record: inout RecordWriter) {
+    for key in [concurrencyKey, rateKey, fairnessKey] {
+      record.flag(key != nil)
+      if let key { record.text(key) }
+    }
+    record.byte(fromPayload)
+    record.number(UInt64(weight))
+    for claims in [pools, taken] {
+      record.number(claims.count)
+      for claim in claims {
+        record.text(claim.pool)
+        record.number(UInt64(claim.units))
+      }
+    }
+  }
+
+  init(from record: inout RecordReader) {
+    func key() -> String? { record.flag() ? record.text() : nil }
+    func claims() -> [PoolClaim] {
+      (0..<record.items()).map { _ in
+        PoolClaim(pool: record.text(), units: UInt32(truncatingIfNeeded: record.number()))
+      }
+    }
+    (concurrencyKey, rateKey, fairnessKey) = (key(), key(), key())
+    fromPayload = record.byte()
+    weight = UInt32(truncatingIfNeeded: record.number())
+    (pools, taken) = (claims(), claims())
+  }
+}
+
+extension PoolClaim {
+  /// A claim without a number is one unit.
+  var withUnits: PoolClaim { PoolClaim(pool: pool, units: max(1, units)) }
+}
