@@ -12,6 +12,7 @@
 #include "carillon/v1/executions.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
 #include "carillon/v1/schedules.pb-c.h"
+#include "carillon/v1/workers.pb-c.h"
 #include "carillon/v1/queues.pb-c.h"
 #include "carillon/v1/cluster.pb-c.h"
 #include "carillon/v1/events.pb-c.h"
@@ -22,7 +23,6 @@
 #include "carillon/v1/notices.pb-c.h"
 #include "carillon/v1/secrets.pb-c.h"
 #include "carillon/v1/settings.pb-c.h"
-#include "carillon/v1/workers.pb-c.h"
 #include "google/rpc/error_details.pb-c.h"
 #include "google/protobuf/any.pb-c.h"
 #include "google/rpc/status.pb-c.h"
@@ -199,6 +199,59 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_calendars_response(void) { return &carillon__v1__list_calendars_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_calendar_request(void) { return &carillon__v1__update_calendar_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_calendar_request(void) { return &carillon__v1__delete_calendar_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__held_lease(void) { return &carillon__v1__held_lease__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__handler_name(void) { return &carillon__v1__handler_name__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hello__labels_entry(void) { return &carillon__v1__hello__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hello(void) { return &carillon__v1__hello__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__capabilities(void) { return &carillon__v1__capabilities__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__launch__environment_entry(void) { return &carillon__v1__launch__environment_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__launch(void) { return &carillon__v1__launch__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__welcome(void) { return &carillon__v1__welcome__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease__labels_entry(void) { return &carillon__v1__lease__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease(void) { return &carillon__v1__lease__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__child_result(void) { return &carillon__v1__child_result__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete(void) { return &carillon__v1__complete__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail(void) { return &carillon__v1__fail__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hold(void) { return &carillon__v1__hold__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__attempt_report(void) { return &carillon__v1__attempt_report__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_chunk(void) { return &carillon__v1__log_chunk__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_lines(void) { return &carillon__v1__log_lines__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend(void) { return &carillon__v1__extend__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__progress_report(void) { return &carillon__v1__progress_report__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__credit(void) { return &carillon__v1__work_request__credit__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__beat(void) { return &carillon__v1__work_request__beat__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__goodbye(void) { return &carillon__v1__work_request__goodbye__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request(void) { return &carillon__v1__work_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__cancel(void) { return &carillon__v1__work_response__cancel__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__result(void) { return &carillon__v1__work_response__result__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__results(void) { return &carillon__v1__work_response__results__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__beat(void) { return &carillon__v1__work_response__beat__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__drain(void) { return &carillon__v1__work_response__drain__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__redirect(void) { return &carillon__v1__work_response__redirect__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response(void) { return &carillon__v1__work_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__open_session_request(void) { return &carillon__v1__open_session_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__open_session_response(void) { return &carillon__v1__open_session_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__keep_alive_request(void) { return &carillon__v1__keep_alive_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__keep_alive_response(void) { return &carillon__v1__keep_alive_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease_executions_request(void) { return &carillon__v1__lease_executions_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease_executions_response(void) { return &carillon__v1__lease_executions_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend_lease_request(void) { return &carillon__v1__extend_lease_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend_lease_response(void) { return &carillon__v1__extend_lease_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete_execution_request(void) { return &carillon__v1__complete_execution_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete_execution_response(void) { return &carillon__v1__complete_execution_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail_execution_request(void) { return &carillon__v1__fail_execution_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail_execution_response(void) { return &carillon__v1__fail_execution_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__append_logs_request(void) { return &carillon__v1__append_logs_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__append_logs_response(void) { return &carillon__v1__append_logs_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_request(void) { return &carillon__v1__report_progress_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_response(void) { return &carillon__v1__report_progress_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__close_session_request(void) { return &carillon__v1__close_session_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker__labels_entry(void) { return &carillon__v1__worker__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker(void) { return &carillon__v1__worker__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_workers_request(void) { return &carillon__v1__list_workers_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_workers_response(void) { return &carillon__v1__list_workers_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_worker_request(void) { return &carillon__v1__get_worker_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__drain_worker_request(void) { return &carillon__v1__drain_worker_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__queue__fairness_weight(void) { return &carillon__v1__queue__fairness_weight__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__queue__depth(void) { return &carillon__v1__queue__depth__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__queue__labels_entry(void) { return &carillon__v1__queue__labels_entry__descriptor; }
@@ -219,6 +272,10 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_pools_response(void) { return &carillon__v1__list_pools_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_pool_request(void) { return &carillon__v1__update_pool_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_pool_request(void) { return &carillon__v1__delete_pool_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hold_record(void) { return &carillon__v1__hold_record__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_holds_request(void) { return &carillon__v1__list_holds_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_holds_response(void) { return &carillon__v1__list_holds_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__release_hold_request(void) { return &carillon__v1__release_hold_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__freeze_request(void) { return &carillon__v1__freeze_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__freeze_record(void) { return &carillon__v1__freeze_record__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__unfreeze_request(void) { return &carillon__v1__unfreeze_request__descriptor; }
@@ -409,59 +466,6 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__update_settings_request(void) { return &carillon__v1__update_settings_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_request(void) { return &carillon__v1__list_settings_history_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_settings_history_response(void) { return &carillon__v1__list_settings_history_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__held_lease(void) { return &carillon__v1__held_lease__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__handler_name(void) { return &carillon__v1__handler_name__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hello__labels_entry(void) { return &carillon__v1__hello__labels_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hello(void) { return &carillon__v1__hello__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__capabilities(void) { return &carillon__v1__capabilities__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__launch__environment_entry(void) { return &carillon__v1__launch__environment_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__launch(void) { return &carillon__v1__launch__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__welcome(void) { return &carillon__v1__welcome__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease__labels_entry(void) { return &carillon__v1__lease__labels_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease(void) { return &carillon__v1__lease__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__child_result(void) { return &carillon__v1__child_result__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete(void) { return &carillon__v1__complete__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail(void) { return &carillon__v1__fail__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__hold(void) { return &carillon__v1__hold__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__attempt_report(void) { return &carillon__v1__attempt_report__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_chunk(void) { return &carillon__v1__log_chunk__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_lines(void) { return &carillon__v1__log_lines__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend(void) { return &carillon__v1__extend__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__progress_report(void) { return &carillon__v1__progress_report__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__credit(void) { return &carillon__v1__work_request__credit__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__beat(void) { return &carillon__v1__work_request__beat__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request__goodbye(void) { return &carillon__v1__work_request__goodbye__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_request(void) { return &carillon__v1__work_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__cancel(void) { return &carillon__v1__work_response__cancel__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__result(void) { return &carillon__v1__work_response__result__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__results(void) { return &carillon__v1__work_response__results__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__beat(void) { return &carillon__v1__work_response__beat__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__drain(void) { return &carillon__v1__work_response__drain__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response__redirect(void) { return &carillon__v1__work_response__redirect__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__work_response(void) { return &carillon__v1__work_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__open_session_request(void) { return &carillon__v1__open_session_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__open_session_response(void) { return &carillon__v1__open_session_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__keep_alive_request(void) { return &carillon__v1__keep_alive_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__keep_alive_response(void) { return &carillon__v1__keep_alive_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease_executions_request(void) { return &carillon__v1__lease_executions_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__lease_executions_response(void) { return &carillon__v1__lease_executions_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend_lease_request(void) { return &carillon__v1__extend_lease_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__extend_lease_response(void) { return &carillon__v1__extend_lease_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete_execution_request(void) { return &carillon__v1__complete_execution_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__complete_execution_response(void) { return &carillon__v1__complete_execution_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail_execution_request(void) { return &carillon__v1__fail_execution_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__fail_execution_response(void) { return &carillon__v1__fail_execution_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__append_logs_request(void) { return &carillon__v1__append_logs_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__append_logs_response(void) { return &carillon__v1__append_logs_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_request(void) { return &carillon__v1__report_progress_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_response(void) { return &carillon__v1__report_progress_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__close_session_request(void) { return &carillon__v1__close_session_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker__labels_entry(void) { return &carillon__v1__worker__labels_entry__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker(void) { return &carillon__v1__worker__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_workers_request(void) { return &carillon__v1__list_workers_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_workers_response(void) { return &carillon__v1__list_workers_response__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_worker_request(void) { return &carillon__v1__get_worker_request__descriptor; }
-static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__drain_worker_request(void) { return &carillon__v1__drain_worker_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__error_info__metadata_entry(void) { return &google__rpc__error_info__metadata_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__error_info(void) { return &google__rpc__error_info__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_google__rpc__retry_info(void) { return &google__rpc__retry_info__descriptor; }

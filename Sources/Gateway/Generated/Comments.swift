@@ -30,7 +30,9 @@ enum Comments {
     carillon.v1.Concurrency.limit_per_key Per key; 0 is without limit.
     carillon.v1.Concurrency.key_pointer Where the key is in the payload, as a JSON pointer; a key in the request wins.
     carillon.v1.RateLimit A token bucket.
-    carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket.
+    carillon.v1.RateLimit.period Absent is a second.
+    carillon.v1.RateLimit.burst How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1. Only for jobs and queues.
+    carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket. Only for jobs.
     carillon.v1.Deduplication At most one live execution per key.
     carillon.v1.Placement Which workers may run it.
     carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
@@ -38,6 +40,7 @@ enum Comments {
     carillon.v1.Target On how many matching workers.
     carillon.v1.Target.stop_after Failures after which no further wave begins; 0 is never.
     carillon.v1.PoolClaim Units of a pool that one execution takes.
+    carillon.v1.PoolClaim.units 0 is 1.
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
     carillon.v1.ResourceLimits.network Whether a handler in a sandbox has the host's network. Other handlers always have it.
     carillon.v1.ResourceLimits.strict Run only on a host that enforces all of these limits.
@@ -229,17 +232,88 @@ enum Comments {
     carillon.v1.Skip.made_up_by The execution that stands for it, or the backfill that made it up.
     carillon.v1.Calendar Days on which schedules that name it do not fire.
     carillon.v1.Calendar.days `2027-12-24`, or `12-24` for every year.
+    carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
+    carillon.v1.HeldLease A lease by its execution and fencing token.
+    carillon.v1.HeldLease.ended The attempt has ended; its `Complete` or `Fail` is not answered yet.
+    carillon.v1.HandlerName.bundle Of its bundle.
+    carillon.v1.Hello What a worker is and can.
+    carillon.v1.Hello.capacity Attempts at once.
+    carillon.v1.Hello.session The session to go on with, empty for a new one.
+    carillon.v1.Hello.last_grant Number of the last grant received, 0 for none.
+    carillon.v1.Hello.unanswered Sequence numbers of changes that are not answered yet.
+    carillon.v1.Hello.isolation What this host enforces: `namespaces`, `cgroups`, `network` …
+    carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
+    carillon.v1.Capabilities What a worker's host can run. It may change during a session.
+    carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
+    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
+    carillon.v1.Capabilities.users As whom it can run a handler, its default first; `*` is anybody.
+    carillon.v1.Capabilities.boot_id Differs after each boot of its host.
+    carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
+    carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
+    carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
+    carillon.v1.Welcome.last_answered The last sequence number that was answered.
+    carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
+    carillon.v1.Welcome.warnings About the `Hello`.
+    carillon.v1.Lease One grant.
+    carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
+    carillon.v1.Lease.last_outcome Of the last attempt.
+    carillon.v1.Lease.event The event that a listener answers.
+    carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
+    carillon.v1.Lease.masking The job's, with the cluster's rules.
+    carillon.v1.ChildResult What a parent is told of a child; bodies by page.
+    carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
+    carillon.v1.Fail An attempt that did not.
+    carillon.v1.Fail.retry_after Instead of the backoff.
+    carillon.v1.Fail.final Do not retry.
+    carillon.v1.Fail.snooze Later, uncounted.
+    carillon.v1.Fail.hold Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
+    carillon.v1.Hold.name Empty is the execution's own; another's is refused.
+    carillon.v1.Hold.span At most 24 hours.
+    carillon.v1.AttemptReport What the supervisor saw.
+    carillon.v1.LogChunk.offset Of the first byte, in uncompressed bytes of the attempt.
+    carillon.v1.LogChunk.data Encoded `LogLines`.
+    carillon.v1.LogLines What a chunk holds.
+    carillon.v1.WorkRequest.sequence Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
+    carillon.v1.WorkRequest.last_grant The last grant received.
+    carillon.v1.WorkRequest.capabilities Replaces those of the session. It has no result: the answers to later beats show it.
+    carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
+    carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
+    carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
+    carillon.v1.WorkResponse.Result.error Absent is success.
+    carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
+    carillon.v1.WorkResponse.Result.index Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was refused before.
+    carillon.v1.WorkResponse.Beat.confirmed_sequence The renewal that was sent last and is confirmed by a quorum.
+    carillon.v1.WorkResponse.Beat.capabilities As in `Welcome`.
+    carillon.v1.KeepAliveResponse.ttl From when this was sent.
+    carillon.v1.LeaseExecutionsRequest.count At most; 0 is 1.
+    carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.
+    carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
+    carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
+    carillon.v1.Worker.id The session's.
+    carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
+    carillon.v1.GetWorkerRequest.worker Session id, or name where it is unique.
     carillon.v1.QueueService.UpdateQueue Makes it where it is new.
     carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
+    carillon.v1.QueueService.ListHolds What handlers hold back at present.
+    carillon.v1.QueueService.ReleaseHold Ends a hold before its time.
     carillon.v1.QueueService.Freeze Nothing of its scope starts until it ends; what runs goes on.
     carillon.v1.Queue.concurrency Running at once; 0 is without limit.
     carillon.v1.Queue.depth_limit In all; 0 is 10,000,000.
-    carillon.v1.Queue.aging One priority higher for each such span waited; absent is never.
+    carillon.v1.Queue.depth_limit_per_key Waiting of one fairness key; 0 is without limit.
+    carillon.v1.Queue.aging Refused: fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
     carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
     carillon.v1.Queue.pending Output only.
     carillon.v1.Queue.Depth What waits, by reason. Only in reads.
+    carillon.v1.PauseQueueRequest.until_time Absent: until ResumeQueue.
     carillon.v1.Pool Named units that executions share, whatever their job.
-    carillon.v1.Pool.units_in_use Output only.
+    carillon.v1.Pool.units_in_use Only in reads.
+    carillon.v1.Pool.units_reserved Free, but kept for the claim whose turn it is.
+    carillon.v1.Pool.holders The first 100 executions that have units.
+    carillon.v1.Pool.waiting Executions that wait for its units.
+    carillon.v1.HoldRecord A hold in force.
+    carillon.v1.HoldRecord.name Of the key, job, queue or pool.
+    carillon.v1.HoldRecord.execution The execution whose handler asked for it, with its job and queue.
+    carillon.v1.ListHoldsRequest.filter Over scope, name, job and queue.
     carillon.v1.FreezeRequest.filter Over names and labels of the scope.
     carillon.v1.FreezeRequest.until_time Absent: until Unfreeze.
     carillon.v1.FreezeRecord A freeze in force or gone; what it left out is a range with its id.
@@ -377,8 +451,12 @@ enum Comments {
     carillon.v1.Job.priority 1 is the highest, 9 the lowest; 0 is 5.
     carillon.v1.Job.config JSON, handed to every execution.
     carillon.v1.Job.schedule The schedule named `default`: a cron expression; clearing it deletes that schedule.
+    carillon.v1.Job.rate How often an attempt may start.
     carillon.v1.Job.payload_schema JSON Schema (2020-12) that each payload has to satisfy.
     carillon.v1.Job.retention What it leaves out comes from the cluster's settings.
+    carillon.v1.Job.pools What each attempt takes, all or nothing; at most 8.
+    carillon.v1.Job.fairness_pointer Where the payload has the key by which starts are shared, as a JSON pointer.
+    carillon.v1.Job.fairness_weight The share of a key without another weight: 1 to 1,000; 0 is 1.
     carillon.v1.Job.child_policy What a flow's parent does when a child does not complete.
     carillon.v1.Job.indexed_labels At most four labels by which lists find its executions through an index.
     carillon.v1.Job.command Instead of `handler`: a command line or a script for `shell`, or a script that begins with `#!`. Unless the job sets them, a command has no timeout, no retries and no limit on the size of files.
@@ -545,63 +623,5 @@ enum Comments {
     carillon.v1.Settings.no_default_masking Workers mask the default patterns only for jobs that set `masking.defaults`.
     carillon.v1.Settings.confine_roles Keeps narrowed roles from the events and queues of others.
     carillon.v1.ListSettingsHistoryResponse.settings Newest first.
-    carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
-    carillon.v1.HeldLease A lease by its execution and fencing token.
-    carillon.v1.HeldLease.ended The attempt has ended; its `Complete` or `Fail` is not answered yet.
-    carillon.v1.HandlerName.bundle Of its bundle.
-    carillon.v1.Hello What a worker is and can.
-    carillon.v1.Hello.capacity Attempts at once.
-    carillon.v1.Hello.session The session to go on with, empty for a new one.
-    carillon.v1.Hello.last_grant Number of the last grant received, 0 for none.
-    carillon.v1.Hello.unanswered Sequence numbers of changes that are not answered yet.
-    carillon.v1.Hello.isolation What this host enforces: `namespaces`, `cgroups`, `network` …
-    carillon.v1.Hello.any_handler Any handler of the modules that it can fetch, not only those named.
-    carillon.v1.Capabilities What a worker's host can run. It may change during a session.
-    carillon.v1.Capabilities.runtimes As in `Job.runtime`. A job with another runtime goes only to a worker that names its handler.
-    carillon.v1.Capabilities.features What else a job may need: `commands`, `launch` (it follows `Lease.launch`), `secrets`, `masking`, `sandbox`, and the limits that it enforces, for strict jobs: `memory`, `processes`, `cpu`, `scratch`.
-    carillon.v1.Capabilities.users As whom it can run a handler, its default first; `*` is anybody.
-    carillon.v1.Capabilities.boot_id Differs after each boot of its host.
-    carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
-    carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
-    carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
-    carillon.v1.Welcome.last_answered The last sequence number that was answered.
-    carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
-    carillon.v1.Welcome.warnings About the `Hello`.
-    carillon.v1.Lease One grant.
-    carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
-    carillon.v1.Lease.last_outcome Of the last attempt.
-    carillon.v1.Lease.event The event that a listener answers.
-    carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
-    carillon.v1.Lease.masking The job's, with the cluster's rules.
-    carillon.v1.ChildResult What a parent is told of a child; bodies by page.
-    carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
-    carillon.v1.Fail An attempt that did not.
-    carillon.v1.Fail.retry_after Instead of the backoff.
-    carillon.v1.Fail.final Do not retry.
-    carillon.v1.Fail.snooze Later, uncounted.
-    carillon.v1.Fail.hold Nothing of that key, queue or pool starts for a while.
-    carillon.v1.AttemptReport What the supervisor saw.
-    carillon.v1.LogChunk.offset Of the first byte, in uncompressed bytes of the attempt.
-    carillon.v1.LogChunk.data Encoded `LogLines`.
-    carillon.v1.LogLines What a chunk holds.
-    carillon.v1.WorkRequest.sequence Of a message that changes state: names it in `WorkResponse.Result`; grows by one, from 1.
-    carillon.v1.WorkRequest.last_grant The last grant received.
-    carillon.v1.WorkRequest.capabilities Replaces those of the session. It has no result: the answers to later beats show it.
-    carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
-    carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
-    carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
-    carillon.v1.WorkResponse.Result.error Absent is success.
-    carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
-    carillon.v1.WorkResponse.Result.index Of the log, where this was decided: the trailer `carillon-index` of other calls. Zero where it was refused before.
-    carillon.v1.WorkResponse.Beat.confirmed_sequence The renewal that was sent last and is confirmed by a quorum.
-    carillon.v1.WorkResponse.Beat.capabilities As in `Welcome`.
-    carillon.v1.KeepAliveResponse.ttl From when this was sent.
-    carillon.v1.LeaseExecutionsRequest.count At most; 0 is 1.
-    carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.
-    carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
-    carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
-    carillon.v1.Worker.id The session's.
-    carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
-    carillon.v1.GetWorkerRequest.worker Session id, or name where it is unique.
     """##
 }

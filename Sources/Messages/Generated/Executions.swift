@@ -371,6 +371,8 @@ public struct Waiting: WireMessage {
     case behind
     case frozen
     case queueLimit
+    /// The running execution with its dedup key.
+    case predecessor
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -393,6 +395,7 @@ public struct Waiting: WireMessage {
       case 14: self = .behind
       case 15: self = .frozen
       case 16: self = .queueLimit
+      case 17: self = .predecessor
       default: self = .unrecognized(rawValue)
       }
     }
@@ -416,6 +419,7 @@ public struct Waiting: WireMessage {
       case .behind: 14
       case .frozen: 15
       case .queueLimit: 16
+      case .predecessor: 17
       case .unrecognized(let value): value
       }
     }
@@ -439,11 +443,12 @@ public struct Waiting: WireMessage {
       case .behind: "BEHIND"
       case .frozen: "FROZEN"
       case .queueLimit: "QUEUE_LIMIT"
+      case .predecessor: "PREDECESSOR"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit]
+    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor]
   }
 
   public var reason: Waiting.Reason = .unspecified

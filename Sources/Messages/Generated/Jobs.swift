@@ -32,6 +32,7 @@ public struct Job: WireMessage {
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
+  /// How often an attempt may start.
   public var rate: RateLimit? {
     get { rateBox?.value }
     set { rateBox = newValue.map { Box($0) } }
@@ -59,8 +60,11 @@ public struct Job: WireMessage {
   }
   private var retentionBox: Box<Retention>?
   public var secrets: [SecretReference] = []
+  /// What each attempt takes, all or nothing; at most 8.
   public var pools: [PoolClaim] = []
+  /// Where the payload has the key by which starts are shared, as a JSON pointer.
   public var fairnessPointer: String = ""
+  /// The share of a key without another weight: 1 to 1,000; 0 is 1.
   public var fairnessWeight: UInt32 = 0
   public var logs: LogPolicy?
   /// What a flow's parent does when a child does not complete.
@@ -676,7 +680,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe Carried {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -1059,7 +1063,7 @@ extension Job: @unsafe Carried {
 extension IndexedLabel: @unsafe Carried {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -1103,7 +1107,7 @@ extension IndexedLabel: @unsafe Carried {
 extension EndedExecution: @unsafe Carried {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(231) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -1147,7 +1151,7 @@ extension EndedExecution: @unsafe Carried {
 extension CreateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(232) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -1191,7 +1195,7 @@ extension CreateJobRequest: @unsafe Carried {
 extension GetJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(233) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -1230,7 +1234,7 @@ extension GetJobRequest: @unsafe Carried {
 extension ListJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(234) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -1287,7 +1291,7 @@ extension ListJobsRequest: @unsafe Carried {
 extension ListJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(235) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -1349,7 +1353,7 @@ extension ListJobsResponse: @unsafe Carried {
 extension SummarizeJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(236) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -1414,7 +1418,7 @@ extension SummarizeJobsRequest: @unsafe Carried {
 extension SummarizeJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(237) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -1474,7 +1478,7 @@ extension SummarizeJobsResponse: @unsafe Carried {
 extension JobSummary: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(238) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -1617,7 +1621,7 @@ extension JobSummary: @unsafe Carried {
 extension JobSummary.Run: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(239) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -1669,7 +1673,7 @@ extension JobSummary.Run: @unsafe Carried {
 extension ListJobDaysRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(240) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -1713,7 +1717,7 @@ extension ListJobDaysRequest: @unsafe Carried {
 extension ListJobDaysResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(241) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -1762,7 +1766,7 @@ extension ListJobDaysResponse: @unsafe Carried {
 extension ListJobDaysResponse.Day: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(242) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -1825,7 +1829,7 @@ extension ListJobDaysResponse.Day: @unsafe Carried {
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(243) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -1877,7 +1881,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(244) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -1925,7 +1929,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(245) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -1967,7 +1971,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(246) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -2014,7 +2018,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(247) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -2106,7 +2110,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(248) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -2159,7 +2163,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(249) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -2201,7 +2205,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(250) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -44,8 +44,9 @@ public struct Queue: WireMessage {
   public var windows: [ExclusionWindow] = []
   /// In all; 0 is 10,000,000.
   public var depthLimit: UInt64 = 0
+  /// Waiting of one fairness key; 0 is without limit.
   public var depthLimitPerKey: UInt64 = 0
-  /// One priority higher for each such span waited; absent is never.
+  /// Refused: fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
   public var aging: Timeout?
   /// Running at once of one fairness key; 0 is without limit.
   public var concurrencyPerKey: UInt32 = 0
@@ -153,6 +154,7 @@ public struct UpdateQueueRequest: WireMessage {
 public struct PauseQueueRequest: WireMessage {
   public var queue: String = ""
   public var note: String = ""
+  /// Absent: until ResumeQueue.
   public var untilTime: Instant?
 
   public init(queue: String = "", note: String = "", untilTime: Instant? = nil) {
@@ -215,12 +217,16 @@ public struct Pool: WireMessage {
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
-  /// Output only.
+  /// Only in reads.
   public var unitsInUse: UInt32 = 0
+  /// Free, but kept for the claim whose turn it is.
   public var unitsReserved: UInt32 = 0
+  /// The first 100 executions that have units.
   public var holders: [String] = []
+  /// Executions that wait for its units.
+  public var waiting: UInt64 = 0
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", units: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", unitsInUse: UInt32 = 0, unitsReserved: UInt32 = 0, holders: [String] = []) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", units: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", unitsInUse: UInt32 = 0, unitsReserved: UInt32 = 0, holders: [String] = [], waiting: UInt64 = 0) {
     self.name = name
     self.id = id
     self.version = version
@@ -233,6 +239,7 @@ public struct Pool: WireMessage {
     self.unitsInUse = unitsInUse
     self.unitsReserved = unitsReserved
     self.holders = holders
+    self.waiting = waiting
   }
 
   public init() {}
@@ -313,6 +320,70 @@ public struct DeletePoolRequest: WireMessage {
     self.pool = pool
     self.expectedVersion = expectedVersion
     self.validateOnly = validateOnly
+  }
+
+  public init() {}
+}
+
+/// A hold in force.
+public struct HoldRecord: WireMessage {
+  public var id: String = ""
+  public var scope: Hold.Scope = .unspecified
+  /// Of the key, job, queue or pool.
+  public var name: String = ""
+  /// The execution whose handler asked for it, with its job and queue.
+  public var execution: String = ""
+  public var job: String = ""
+  public var queue: String = ""
+  public var startTime: Instant?
+  public var untilTime: Instant?
+
+  public init(id: String = "", scope: Hold.Scope = .unspecified, name: String = "", execution: String = "", job: String = "", queue: String = "", startTime: Instant? = nil, untilTime: Instant? = nil) {
+    self.id = id
+    self.scope = scope
+    self.name = name
+    self.execution = execution
+    self.job = job
+    self.queue = queue
+    self.startTime = startTime
+    self.untilTime = untilTime
+  }
+
+  public init() {}
+}
+
+public struct ListHoldsRequest: WireMessage {
+  public var pageSize: UInt32 = 0
+  public var pageToken: String = ""
+  /// Over scope, name, job and queue.
+  public var filter: String = ""
+
+  public init(pageSize: UInt32 = 0, pageToken: String = "", filter: String = "") {
+    self.pageSize = pageSize
+    self.pageToken = pageToken
+    self.filter = filter
+  }
+
+  public init() {}
+}
+
+public struct ListHoldsResponse: WireMessage {
+  public var holds: [HoldRecord] = []
+  public var nextPageToken: String = ""
+
+  public init(holds: [HoldRecord] = [], nextPageToken: String = "") {
+    self.holds = holds
+    self.nextPageToken = nextPageToken
+  }
+
+  public init() {}
+}
+
+public struct ReleaseHoldRequest: WireMessage {
+  public var hold: String = ""
+
+  public init(hold: String = "") {
+    self.hold = hold
   }
 
   public init() {}
@@ -458,7 +529,7 @@ public struct ListFreezesResponse: WireMessage {
 extension Queue: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue
   public static var typeName: String { "carillon.v1.Queue" }
-  public static var rules: MessageRules { MessageRules(127) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue()
   }
@@ -612,7 +683,7 @@ extension Queue: @unsafe Carried {
 extension Queue.FairnessWeight: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue__FairnessWeight
   public static var typeName: String { "carillon.v1.Queue.FairnessWeight" }
-  public static var rules: MessageRules { MessageRules(128) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__fairness_weight()
   }
@@ -654,7 +725,7 @@ extension Queue.FairnessWeight: @unsafe Carried {
 extension Queue.Depth: @unsafe Carried {
   typealias Carrier = Carillon__V1__Queue__Depth
   public static var typeName: String { "carillon.v1.Queue.Depth" }
-  public static var rules: MessageRules { MessageRules(129) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__queue__depth()
   }
@@ -701,7 +772,7 @@ extension Queue.Depth: @unsafe Carried {
 extension GetQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetQueueRequest
   public static var typeName: String { "carillon.v1.GetQueueRequest" }
-  public static var rules: MessageRules { MessageRules(130) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_queue_request()
   }
@@ -740,7 +811,7 @@ extension GetQueueRequest: @unsafe Carried {
 extension ListQueuesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListQueuesRequest
   public static var typeName: String { "carillon.v1.ListQueuesRequest" }
-  public static var rules: MessageRules { MessageRules(131) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_request()
   }
@@ -792,7 +863,7 @@ extension ListQueuesRequest: @unsafe Carried {
 extension ListQueuesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListQueuesResponse
   public static var typeName: String { "carillon.v1.ListQueuesResponse" }
-  public static var rules: MessageRules { MessageRules(132) }
+  public static var rules: MessageRules { MessageRules(181) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_queues_response()
   }
@@ -854,7 +925,7 @@ extension ListQueuesResponse: @unsafe Carried {
 extension UpdateQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateQueueRequest
   public static var typeName: String { "carillon.v1.UpdateQueueRequest" }
-  public static var rules: MessageRules { MessageRules(133) }
+  public static var rules: MessageRules { MessageRules(182) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_queue_request()
   }
@@ -906,7 +977,7 @@ extension UpdateQueueRequest: @unsafe Carried {
 extension PauseQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PauseQueueRequest
   public static var typeName: String { "carillon.v1.PauseQueueRequest" }
-  public static var rules: MessageRules { MessageRules(134) }
+  public static var rules: MessageRules { MessageRules(183) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_queue_request()
   }
@@ -955,7 +1026,7 @@ extension PauseQueueRequest: @unsafe Carried {
 extension ResumeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResumeQueueRequest
   public static var typeName: String { "carillon.v1.ResumeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(184) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_queue_request()
   }
@@ -994,7 +1065,7 @@ extension ResumeQueueRequest: @unsafe Carried {
 extension PurgeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PurgeQueueRequest
   public static var typeName: String { "carillon.v1.PurgeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(185) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__purge_queue_request()
   }
@@ -1041,7 +1112,7 @@ extension PurgeQueueRequest: @unsafe Carried {
 extension ReprioritizeQueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReprioritizeQueueRequest
   public static var typeName: String { "carillon.v1.ReprioritizeQueueRequest" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(186) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reprioritize_queue_request()
   }
@@ -1091,7 +1162,7 @@ extension ReprioritizeQueueRequest: @unsafe Carried {
 extension Pool: @unsafe Carried {
   typealias Carrier = Carillon__V1__Pool
   public static var typeName: String { "carillon.v1.Pool" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(187) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pool()
   }
@@ -1125,6 +1196,7 @@ extension Pool: @unsafe Carried {
     if unsafe c.pointee.n_holders > 0 {
       self.holders = try unsafe Reading.texts(c.pointee.n_holders, c.pointee.holders, "holders")
     }
+    self.waiting = unsafe c.pointee.waiting
   }
 
   @inline(never)
@@ -1164,6 +1236,7 @@ extension Pool: @unsafe Carried {
       unsafe c.pointee.n_holders = holders.count
       unsafe c.pointee.holders = Writing.all(holders)
     }
+    unsafe c.pointee.waiting = waiting
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1180,6 +1253,7 @@ extension Pool: @unsafe Carried {
     writer.field("unitsInUse", unitsInUse)
     writer.field("unitsReserved", unitsReserved)
     writer.field("holders", holders)
+    writer.field("waiting", waiting)
     writer.endObject()
   }
 }
@@ -1187,7 +1261,7 @@ extension Pool: @unsafe Carried {
 extension CreatePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreatePoolRequest
   public static var typeName: String { "carillon.v1.CreatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(188) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_pool_request()
   }
@@ -1231,7 +1305,7 @@ extension CreatePoolRequest: @unsafe Carried {
 extension GetPoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetPoolRequest
   public static var typeName: String { "carillon.v1.GetPoolRequest" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(189) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_pool_request()
   }
@@ -1270,7 +1344,7 @@ extension GetPoolRequest: @unsafe Carried {
 extension ListPoolsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListPoolsRequest
   public static var typeName: String { "carillon.v1.ListPoolsRequest" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(190) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_request()
   }
@@ -1322,7 +1396,7 @@ extension ListPoolsRequest: @unsafe Carried {
 extension ListPoolsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListPoolsResponse
   public static var typeName: String { "carillon.v1.ListPoolsResponse" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(191) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_pools_response()
   }
@@ -1369,7 +1443,7 @@ extension ListPoolsResponse: @unsafe Carried {
 extension UpdatePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdatePoolRequest
   public static var typeName: String { "carillon.v1.UpdatePoolRequest" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(192) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_pool_request()
   }
@@ -1421,7 +1495,7 @@ extension UpdatePoolRequest: @unsafe Carried {
 extension DeletePoolRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeletePoolRequest
   public static var typeName: String { "carillon.v1.DeletePoolRequest" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(193) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_pool_request()
   }
@@ -1463,10 +1537,215 @@ extension DeletePoolRequest: @unsafe Carried {
   }
 }
 
+extension HoldRecord: @unsafe Carried {
+  typealias Carrier = Carillon__V1__HoldRecord
+  public static var typeName: String { "carillon.v1.HoldRecord" }
+  public static var rules: MessageRules { MessageRules(194) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__hold_record()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
+    self.scope = Hold.Scope(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.scope.rawValue))
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
+    if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
+    if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
+    if unsafe c.pointee.until_time != nil { self.untilTime = try unsafe Reading.instant(c.pointee.until_time, "until_time") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__hold_record__init(c)
+    if !id.isEmpty {
+      unsafe c.pointee.id = Writing.bytes(id)
+    }
+    unsafe c.pointee.scope = .init(rawValue: .init(truncatingIfNeeded: scope.rawValue))
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !job.isEmpty {
+      unsafe c.pointee.job = Writing.bytes(job)
+    }
+    if !queue.isEmpty {
+      unsafe c.pointee.queue = Writing.bytes(queue)
+    }
+    if let startTime {
+      unsafe c.pointee.start_time = Writing.instant(startTime)
+    }
+    if let untilTime {
+      unsafe c.pointee.until_time = Writing.instant(untilTime)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("id", id)
+    writer.field("scope", scope)
+    writer.field("name", name)
+    writer.field("execution", execution)
+    writer.field("job", job)
+    writer.field("queue", queue)
+    writer.field("startTime", startTime)
+    writer.field("untilTime", untilTime)
+    writer.endObject()
+  }
+}
+
+extension ListHoldsRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListHoldsRequest
+  public static var typeName: String { "carillon.v1.ListHoldsRequest" }
+  public static var rules: MessageRules { MessageRules(195) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_holds_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    self.pageSize = unsafe c.pointee.page_size
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+    if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_holds_request__init(c)
+    unsafe c.pointee.page_size = pageSize
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+    if !filter.isEmpty {
+      unsafe c.pointee.filter = Writing.bytes(filter)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("pageSize", pageSize)
+    writer.field("pageToken", pageToken)
+    writer.field("filter", filter)
+    writer.endObject()
+  }
+}
+
+extension ListHoldsResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListHoldsResponse
+  public static var typeName: String { "carillon.v1.ListHoldsResponse" }
+  public static var rules: MessageRules { MessageRules(196) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_holds_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_holds > 0 {
+      self.holds = try unsafe Reading.messages(c.pointee.n_holds, c.pointee.holds, "holds")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_holds_response__init(c)
+    if !holds.isEmpty {
+      unsafe c.pointee.n_holds = holds.count
+      unsafe c.pointee.holds = Writing.messages(holds)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("holds", holds)
+    writer.field("nextPageToken", nextPageToken)
+    writer.endObject()
+  }
+}
+
+extension ReleaseHoldRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ReleaseHoldRequest
+  public static var typeName: String { "carillon.v1.ReleaseHoldRequest" }
+  public static var rules: MessageRules { MessageRules(197) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__release_hold_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.hold.len > 0 { self.hold = try unsafe Reading.text(c.pointee.hold, "hold") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__release_hold_request__init(c)
+    if !hold.isEmpty {
+      unsafe c.pointee.hold = Writing.bytes(hold)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("hold", hold)
+    writer.endObject()
+  }
+}
+
 extension FreezeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FreezeRequest
   public static var typeName: String { "carillon.v1.FreezeRequest" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(198) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_request()
   }
@@ -1521,7 +1800,7 @@ extension FreezeRequest: @unsafe Carried {
 extension FreezeRecord: @unsafe Carried {
   typealias Carrier = Carillon__V1__FreezeRecord
   public static var typeName: String { "carillon.v1.FreezeRecord" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(199) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__freeze_record()
   }
@@ -1591,7 +1870,7 @@ extension FreezeRecord: @unsafe Carried {
 extension UnfreezeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UnfreezeRequest
   public static var typeName: String { "carillon.v1.UnfreezeRequest" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(200) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__unfreeze_request()
   }
@@ -1633,7 +1912,7 @@ extension UnfreezeRequest: @unsafe Carried {
 extension ListFreezesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListFreezesRequest
   public static var typeName: String { "carillon.v1.ListFreezesRequest" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(201) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_request()
   }
@@ -1678,7 +1957,7 @@ extension ListFreezesRequest: @unsafe Carried {
 extension ListFreezesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListFreezesResponse
   public static var typeName: String { "carillon.v1.ListFreezesResponse" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(202) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_freezes_response()
   }

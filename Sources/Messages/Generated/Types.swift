@@ -217,9 +217,12 @@ public struct Concurrency: WireMessage {
 /// A token bucket.
 public struct RateLimit: WireMessage {
   public var permits: UInt32 = 0
+  /// Absent is a second.
   public var period: Timeout?
+  /// How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1.
+  /// Only for jobs and queues.
   public var burst: UInt32 = 0
-  /// Where the key is in the payload: each has its own bucket.
+  /// Where the key is in the payload: each has its own bucket. Only for jobs.
   public var keyPointer: String = ""
 
   public init(permits: UInt32 = 0, period: Timeout? = nil, burst: UInt32 = 0, keyPointer: String = "") {
@@ -384,6 +387,7 @@ public struct Target: WireMessage {
 /// Units of a pool that one execution takes.
 public struct PoolClaim: WireMessage {
   public var pool: String = ""
+  /// 0 is 1.
   public var units: UInt32 = 0
 
   public init(pool: String = "", units: UInt32 = 0) {

@@ -326,7 +326,7 @@ public struct Fail: WireMessage {
     case final(Bool)
     /// Later, uncounted.
     case snooze(Timeout)
-    /// Nothing of that key, queue or pool starts for a while.
+    /// Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
     case hold(Hold)
   }
 
@@ -408,7 +408,9 @@ public struct Hold: WireMessage {
   }
 
   public var scope: Hold.Scope = .unspecified
+  /// Empty is the execution's own; another's is refused.
   public var name: String = ""
+  /// At most 24 hours.
   public var span: Timeout?
 
   public init(scope: Hold.Scope = .unspecified, name: String = "", span: Timeout? = nil) {
@@ -1124,7 +1126,7 @@ public struct DrainWorkerRequest: WireMessage {
 extension HeldLease: @unsafe Carried {
   typealias Carrier = Carillon__V1__HeldLease
   public static var typeName: String { "carillon.v1.HeldLease" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(127) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__held_lease()
   }
@@ -1169,7 +1171,7 @@ extension HeldLease: @unsafe Carried {
 extension HandlerName: @unsafe Carried {
   typealias Carrier = Carillon__V1__HandlerName
   public static var typeName: String { "carillon.v1.HandlerName" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(128) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__handler_name()
   }
@@ -1223,7 +1225,7 @@ extension HandlerName: @unsafe Carried {
 extension Hello: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hello
   public static var typeName: String { "carillon.v1.Hello" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(129) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hello()
   }
@@ -1353,7 +1355,7 @@ extension Hello: @unsafe Carried {
 extension Capabilities: @unsafe Carried {
   typealias Carrier = Carillon__V1__Capabilities
   public static var typeName: String { "carillon.v1.Capabilities" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(130) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__capabilities()
   }
@@ -1421,7 +1423,7 @@ extension Capabilities: @unsafe Carried {
 extension Launch: @unsafe Carried {
   typealias Carrier = Carillon__V1__Launch
   public static var typeName: String { "carillon.v1.Launch" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(131) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__launch()
   }
@@ -1506,7 +1508,7 @@ extension Launch: @unsafe Carried {
 extension Welcome: @unsafe Carried {
   typealias Carrier = Carillon__V1__Welcome
   public static var typeName: String { "carillon.v1.Welcome" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(132) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__welcome()
   }
@@ -1600,7 +1602,7 @@ extension Welcome: @unsafe Carried {
 extension Lease: @unsafe Carried {
   typealias Carrier = Carillon__V1__Lease
   public static var typeName: String { "carillon.v1.Lease" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(133) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease()
   }
@@ -1835,7 +1837,7 @@ extension Lease: @unsafe Carried {
 extension ChildResult: @unsafe Carried {
   typealias Carrier = Carillon__V1__ChildResult
   public static var typeName: String { "carillon.v1.ChildResult" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(134) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__child_result()
   }
@@ -1890,7 +1892,7 @@ extension ChildResult: @unsafe Carried {
 extension Complete: @unsafe Carried {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(135) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -1966,7 +1968,7 @@ extension Complete: @unsafe Carried {
 extension Fail: @unsafe Carried {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(136) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2094,7 +2096,7 @@ extension Fail: @unsafe Carried {
 extension Hold: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -2141,7 +2143,7 @@ extension Hold: @unsafe Carried {
 extension AttemptReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -2202,7 +2204,7 @@ extension AttemptReport: @unsafe Carried {
 extension LogChunk: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -2267,7 +2269,7 @@ extension LogChunk: @unsafe Carried {
 extension LogLines: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(140) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2309,7 +2311,7 @@ extension LogLines: @unsafe Carried {
 extension Extend: @unsafe Carried {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -2356,7 +2358,7 @@ extension Extend: @unsafe Carried {
 extension ProgressReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -2406,7 +2408,7 @@ extension ProgressReport: @unsafe Carried {
 extension WorkRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -2526,7 +2528,7 @@ extension WorkRequest: @unsafe Carried {
 extension WorkRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -2563,7 +2565,7 @@ extension WorkRequest.Credit: @unsafe Carried {
 extension WorkRequest.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -2605,7 +2607,7 @@ extension WorkRequest.Beat: @unsafe Carried {
 extension WorkRequest.Goodbye: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -2652,7 +2654,7 @@ extension WorkRequest.Goodbye: @unsafe Carried {
 extension WorkResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -2744,7 +2746,7 @@ extension WorkResponse: @unsafe Carried {
 extension WorkResponse.Cancel: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -2799,7 +2801,7 @@ extension WorkResponse.Cancel: @unsafe Carried {
 extension WorkResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -2854,7 +2856,7 @@ extension WorkResponse.Result: @unsafe Carried {
 extension WorkResponse.Results: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -2896,7 +2898,7 @@ extension WorkResponse.Results: @unsafe Carried {
 extension WorkResponse.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -2940,7 +2942,7 @@ extension WorkResponse.Beat: @unsafe Carried {
 extension WorkResponse.Drain: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -2984,7 +2986,7 @@ extension WorkResponse.Drain: @unsafe Carried {
 extension WorkResponse.Redirect: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -3033,7 +3035,7 @@ extension WorkResponse.Redirect: @unsafe Carried {
 extension OpenSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -3074,7 +3076,7 @@ extension OpenSessionRequest: @unsafe Carried {
 extension OpenSessionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -3115,7 +3117,7 @@ extension OpenSessionResponse: @unsafe Carried {
 extension KeepAliveRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -3165,7 +3167,7 @@ extension KeepAliveRequest: @unsafe Carried {
 extension KeepAliveResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3219,7 +3221,7 @@ extension KeepAliveResponse: @unsafe Carried {
 extension LeaseExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3277,7 +3279,7 @@ extension LeaseExecutionsRequest: @unsafe Carried {
 extension LeaseExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3334,7 +3336,7 @@ extension LeaseExecutionsResponse: @unsafe Carried {
 extension ExtendLeaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3383,7 +3385,7 @@ extension ExtendLeaseRequest: @unsafe Carried {
 extension ExtendLeaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -3422,7 +3424,7 @@ extension ExtendLeaseResponse: @unsafe Carried {
 extension CompleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -3472,7 +3474,7 @@ extension CompleteExecutionRequest: @unsafe Carried {
 extension CompleteExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -3517,7 +3519,7 @@ extension CompleteExecutionResponse: @unsafe Carried {
 extension FailExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -3566,7 +3568,7 @@ extension FailExecutionRequest: @unsafe Carried {
 extension FailExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -3608,7 +3610,7 @@ extension FailExecutionResponse: @unsafe Carried {
 extension AppendLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -3657,7 +3659,7 @@ extension AppendLogsRequest: @unsafe Carried {
 extension AppendLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -3697,7 +3699,7 @@ extension AppendLogsResponse: @unsafe Carried {
 extension ReportProgressRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -3746,7 +3748,7 @@ extension ReportProgressRequest: @unsafe Carried {
 extension ReportProgressResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -3783,7 +3785,7 @@ extension ReportProgressResponse: @unsafe Carried {
 extension CloseSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(370) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -3838,7 +3840,7 @@ extension CloseSessionRequest: @unsafe Carried {
 extension Worker: @unsafe Carried {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(371) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4001,7 +4003,7 @@ extension Worker: @unsafe Carried {
 extension ListWorkersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(372) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4053,7 +4055,7 @@ extension ListWorkersRequest: @unsafe Carried {
 extension ListWorkersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(373) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4115,7 +4117,7 @@ extension ListWorkersResponse: @unsafe Carried {
 extension GetWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(374) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4154,7 +4156,7 @@ extension GetWorkerRequest: @unsafe Carried {
 extension DrainWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(375) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

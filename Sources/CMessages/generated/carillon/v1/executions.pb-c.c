@@ -1253,7 +1253,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[17] =
+static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[18] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED", 0 },
   { "NOT_BEFORE", "CARILLON__V1__WAITING__REASON__NOT_BEFORE", 1 },
@@ -1272,11 +1272,12 @@ static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_nu
   { "BEHIND", "CARILLON__V1__WAITING__REASON__BEHIND", 14 },
   { "FROZEN", "CARILLON__V1__WAITING__REASON__FROZEN", 15 },
   { "QUEUE_LIMIT", "CARILLON__V1__WAITING__REASON__QUEUE_LIMIT", 16 },
+  { "PREDECESSOR", "CARILLON__V1__WAITING__REASON__PREDECESSOR", 17 },
 };
 static const ProtobufCIntRange carillon__v1__waiting__reason__value_ranges[] = {
-{0, 0},{0, 17}
+{0, 0},{0, 18}
 };
-static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[17] =
+static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[18] =
 {
   { "APPROVAL", 3 },
   { "BEHIND", 14 },
@@ -1290,6 +1291,7 @@ static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_
   { "NO_WORKER", 12 },
   { "PARENTS", 2 },
   { "POOL", 8 },
+  { "PREDECESSOR", 17 },
   { "QUEUE_LIMIT", 16 },
   { "QUEUE_PAUSED", 4 },
   { "RATE", 9 },
@@ -1303,9 +1305,9 @@ const ProtobufCEnumDescriptor carillon__v1__waiting__reason__descriptor =
   "Reason",
   "Carillon__V1__Waiting__Reason",
   "carillon.v1",
-  17,
+  18,
   carillon__v1__waiting__reason__enum_values_by_number,
-  17,
+  18,
   carillon__v1__waiting__reason__enum_values_by_name,
   1,
   carillon__v1__waiting__reason__value_ranges,

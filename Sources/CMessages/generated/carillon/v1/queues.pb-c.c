@@ -127,6 +127,30 @@ void   carillon__v1__delete_pool_request__init
   static const Carillon__V1__DeletePoolRequest init_value = CARILLON__V1__DELETE_POOL_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__hold_record__init
+                     (Carillon__V1__HoldRecord         *message)
+{
+  static const Carillon__V1__HoldRecord init_value = CARILLON__V1__HOLD_RECORD__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_holds_request__init
+                     (Carillon__V1__ListHoldsRequest         *message)
+{
+  static const Carillon__V1__ListHoldsRequest init_value = CARILLON__V1__LIST_HOLDS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_holds_response__init
+                     (Carillon__V1__ListHoldsResponse         *message)
+{
+  static const Carillon__V1__ListHoldsResponse init_value = CARILLON__V1__LIST_HOLDS_RESPONSE__INIT;
+  *message = init_value;
+}
+void   carillon__v1__release_hold_request__init
+                     (Carillon__V1__ReleaseHoldRequest         *message)
+{
+  static const Carillon__V1__ReleaseHoldRequest init_value = CARILLON__V1__RELEASE_HOLD_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__freeze_request__init
                      (Carillon__V1__FreezeRequest         *message)
 {
@@ -1225,7 +1249,7 @@ const ProtobufCMessageDescriptor carillon__v1__pool__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__pool__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__pool__field_descriptors[12] =
+static const ProtobufCFieldDescriptor carillon__v1__pool__field_descriptors[13] =
 {
   {
     "name",
@@ -1371,6 +1395,18 @@ static const ProtobufCFieldDescriptor carillon__v1__pool__field_descriptors[12] 
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "waiting",
+    33,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Pool, waiting),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__pool__field_indices_by_name[] = {
   5,   /* field[5] = create_time */
@@ -1385,13 +1421,14 @@ static const unsigned carillon__v1__pool__field_indices_by_name[] = {
   10,   /* field[10] = units_reserved */
   6,   /* field[6] = update_time */
   2,   /* field[2] = version */
+  12,   /* field[12] = waiting */
 };
 static const ProtobufCIntRange carillon__v1__pool__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 16, 5 },
   { 30, 9 },
-  { 0, 12 }
+  { 0, 13 }
 };
 const ProtobufCMessageDescriptor carillon__v1__pool__descriptor =
 {
@@ -1401,7 +1438,7 @@ const ProtobufCMessageDescriptor carillon__v1__pool__descriptor =
   "Carillon__V1__Pool",
   "carillon.v1",
   sizeof(Carillon__V1__Pool),
-  12,
+  13,
   carillon__v1__pool__field_descriptors,
   carillon__v1__pool__field_indices_by_name,
   3,  carillon__v1__pool__number_ranges,
@@ -1764,6 +1801,288 @@ const ProtobufCMessageDescriptor carillon__v1__delete_pool_request__descriptor =
   carillon__v1__delete_pool_request__field_indices_by_name,
   1,  carillon__v1__delete_pool_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__delete_pool_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__hold_record__field_descriptors[8] =
+{
+  {
+    "id",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, id),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "scope",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, scope),
+    &carillon__v1__hold__scope__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "queue",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, queue),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "start_time",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, start_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "until_time",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__HoldRecord, until_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__hold_record__field_indices_by_name[] = {
+  3,   /* field[3] = execution */
+  0,   /* field[0] = id */
+  4,   /* field[4] = job */
+  2,   /* field[2] = name */
+  5,   /* field[5] = queue */
+  1,   /* field[1] = scope */
+  6,   /* field[6] = start_time */
+  7,   /* field[7] = until_time */
+};
+static const ProtobufCIntRange carillon__v1__hold_record__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 8 }
+};
+const ProtobufCMessageDescriptor carillon__v1__hold_record__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.HoldRecord",
+  "HoldRecord",
+  "Carillon__V1__HoldRecord",
+  "carillon.v1",
+  sizeof(Carillon__V1__HoldRecord),
+  8,
+  carillon__v1__hold_record__field_descriptors,
+  carillon__v1__hold_record__field_indices_by_name,
+  1,  carillon__v1__hold_record__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__hold_record__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_holds_request__field_descriptors[3] =
+{
+  {
+    "page_size",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListHoldsRequest, page_size),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListHoldsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "filter",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListHoldsRequest, filter),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_holds_request__field_indices_by_name[] = {
+  2,   /* field[2] = filter */
+  0,   /* field[0] = page_size */
+  1,   /* field[1] = page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_holds_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 3 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_holds_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListHoldsRequest",
+  "ListHoldsRequest",
+  "Carillon__V1__ListHoldsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListHoldsRequest),
+  3,
+  carillon__v1__list_holds_request__field_descriptors,
+  carillon__v1__list_holds_request__field_indices_by_name,
+  1,  carillon__v1__list_holds_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_holds_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_holds_response__field_descriptors[2] =
+{
+  {
+    "holds",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListHoldsResponse, n_holds),
+    offsetof(Carillon__V1__ListHoldsResponse, holds),
+    &carillon__v1__hold_record__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListHoldsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_holds_response__field_indices_by_name[] = {
+  0,   /* field[0] = holds */
+  1,   /* field[1] = next_page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_holds_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_holds_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListHoldsResponse",
+  "ListHoldsResponse",
+  "Carillon__V1__ListHoldsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListHoldsResponse),
+  2,
+  carillon__v1__list_holds_response__field_descriptors,
+  carillon__v1__list_holds_response__field_indices_by_name,
+  1,  carillon__v1__list_holds_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_holds_response__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__release_hold_request__field_descriptors[1] =
+{
+  {
+    "hold",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ReleaseHoldRequest, hold),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__release_hold_request__field_indices_by_name[] = {
+  0,   /* field[0] = hold */
+};
+static const ProtobufCIntRange carillon__v1__release_hold_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 1 }
+};
+const ProtobufCMessageDescriptor carillon__v1__release_hold_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ReleaseHoldRequest",
+  "ReleaseHoldRequest",
+  "Carillon__V1__ReleaseHoldRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ReleaseHoldRequest),
+  1,
+  carillon__v1__release_hold_request__field_descriptors,
+  carillon__v1__release_hold_request__field_indices_by_name,
+  1,  carillon__v1__release_hold_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__release_hold_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__freeze_request__scope__enum_values_by_number[5] =

@@ -18,6 +18,7 @@ PROTOBUF_C__BEGIN_DECLS
 #include "carillon/v1/options.pb-c.h"
 #include "carillon/v1/schedules.pb-c.h"
 #include "carillon/v1/types.pb-c.h"
+#include "carillon/v1/workers.pb-c.h"
 #include "google/protobuf/duration.pb-c.h"
 #include "google/protobuf/empty.pb-c.h"
 #include "google/protobuf/field_mask.pb-c.h"
@@ -43,6 +44,10 @@ typedef struct Carillon__V1__ListPoolsRequest Carillon__V1__ListPoolsRequest;
 typedef struct Carillon__V1__ListPoolsResponse Carillon__V1__ListPoolsResponse;
 typedef struct Carillon__V1__UpdatePoolRequest Carillon__V1__UpdatePoolRequest;
 typedef struct Carillon__V1__DeletePoolRequest Carillon__V1__DeletePoolRequest;
+typedef struct Carillon__V1__HoldRecord Carillon__V1__HoldRecord;
+typedef struct Carillon__V1__ListHoldsRequest Carillon__V1__ListHoldsRequest;
+typedef struct Carillon__V1__ListHoldsResponse Carillon__V1__ListHoldsResponse;
+typedef struct Carillon__V1__ReleaseHoldRequest Carillon__V1__ReleaseHoldRequest;
 typedef struct Carillon__V1__FreezeRequest Carillon__V1__FreezeRequest;
 typedef struct Carillon__V1__FreezeRecord Carillon__V1__FreezeRecord;
 typedef struct Carillon__V1__UnfreezeRequest Carillon__V1__UnfreezeRequest;
@@ -260,10 +265,11 @@ struct  Carillon__V1__Pool
   uint32_t units_reserved;
   size_t n_holders;
   ProtobufCBinaryData *holders;
+  uint64_t waiting;
 };
 #define CARILLON__V1__POOL__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__pool__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0,NULL }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0,NULL, 0 }
 
 
 struct  Carillon__V1__CreatePoolRequest
@@ -335,6 +341,57 @@ struct  Carillon__V1__DeletePoolRequest
 #define CARILLON__V1__DELETE_POOL_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__delete_pool_request__descriptor) \
     , {0,NULL}, 0, 0 }
+
+
+struct  Carillon__V1__HoldRecord
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData id;
+  Carillon__V1__Hold__Scope scope;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData job;
+  ProtobufCBinaryData queue;
+  Google__Protobuf__Timestamp *start_time;
+  Google__Protobuf__Timestamp *until_time;
+};
+#define CARILLON__V1__HOLD_RECORD__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__hold_record__descriptor) \
+    , {0,NULL}, CARILLON__V1__HOLD__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL }
+
+
+struct  Carillon__V1__ListHoldsRequest
+{
+  ProtobufCMessage base;
+  uint32_t page_size;
+  ProtobufCBinaryData page_token;
+  ProtobufCBinaryData filter;
+};
+#define CARILLON__V1__LIST_HOLDS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_holds_request__descriptor) \
+    , 0, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListHoldsResponse
+{
+  ProtobufCMessage base;
+  size_t n_holds;
+  Carillon__V1__HoldRecord **holds;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_HOLDS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_holds_response__descriptor) \
+    , 0,NULL, {0,NULL} }
+
+
+struct  Carillon__V1__ReleaseHoldRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData hold;
+};
+#define CARILLON__V1__RELEASE_HOLD_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__release_hold_request__descriptor) \
+    , {0,NULL} }
 
 
 struct  Carillon__V1__FreezeRequest
@@ -463,6 +520,18 @@ void   carillon__v1__update_pool_request__init
 /* Carillon__V1__DeletePoolRequest methods */
 void   carillon__v1__delete_pool_request__init
                      (Carillon__V1__DeletePoolRequest         *message);
+/* Carillon__V1__HoldRecord methods */
+void   carillon__v1__hold_record__init
+                     (Carillon__V1__HoldRecord         *message);
+/* Carillon__V1__ListHoldsRequest methods */
+void   carillon__v1__list_holds_request__init
+                     (Carillon__V1__ListHoldsRequest         *message);
+/* Carillon__V1__ListHoldsResponse methods */
+void   carillon__v1__list_holds_response__init
+                     (Carillon__V1__ListHoldsResponse         *message);
+/* Carillon__V1__ReleaseHoldRequest methods */
+void   carillon__v1__release_hold_request__init
+                     (Carillon__V1__ReleaseHoldRequest         *message);
 /* Carillon__V1__FreezeRequest methods */
 void   carillon__v1__freeze_request__init
                      (Carillon__V1__FreezeRequest         *message);
@@ -540,6 +609,18 @@ typedef void (*Carillon__V1__UpdatePoolRequest_Closure)
 typedef void (*Carillon__V1__DeletePoolRequest_Closure)
                  (const Carillon__V1__DeletePoolRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__HoldRecord_Closure)
+                 (const Carillon__V1__HoldRecord *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListHoldsRequest_Closure)
+                 (const Carillon__V1__ListHoldsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListHoldsResponse_Closure)
+                 (const Carillon__V1__ListHoldsResponse *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ReleaseHoldRequest_Closure)
+                 (const Carillon__V1__ReleaseHoldRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__FreezeRequest_Closure)
                  (const Carillon__V1__FreezeRequest *message,
                   void *closure_data);
@@ -581,6 +662,10 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_pools_request__descri
 extern const ProtobufCMessageDescriptor carillon__v1__list_pools_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__update_pool_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_pool_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__hold_record__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_holds_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_holds_response__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__release_hold_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__freeze_request__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__freeze_request__scope__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__freeze_record__descriptor;
