@@ -54,6 +54,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 1, 32, 0},
@@ -349,10 +351,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 12, 3, 0, 0},
   {1, 65, 4, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 11, 3, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 11, 3, 32, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 1, 32, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -367,8 +369,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 67, 4, 0, 0},
   {9, 13, 4, 33, 0},
   {9, 11, 4, 32, 0},
-  {65535, 12, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 12, 4, 32, 0},
+  {9, 0, 1, 32, 0},
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -376,6 +378,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 6, 4, 0, 0},
   {65535, 7, 4, 0, 0},
   {9, 0, 2, 8, 0},
+  {9, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 13, 3, 0, 0},
@@ -454,8 +463,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 7, 4, 0, 0},
   {1, 11, 4, 0, 0},
   {9, 13, 4, 33, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 68, 4, 1, 0},
+  {9, 0, 2, 32, 0},
+  {9, 68, 4, 33, 0},
   {1, 11, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -466,7 +475,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 16, 3, 0, 0},
   {1, 10, 3, 0, 0},
-  {65535, 69, 4, 1, 0},
+  {9, 69, 4, 33, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 68, 4, 1, 0},
@@ -583,6 +592,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 62, 4, 0, 0},
   {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 1, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -889,8 +905,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 22, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 134, 4, 1, 0},
+  {9, 0, 2, 32, 0},
+  {9, 134, 4, 33, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -898,10 +914,30 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 131, 4, 0, 0},
   {9, 20, 4, 0, 0},
   {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 10, 3, 32, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 10, 3, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 134, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -910,7 +946,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 25, 4, 1, 0},
   {1, 68, 4, 1, 0},
-  {1, 138, 4, 0, 0},
+  {1, 140, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -921,11 +957,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 2, 2},
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
-  {9, 137, 4, 34, 2},
+  {9, 139, 4, 34, 2},
   {65535, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 25, 4, 1, 0},
-  {1, 138, 4, 0, 0},
+  {1, 140, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 22, 3, 32, 0},
@@ -962,15 +998,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 135, 4, 2, 1},
-  {1, 136, 4, 2, 1},
-  {1, 144, 4, 2, 1},
-  {1, 145, 4, 2, 1},
-  {1, 139, 4, 2, 1},
-  {1, 142, 4, 2, 1},
-  {1, 141, 4, 2, 1},
-  {1, 129, 4, 2, 1},
+  {1, 137, 4, 2, 1},
+  {1, 138, 4, 2, 1},
   {1, 146, 4, 2, 1},
+  {1, 147, 4, 2, 1},
+  {1, 141, 4, 2, 1},
+  {1, 144, 4, 2, 1},
+  {1, 143, 4, 2, 1},
+  {1, 129, 4, 2, 1},
+  {1, 148, 4, 2, 1},
   {9, 130, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -981,12 +1017,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 127, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 133, 4, 2, 1},
-  {1, 150, 4, 2, 1},
-  {1, 151, 4, 2, 1},
-  {1, 148, 4, 2, 1},
-  {1, 132, 4, 2, 1},
   {1, 152, 4, 2, 1},
-  {65535, 153, 4, 2, 1},
+  {1, 153, 4, 2, 1},
+  {1, 150, 4, 2, 1},
+  {1, 132, 4, 2, 1},
+  {1, 154, 4, 2, 1},
+  {65535, 155, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -999,7 +1035,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 149, 4, 1, 0},
+  {1, 151, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 130, 4, 0, 0},
@@ -1020,8 +1056,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 127, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 148, 4, 1, 0},
-  {65535, 152, 4, 0, 0},
+  {65535, 150, 4, 1, 0},
+  {65535, 154, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1030,39 +1066,39 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 133, 4, 1, 0},
-  {65535, 148, 4, 1, 0},
-  {65535, 152, 4, 0, 0},
+  {65535, 150, 4, 1, 0},
+  {65535, 154, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 141, 4, 0, 0},
+  {1, 143, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 135, 4, 0, 0},
+  {1, 137, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 136, 4, 0, 0},
+  {1, 138, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 10, 3, 0, 0},
   {1, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 139, 4, 0, 0},
+  {1, 141, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 142, 4, 0, 0},
+  {1, 144, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1084,7 +1120,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {1, 0, 0, 1, 0},
-  {9, 152, 4, 32, 0},
+  {9, 154, 4, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1101,7 +1137,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 171, 4, 1, 0},
+  {65535, 173, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1120,7 +1156,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {9, 9, 4, 32, 0},
   {1, 98, 4, 8, 0},
-  {9, 177, 4, 33, 0},
+  {9, 179, 4, 33, 0},
   {9, 23, 4, 33, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1146,7 +1182,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 0, 1, 40, 0},
-  {65535, 178, 4, 9, 0},
+  {65535, 180, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
@@ -1164,12 +1200,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 176, 4, 1, 0},
+  {65535, 178, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 176, 4, 0, 0},
+  {1, 178, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1223,7 +1259,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 187, 4, 0, 0},
+  {9, 189, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1233,10 +1269,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 187, 4, 1, 0},
+  {65535, 189, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 187, 4, 0, 0},
+  {9, 189, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1258,7 +1294,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 194, 4, 1, 0},
+  {65535, 196, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1285,7 +1321,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 199, 4, 1, 0},
+  {65535, 201, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1333,7 +1369,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 28, 3, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 204, 4, 1, 0},
+  {65535, 206, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 29, 3, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1347,14 +1383,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 203, 4, 1, 0},
+  {65535, 205, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 176, 4, 1, 0},
+  {65535, 178, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 199, 4, 1, 0},
+  {65535, 201, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1371,7 +1407,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 203, 4, 1, 0},
+  {65535, 205, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1402,7 +1438,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 30, 3, 0, 0},
-  {65535, 203, 4, 0, 0},
+  {65535, 205, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1415,7 +1451,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 218, 4, 1, 0},
+  {65535, 220, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1437,8 +1473,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 225, 4, 0, 0},
-  {1, 223, 4, 1, 0},
+  {1, 227, 4, 0, 0},
+  {1, 225, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -1475,7 +1511,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 25, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 229, 4, 1, 0},
+  {1, 231, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1501,7 +1537,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 226, 4, 1, 0},
+  {65535, 228, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1511,13 +1547,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 232, 4, 0, 0},
+  {65535, 234, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 226, 4, 2, 1},
-  {65535, 237, 4, 2, 1},
-  {65535, 238, 4, 2, 1},
+  {65535, 228, 4, 2, 1},
+  {65535, 239, 4, 2, 1},
+  {65535, 240, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1531,14 +1567,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 241, 4, 1, 0},
+  {65535, 243, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 242, 4, 2, 1},
-  {65535, 243, 4, 2, 1},
+  {65535, 244, 4, 2, 1},
+  {65535, 245, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1557,7 +1593,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 5, 4, 0, 0},
-  {9, 232, 4, 0, 0},
+  {9, 234, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 9, 4, 0, 0},
@@ -1601,7 +1637,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 245, 4, 0, 0},
+  {9, 247, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1611,10 +1647,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 245, 4, 1, 0},
+  {65535, 247, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 245, 4, 0, 0},
+  {9, 247, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1627,7 +1663,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 32, 3, 0, 0},
-  {9, 232, 4, 0, 0},
+  {9, 234, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1666,7 +1702,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 252, 4, 0, 0},
+  {9, 254, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1676,10 +1712,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 252, 4, 1, 0},
+  {65535, 254, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 252, 4, 0, 0},
+  {9, 254, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1699,7 +1735,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 226, 4, 0, 0},
+  {65535, 228, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1708,54 +1744,54 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 262, 4, 1, 0},
-  {65535, 237, 4, 0, 0},
+  {65535, 264, 4, 1, 0},
+  {65535, 239, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 267, 4, 2, 1},
-  {65535, 268, 4, 2, 1},
   {65535, 269, 4, 2, 1},
   {65535, 270, 4, 2, 1},
+  {65535, 271, 4, 2, 1},
+  {65535, 272, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 265, 4, 1, 0},
+  {65535, 267, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 265, 4, 1, 0},
+  {65535, 267, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 262, 4, 2, 1},
-  {65535, 272, 4, 2, 1},
-  {65535, 237, 4, 2, 1},
-  {65535, 238, 4, 2, 1},
+  {65535, 264, 4, 2, 1},
+  {65535, 274, 4, 2, 1},
+  {65535, 239, 4, 2, 1},
+  {65535, 240, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 26, 4, 0, 0},
-  {65535, 265, 4, 1, 0},
+  {65535, 267, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 265, 4, 1, 0},
+  {9, 267, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 265, 4, 1, 0},
+  {9, 267, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 265, 4, 1, 0},
+  {9, 267, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 265, 4, 1, 0},
+  {9, 267, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 226, 4, 0, 0},
+  {65535, 228, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1766,7 +1802,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 277, 4, 1, 0},
+  {65535, 279, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1810,7 +1846,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {65535, 22, 4, 0, 0},
   {1, 11, 3, 0, 0},
-  {6, 283, 4, 1, 0},
+  {6, 286, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1825,8 +1861,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 98, 4, 8, 0},
-  {6, 284, 4, 8, 0},
-  {6, 284, 4, 8, 0},
+  {6, 287, 4, 8, 0},
+  {6, 287, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -1837,6 +1873,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 20, 4, 0, 0},
   {9, 21, 4, 0, 0},
+  {9, 285, 4, 1, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {6, 0, 2, 0, 0},
   {6, 0, 2, 0, 0},
@@ -1844,7 +1886,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 282, 4, 0, 0},
+  {1, 284, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1855,7 +1897,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 282, 4, 1, 0},
+  {65535, 284, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1868,7 +1910,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 291, 4, 1, 0},
+  {65535, 294, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1878,11 +1920,11 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 292, 4, 1, 0},
+  {65535, 295, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 284, 4, 0, 0},
-  {65535, 284, 4, 0, 0},
+  {65535, 287, 4, 0, 0},
+  {65535, 287, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1904,7 +1946,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
+  {65535, 298, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1915,7 +1957,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 282, 4, 0, 0},
+  {1, 284, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1944,26 +1986,26 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 282, 4, 1, 0},
+  {1, 284, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 303, 4, 1, 0},
+  {1, 306, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 34, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 282, 4, 0, 0},
-  {1, 282, 4, 0, 0},
+  {1, 284, 4, 0, 0},
+  {1, 284, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 307, 4, 2, 1},
-  {65535, 308, 4, 2, 1},
+  {65535, 310, 4, 2, 1},
+  {65535, 311, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1975,7 +2017,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 306, 4, 1, 0},
+  {65535, 309, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2018,7 +2060,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 314, 4, 0, 0},
+  {1, 317, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2038,10 +2080,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 321, 4, 1, 0},
-  {1, 322, 4, 1, 0},
-  {1, 323, 4, 1, 0},
-  {9, 324, 4, 1, 0},
+  {1, 324, 4, 1, 0},
+  {1, 325, 4, 1, 0},
+  {1, 326, 4, 1, 0},
+  {9, 327, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2049,9 +2091,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 325, 4, 1, 0},
+  {3, 328, 4, 1, 0},
   {3, 98, 4, 8, 0},
-  {3, 329, 4, 9, 0},
+  {3, 332, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2093,12 +2135,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 327, 4, 0, 0},
+  {9, 330, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 320, 4, 0, 0},
-  {1, 329, 4, 1, 0},
+  {1, 323, 4, 0, 0},
+  {1, 332, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2117,7 +2159,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 320, 4, 1, 0},
+  {65535, 323, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2140,8 +2182,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 339, 4, 1, 0},
-  {65535, 320, 4, 0, 0},
+  {65535, 342, 4, 1, 0},
+  {65535, 323, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2220,12 +2262,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 341, 4, 0, 0},
+  {9, 344, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 342, 4, 0, 0},
+  {9, 345, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2233,10 +2275,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 342, 4, 1, 0},
+  {65535, 345, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 342, 4, 0, 0},
+  {9, 345, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2251,7 +2293,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 343, 4, 1, 0},
+  {65535, 346, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2283,7 +2325,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 358, 4, 0, 0},
+  {9, 361, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2293,10 +2335,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 358, 4, 1, 0},
+  {65535, 361, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 358, 4, 0, 0},
+  {9, 361, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2309,8 +2351,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 368, 4, 1, 0},
-  {65535, 369, 4, 1, 0},
+  {65535, 371, 4, 1, 0},
+  {65535, 372, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2334,7 +2376,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 374, 4, 1, 0},
+  {9, 377, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2354,8 +2396,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 1, 32, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2385,7 +2427,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 375, 4, 0, 0},
+  {1, 378, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2393,7 +2435,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 375, 4, 1, 0},
+  {65535, 378, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -2450,6 +2492,8 @@ const char *const carillon_field_names[] = {
   "wave",
   "wave_pause",
   "stop_after",
+  "wait_for_host",
+  "seen_within",
   NULL,
   "pool",
   "units",
@@ -2774,6 +2818,13 @@ const char *const carillon_field_names[] = {
   "logs",
   "cancel_reason",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "step",
+  "host",
+  NULL,
   "reason",
   "detail",
   "on",
@@ -2981,6 +3032,13 @@ const char *const carillon_field_names[] = {
   "parent",
   "depth",
   "more_children",
+  "step",
+  "needs",
+  "host",
+  "wave",
+  "away",
+  "kept",
+  "skipped",
   NULL,
   "nodes",
   "next_page_token",
@@ -3294,11 +3352,31 @@ const char *const carillon_field_names[] = {
   "launch",
   "masking",
   NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  NULL,
+  "children_page_token",
+  "step",
+  NULL,
   "execution",
   "job",
   "state",
   "result_bytes",
   "error",
+  "result",
+  "content_type",
+  "step",
+  "host",
+  NULL,
+  "session",
+  "execution",
+  "token",
+  "page_token",
+  NULL,
+  "children",
+  "next_page_token",
   NULL,
   "execution",
   "token",
@@ -4233,6 +4311,12 @@ const char *const carillon_field_names[] = {
   "writable_paths",
   "masking",
   "notify",
+  "steps",
+  NULL,
+  "name",
+  "job",
+  "needs",
+  "payload",
   NULL,
   "key",
   "pointer",
@@ -4806,374 +4890,377 @@ const carillon_message_rule carillon_message_rules[] = {
   {34, 5, 9, 0, 0}, /* carillon.v1.RateLimit */
   {39, 4, 65535, 0, 0}, /* carillon.v1.Deduplication */
   {43, 3, 9, 0, 0}, /* carillon.v1.Placement */
-  {46, 6, 1, 0, 0}, /* carillon.v1.Target */
-  {52, 3, 9, 0, 0}, /* carillon.v1.PoolClaim */
-  {55, 10, 1, 0, 0}, /* carillon.v1.ResourceLimits */
-  {65, 4, 65535, 0, 0}, /* carillon.v1.Approval */
-  {69, 5, 9, 0, 0}, /* carillon.v1.Retention */
-  {74, 4, 9, 0, 0}, /* carillon.v1.Retention.Rule */
-  {78, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
-  {83, 0, 0, 0, 0}, /* carillon.v1.Isolation */
-  {83, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
-  {86, 6, 9, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {92, 3, 65535, 0, 0}, /* carillon.v1.LogPolicy */
-  {95, 5, 65535, 0, 0}, /* carillon.v1.ExclusionWindow */
-  {100, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
-  {103, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
-  {113, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
-  {119, 20, 65535, 0, 0}, /* carillon.v1.Token */
-  {139, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
-  {145, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
-  {149, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
-  {154, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
-  {157, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
-  {162, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
-  {165, 20, 65535, 0, 0}, /* carillon.v1.Binding */
-  {185, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
-  {189, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
-  {192, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
-  {197, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
-  {200, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
-  {203, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
-  {206, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
-  {206, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
-  {206, 7, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
-  {213, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
-  {217, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
-  {217, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
-  {220, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
-  {224, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
-  {229, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
-  {229, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
-  {235, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
-  {241, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
-  {245, 11, 65535, 0, 0}, /* carillon.v1.AuditEvent */
-  {256, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
-  {261, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
-  {265, 29, 65535, 0, 0}, /* carillon.v1.Operation */
-  {294, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
-  {296, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
-  {301, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
-  {306, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
-  {308, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {310, 65, 65535, 0, 0}, /* carillon.v1.Execution */
-  {375, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {382, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {406, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {418, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {422, 6, 65535, 0, 0}, /* carillon.v1.ApprovalState */
-  {428, 32, 65535, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {460, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {466, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {468, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {470, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {474, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {485, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {490, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {492, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {497, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {500, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {507, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {512, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {519, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {522, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {527, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {534, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {541, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {549, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {554, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {561, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {564, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {566, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {573, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {578, 5, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {583, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {586, 3, 65535, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {589, 3, 65535, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {592, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {649, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {653, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {658, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {661, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {663, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {669, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {674, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {679, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {683, 4, 65535, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {687, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {689, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {694, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {698, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {703, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {708, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {711, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {719, 7, 65535, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {726, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {731, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {736, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {741, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {750, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {756, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {759, 20, 65535, 0, 0}, /* carillon.v1.Calendar */
-  {779, 3, 65535, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {782, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {784, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {789, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {792, 5, 65535, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {797, 4, 65535, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {801, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {805, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {810, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {827, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {833, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {843, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {856, 39, 65535, 0, 0}, /* carillon.v1.Lease */
-  {895, 6, 65535, 0, 0}, /* carillon.v1.ChildResult */
-  {901, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {909, 16, 65535, 0, 0}, /* carillon.v1.Fail */
-  {925, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {929, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {936, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {946, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {948, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {952, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {957, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {970, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {972, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {974, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {977, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {985, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {991, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {996, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {998, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1001, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1004, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1008, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1010, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1012, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1016, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1020, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1026, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1030, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1034, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1036, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1040, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1043, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1047, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1050, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1054, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1057, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1061, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1063, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1068, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1093, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1098, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1103, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1105, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1110, 37, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1147, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1150, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1154, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1156, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1161, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1166, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1171, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1175, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1177, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1181, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1186, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1220, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1223, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1225, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1230, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1233, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1238, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1242, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1251, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1255, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1258, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1260, 6, 65535, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1266, 9, 65535, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1275, 3, 65535, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1278, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1282, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1285, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1332, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1337, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1339, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1368, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1368, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1372, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1381, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1385, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1390, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1398, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1402, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1404, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1408, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1410, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1414, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1420, 4, 65535, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1424, 6, 65535, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1430, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1434, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1437, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1441, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1441, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1447, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1469, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1472, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1474, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1479, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1481, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1483, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1489, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1498, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1506, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1512, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1516, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1521, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1524, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1528, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1531, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1538, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1543, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1551, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1560, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1598, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1601, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1603, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1608, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1611, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1616, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1620, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1663, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1666, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1668, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1673, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1676, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1681, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1685, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1689, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1691, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1696, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1701, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1705, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1708, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1711, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1717, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1719, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1721, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1723, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1728, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1733, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1737, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1741, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1744, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1750, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1752, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1757, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1763, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1766, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1770, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1774, 61, 65535, 0, 0}, /* carillon.v1.Job */
-  {1835, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1838, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1841, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1844, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1846, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1852, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1857, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1865, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {1870, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {1893, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {1898, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {1901, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {1904, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {1912, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1917, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1922, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1925, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1929, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1941, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1946, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1948, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1954, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {1959, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {1962, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {1966, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {1980, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {1985, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {1987, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {1994, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {1998, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2000, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2003, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2009, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2015, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2017, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2019, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2022, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2027, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2050, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2058, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2065, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2069, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2079, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2084, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2092, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2094, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2098, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2107, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2109, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2114, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2118, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2121, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2125, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2130, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2134, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2137, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2140, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2147, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2153, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2168, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2189, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2217, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2217, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2222, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2225, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2227, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2230, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2233, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2238, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2242, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2248, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2251, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2253, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2255, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2257, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2259, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2280, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2283, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2285, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2290, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2293, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2298, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2302, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2304, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2306, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2310, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2314, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2319, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2322, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2326, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2331, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2333, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2337, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2382, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2382, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2387, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2390, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {46, 8, 9, 0, 0}, /* carillon.v1.Target */
+  {54, 3, 9, 0, 0}, /* carillon.v1.PoolClaim */
+  {57, 10, 1, 0, 0}, /* carillon.v1.ResourceLimits */
+  {67, 4, 65535, 0, 0}, /* carillon.v1.Approval */
+  {71, 5, 9, 0, 0}, /* carillon.v1.Retention */
+  {76, 4, 9, 0, 0}, /* carillon.v1.Retention.Rule */
+  {80, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
+  {85, 0, 0, 0, 0}, /* carillon.v1.Isolation */
+  {85, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
+  {88, 6, 9, 0, 0}, /* carillon.v1.NotifyPolicy */
+  {94, 3, 65535, 0, 0}, /* carillon.v1.LogPolicy */
+  {97, 5, 65535, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {102, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
+  {105, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
+  {115, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
+  {121, 20, 65535, 0, 0}, /* carillon.v1.Token */
+  {141, 6, 65535, 0, 0}, /* carillon.v1.CreateTokenRequest */
+  {147, 4, 65535, 0, 0}, /* carillon.v1.CreateTokenResponse */
+  {151, 5, 65535, 0, 0}, /* carillon.v1.ListTokensRequest */
+  {156, 3, 65535, 0, 0}, /* carillon.v1.ListTokensResponse */
+  {159, 5, 5, 0, 0}, /* carillon.v1.RotateTokenRequest */
+  {164, 3, 5, 0, 0}, /* carillon.v1.RevokeTokenRequest */
+  {167, 20, 65535, 0, 0}, /* carillon.v1.Binding */
+  {187, 4, 5, 0, 0}, /* carillon.v1.Binding.Quota */
+  {191, 3, 65535, 0, 0}, /* carillon.v1.CreateBindingRequest */
+  {194, 5, 65535, 0, 0}, /* carillon.v1.ListBindingsRequest */
+  {199, 3, 65535, 0, 0}, /* carillon.v1.ListBindingsResponse */
+  {202, 3, 5, 0, 0}, /* carillon.v1.DeleteBindingRequest */
+  {205, 3, 7, 0, 0}, /* carillon.v1.SignInRequest */
+  {208, 0, 0, 0, 0}, /* carillon.v1.SignOutRequest */
+  {208, 0, 0, 0, 0}, /* carillon.v1.WhoAmIRequest */
+  {208, 7, 65535, 0, 0}, /* carillon.v1.WhoAmIResponse */
+  {215, 4, 5, 0, 0}, /* carillon.v1.EnableAccessRequest */
+  {219, 0, 0, 0, 0}, /* carillon.v1.DisableAccessRequest */
+  {219, 3, 65535, 0, 0}, /* carillon.v1.AccessStatus */
+  {222, 4, 65535, 0, 0}, /* carillon.v1.CheckAccessRequest */
+  {226, 5, 65535, 0, 0}, /* carillon.v1.CheckAccessResponse */
+  {231, 0, 0, 0, 0}, /* carillon.v1.GetAccessReportRequest */
+  {231, 6, 65535, 0, 0}, /* carillon.v1.AccessReport */
+  {237, 6, 65535, 0, 0}, /* carillon.v1.AccessReport.Caller */
+  {243, 4, 65535, 0, 0}, /* carillon.v1.AccessReport.Session */
+  {247, 11, 65535, 0, 0}, /* carillon.v1.AuditEvent */
+  {258, 5, 65535, 0, 0}, /* carillon.v1.ListAuditEventsRequest */
+  {263, 4, 65535, 0, 0}, /* carillon.v1.ListAuditEventsResponse */
+  {267, 29, 65535, 0, 0}, /* carillon.v1.Operation */
+  {296, 2, 65535, 0, 0}, /* carillon.v1.GetOperationRequest */
+  {298, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsRequest */
+  {303, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
+  {308, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
+  {310, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
+  {312, 72, 65535, 0, 0}, /* carillon.v1.Execution */
+  {384, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {391, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {415, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {427, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {431, 6, 65535, 0, 0}, /* carillon.v1.ApprovalState */
+  {437, 32, 65535, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {469, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {475, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {477, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {479, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {483, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {494, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {499, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {501, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {506, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {509, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {516, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {521, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {528, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {531, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {536, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {543, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {550, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {558, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {563, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {570, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {573, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {575, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {582, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {587, 12, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {599, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {602, 3, 65535, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {605, 3, 65535, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {608, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {665, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {669, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {674, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {677, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {679, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {685, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {690, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {695, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {699, 4, 65535, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {703, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {705, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {710, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {714, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {719, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {724, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {727, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {735, 7, 65535, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {742, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {747, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {752, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {757, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {766, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {772, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {775, 20, 65535, 0, 0}, /* carillon.v1.Calendar */
+  {795, 3, 65535, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {798, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {800, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {805, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {808, 5, 65535, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {813, 4, 65535, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {817, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {821, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {826, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {843, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {849, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {859, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {872, 47, 65535, 0, 0}, /* carillon.v1.Lease */
+  {919, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
+  {929, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {934, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {937, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {945, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {961, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {965, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {972, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {982, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {984, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {988, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {993, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {1006, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1008, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1010, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1013, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1021, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1027, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1032, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1034, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1037, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1040, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1044, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1046, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1048, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1052, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1056, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1062, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1066, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1070, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1072, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1076, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1079, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1083, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1086, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1090, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1093, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1097, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1099, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1104, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1129, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1134, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1139, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1141, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1146, 37, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1183, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1186, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1190, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1192, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1197, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1202, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1207, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1211, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1213, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1217, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1222, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1256, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1259, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1261, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1266, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1269, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1274, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1278, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1287, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1291, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1294, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1296, 6, 65535, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1302, 9, 65535, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1311, 3, 65535, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1314, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1318, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1321, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1368, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1373, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1375, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1404, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1404, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1408, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1417, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1421, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1426, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1434, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1438, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1440, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1444, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1446, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1450, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1456, 4, 65535, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1460, 6, 65535, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1466, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1470, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1473, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1477, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1477, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1483, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1505, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1508, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1510, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1515, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1517, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1519, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1525, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1534, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1542, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1548, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1552, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1557, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1560, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1564, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1567, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1574, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1579, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1587, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1596, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1634, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1637, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1639, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1644, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1647, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1652, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1656, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1699, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1702, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1704, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1709, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1712, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1717, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1721, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1725, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1727, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1732, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1737, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1741, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1744, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1747, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1753, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1755, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1757, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1759, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1764, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1769, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1773, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1777, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1780, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1786, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1788, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1793, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1799, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1802, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1806, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1810, 62, 65535, 0, 0}, /* carillon.v1.Job */
+  {1872, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1877, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1880, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1883, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1886, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1888, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1894, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1899, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1907, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {1912, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {1935, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {1940, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {1943, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {1946, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {1954, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1959, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1964, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1967, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1971, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1983, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1988, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1990, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1996, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2001, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2004, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2008, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2022, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2027, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2029, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2036, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2040, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2042, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2045, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2051, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2057, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2059, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2061, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2064, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2069, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2092, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2100, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2107, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2111, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2121, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2126, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2134, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2136, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2140, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2149, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2151, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2156, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2160, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2163, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2167, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2172, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2176, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2179, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2182, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2189, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2195, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2210, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2231, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2259, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2259, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2264, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2267, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2269, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2275, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2280, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2284, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2290, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2293, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2295, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2297, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2299, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2301, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2322, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2325, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2327, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2332, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2335, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2340, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2344, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2346, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2348, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2352, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2356, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2361, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2364, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2368, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2373, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2375, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2379, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2424, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2424, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2429, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2432, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5199,29 +5286,18 @@ const uint16_t carillon_value_rules[] = {
   65535,
   0,
   1,
-  65535,
-  65535,
-  0,
   9,
   9,
   0,
   9,
   9,
+  0,
+  9,
+  9,
   9,
   9,
   9,
   0,
-  65535,
-  65535,
-  0,
-  6,
-  6,
-  6,
-  6,
-  6,
-  6,
-  9,
-  65535,
   65535,
   65535,
   0,
@@ -5230,26 +5306,37 @@ const uint16_t carillon_value_rules[] = {
   6,
   6,
   6,
-  0,
-  1,
-  1,
-  1,
-  1,
-  1,
-  1,
-  1,
-  1,
-  1,
-  0,
-  1,
-  1,
-  1,
-  0,
-  1,
-  1,
-  1,
-  1,
+  6,
+  9,
   65535,
+  65535,
+  65535,
+  0,
+  6,
+  6,
+  6,
+  6,
+  6,
+  0,
+  1,
+  1,
+  1,
+  1,
+  1,
+  1,
+  1,
+  1,
+  1,
+  0,
+  1,
+  1,
+  1,
+  0,
+  1,
+  1,
+  1,
+  1,
+  9,
   1,
   6,
   65535,
@@ -5257,7 +5344,7 @@ const uint16_t carillon_value_rules[] = {
   9,
   0,
   1,
-  65535,
+  9,
   65535,
   1,
   1,
@@ -5272,6 +5359,9 @@ const uint16_t carillon_value_rules[] = {
   1,
   7,
   1,
+  9,
+  65534,
+  65534,
   9,
   0,
   1,
@@ -5504,6 +5594,9 @@ const char *const carillon_value_names[] = {
   "FROZEN",
   "QUEUE_LIMIT",
   "PREDECESSOR",
+  NULL,
+  NULL,
+  "CHILDREN",
   "OUTCOME_UNSPECIFIED",
   "COMPLETED",
   "FAILED",
@@ -5652,30 +5745,30 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {53, 10}, /* carillon.v1.Execution.State */
   {63, 4}, /* carillon.v1.Execution.ChildPolicy */
   {67, 11}, /* carillon.v1.Execution.Origin */
-  {78, 18}, /* carillon.v1.Waiting.Reason */
-  {96, 9}, /* carillon.v1.Attempt.Outcome */
-  {105, 5}, /* carillon.v1.ApprovalState.Decision */
-  {110, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {117, 4}, /* carillon.v1.LogLine.Stream */
-  {121, 7}, /* carillon.v1.Schedule.Overlap */
-  {128, 4}, /* carillon.v1.Schedule.CatchUp */
-  {132, 8}, /* carillon.v1.Interval.Unit */
-  {140, 11}, /* carillon.v1.Skip.Reason */
-  {151, 5}, /* carillon.v1.Hold.Scope */
-  {156, 3}, /* carillon.v1.LogChunk.Compression */
-  {159, 6}, /* carillon.v1.Worker.State */
-  {165, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {170, 8}, /* carillon.v1.ClusterMember.Role */
-  {178, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {182, 4}, /* carillon.v1.ClusterMember.Transport */
-  {186, 6}, /* carillon.v1.CertificateTerm.Use */
-  {192, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {196, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {200, 4}, /* carillon.v1.Consumer.Mode */
-  {204, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {208, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {213, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {217, 3}, /* carillon.v1.Module.State */
-  {220, 3}, /* carillon.v1.NoticeChannel.Format */
-  {223, 5}, /* carillon.v1.JobNotice.State */
+  {78, 21}, /* carillon.v1.Waiting.Reason */
+  {99, 9}, /* carillon.v1.Attempt.Outcome */
+  {108, 5}, /* carillon.v1.ApprovalState.Decision */
+  {113, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {120, 4}, /* carillon.v1.LogLine.Stream */
+  {124, 7}, /* carillon.v1.Schedule.Overlap */
+  {131, 4}, /* carillon.v1.Schedule.CatchUp */
+  {135, 8}, /* carillon.v1.Interval.Unit */
+  {143, 11}, /* carillon.v1.Skip.Reason */
+  {154, 5}, /* carillon.v1.Hold.Scope */
+  {159, 3}, /* carillon.v1.LogChunk.Compression */
+  {162, 6}, /* carillon.v1.Worker.State */
+  {168, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {173, 8}, /* carillon.v1.ClusterMember.Role */
+  {181, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {185, 4}, /* carillon.v1.ClusterMember.Transport */
+  {189, 6}, /* carillon.v1.CertificateTerm.Use */
+  {195, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {199, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {203, 4}, /* carillon.v1.Consumer.Mode */
+  {207, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {211, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {216, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {220, 3}, /* carillon.v1.Module.State */
+  {223, 3}, /* carillon.v1.NoticeChannel.Format */
+  {226, 5}, /* carillon.v1.JobNotice.State */
 };

@@ -37,8 +37,11 @@ enum Comments {
     carillon.v1.Placement Which workers may run it.
     carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
     carillon.v1.Placement.preferred Among the workers that may run it and have room, those that match this come first.
-    carillon.v1.Target On how many matching workers.
+    carillon.v1.Target On how many matching hosts. With COUNT and ALL, the execution is the parent of one for each host.
+    carillon.v1.Target.wave Hosts at a time; 0 is all. A wave begins `wave_pause` after the one before it has ended.
     carillon.v1.Target.stop_after Failures after which no further wave begins; 0 is never.
+    carillon.v1.Target.wait_for_host How long a host may be away when it has its turn; 5 minutes if absent.
+    carillon.v1.Target.seen_within A host without a worker counts if it had one this recently; 24 hours if absent.
     carillon.v1.PoolClaim Units of a pool that one execution takes.
     carillon.v1.PoolClaim.units 0 is 1.
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
@@ -141,6 +144,7 @@ enum Comments {
     carillon.v1.Execution.redacted Fields masked by redaction rules.
     carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
     carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
+    carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
@@ -161,7 +165,8 @@ enum Comments {
     carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
     carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
     carillon.v1.EnqueueRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
-    carillon.v1.EnqueueRequest.children A flow: all of it in one entry.
+    carillon.v1.EnqueueRequest.parent A live execution that gets this one as a child. If it runs, it runs again after its children.
+    carillon.v1.EnqueueRequest.children They run first. All of them are accepted, or none; at most 1,000 with their own children.
     carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
     carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
     carillon.v1.GetExecutionRequest.include_logs Fills `logs`.
@@ -179,12 +184,18 @@ enum Comments {
     carillon.v1.ListLogsResponse.open More may come: the attempt is open.
     carillon.v1.ListLogsResponse.follow_position With `tail`, on the first page: the `position` at which FollowExecution goes on after the last line.
     carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
-    carillon.v1.FollowExecutionRequest.children Follows an execution's children too.
+    carillon.v1.FollowExecutionRequest.children Also sends the states of the executions below it. After a `position`, each is sent once more.
     carillon.v1.FollowExecutionResponse.position Give it back as `position` to go on right after this one.
     carillon.v1.FollowExecutionResponse.warnings About the request; only in the first message.
     carillon.v1.ListOutcomesRequest.job Name or id; empty is the whole cluster.
     carillon.v1.ListOutcomesRequest.start_time Minutes before this one are left out. They are kept for 24 hours.
     carillon.v1.ListOutcomesResponse.minutes Oldest first, without those in which nothing ended.
+    carillon.v1.GetFlowRequest.depth Levels below the execution; 0 is all.
+    carillon.v1.FlowNode.execution Without payload, result and attempts. A step or host that has not begun has no id, and is BLOCKED.
+    carillon.v1.FlowNode.wave From 1; 0 for a host that is kept.
+    carillon.v1.FlowNode.away The host has no worker that could run it.
+    carillon.v1.FlowNode.kept It completed before the flow was requeued.
+    carillon.v1.FlowNode.skipped It was not reached: it has no id, and is CANCELLED.
     carillon.v1.GetFlowResponse.nodes Parents before children.
     carillon.v1.ScheduleService.Forecast What will run when, with usual durations.
     carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges, newest first.
@@ -233,6 +244,7 @@ enum Comments {
     carillon.v1.Calendar Days on which schedules that name it do not fire.
     carillon.v1.Calendar.days `2027-12-24`, or `12-24` for every year.
     carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
+    carillon.v1.WorkerService.ListChildResults The results that a lease had no room for. Only its holder gets them.
     carillon.v1.HeldLease A lease by its execution and fencing token.
     carillon.v1.HeldLease.ended The attempt has ended; its `Complete` or `Fail` is not answered yet.
     carillon.v1.HandlerName.bundle Of its bundle.
@@ -258,9 +270,12 @@ enum Comments {
     carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
     carillon.v1.Lease.last_outcome Of the last attempt.
     carillon.v1.Lease.event The event that a listener answers.
+    carillon.v1.Lease.children Of the steps that it needs, and of its children: the first 100, or 256 KiB.
     carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
     carillon.v1.Lease.masking The job's, with the cluster's rules.
-    carillon.v1.ChildResult What a parent is told of a child; bodies by page.
+    carillon.v1.Lease.children_page_token Set if `children` is not all: ListChildResults has the rest.
+    carillon.v1.ChildResult How a child or a needed step ended. One with a target or steps is followed by its hosts or steps.
+    carillon.v1.ChildResult.step Empty for a child; `outer/inner` for a step of a step.
     carillon.v1.Complete An attempt that ended well. Events and follow-ups are one entry with it.
     carillon.v1.Fail An attempt that did not.
     carillon.v1.Fail.retry_after Instead of the backoff.
@@ -468,6 +483,7 @@ enum Comments {
     carillon.v1.Job.wait_for_background The attempt lasts until the processes that it left in the background have ended. Else they are killed.
     carillon.v1.Job.at_boot Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
     carillon.v1.Job.writable_paths What a handler in a sandbox may write beside its own directory: absolute paths.
+    carillon.v1.Job.steps Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
     carillon.v1.Job.next_run_time Output only.
     carillon.v1.Job.bundle Of the bundle that the newest executions use.
     carillon.v1.Job.usual_duration The median of the last five attempts that completed.
@@ -477,6 +493,9 @@ enum Comments {
     carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
     carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Job.owner The `owner` of the ApplyJobs that made it.
+    carillon.v1.FlowStep.job A job's name; empty is `name`.
+    carillon.v1.FlowStep.needs Names of steps. Their results are in its lease.
+    carillon.v1.FlowStep.payload JSON; empty is the payload of the flow.
     carillon.v1.IndexedLabel.pointer A JSON pointer (RFC 6901). A string, number or boolean at that place of the payload becomes the label's value, unless the request has the label itself.
     carillon.v1.GetJobRequest.job Name or id.
     carillon.v1.ListJobsRequest.module Only the jobs of this module, by name or id.

@@ -76,10 +76,11 @@ public struct Execution: WireMessage {
   /// What a parent does when a child does not complete.
   public enum ChildPolicy: WireEnum {
     case unspecified
-    /// Fails too, and cancels the siblings; the default.
+    /// Fails too, and cancels the siblings; the default, except for a target.
     case failParent
-    /// Goes on and sees the outcomes.
+    /// The others go on. A handler then sees the outcomes; steps and targets end FAILED.
     case `continue`
+    /// The failure does not count: steps that need it run, and the parent can complete.
     case ignore
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
@@ -280,8 +281,11 @@ public struct Execution: WireMessage {
   public var logs: String = ""
   /// The reason that the request to cancel it gave.
   public var cancelReason: String = ""
+  /// The step of its parent that it is, or the host of its parent's target that it is for.
+  public var step: String = ""
+  public var host: String = ""
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "") {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "") {
     self.id = id
     self.state = state
     self.job = job
@@ -341,6 +345,8 @@ public struct Execution: WireMessage {
     self.warnings = warnings
     self.logs = logs
     self.cancelReason = cancelReason
+    self.step = step
+    self.host = host
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -356,6 +362,7 @@ public struct Waiting: WireMessage {
   public enum Reason: WireEnum {
     case unspecified
     case notBefore
+    /// Its flow has not begun.
     case parents
     case approval
     case queuePaused
@@ -373,6 +380,8 @@ public struct Waiting: WireMessage {
     case queueLimit
     /// The running execution with its dedup key.
     case predecessor
+    /// Its children, steps or hosts.
+    case children
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -396,6 +405,7 @@ public struct Waiting: WireMessage {
       case 15: self = .frozen
       case 16: self = .queueLimit
       case 17: self = .predecessor
+      case 20: self = .children
       default: self = .unrecognized(rawValue)
       }
     }
@@ -420,6 +430,7 @@ public struct Waiting: WireMessage {
       case .frozen: 15
       case .queueLimit: 16
       case .predecessor: 17
+      case .children: 20
       case .unrecognized(let value): value
       }
     }
@@ -444,11 +455,12 @@ public struct Waiting: WireMessage {
       case .frozen: "FROZEN"
       case .queueLimit: "QUEUE_LIMIT"
       case .predecessor: "PREDECESSOR"
+      case .children: "CHILDREN"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor]
+    public static let allCases: [Self] = [.unspecified, .notBefore, .parents, .approval, .queuePaused, .jobDisabled, .jobLimit, .keyLimit, .pool, .rate, .window, .held, .noWorker, .noCapacity, .behind, .frozen, .queueLimit, .predecessor, .children]
   }
 
   public var reason: Waiting.Reason = .unspecified
@@ -742,8 +754,9 @@ public struct EnqueueRequest: WireMessage {
   /// `required` applies beside the job's, `preferred` instead of the job's.
   public var placement: Placement?
   public var pools: [PoolClaim] = []
+  /// A live execution that gets this one as a child. If it runs, it runs again after its children.
   public var parent: String = ""
-  /// A flow: all of it in one entry.
+  /// They run first. All of them are accepted, or none; at most 1,000 with their own children.
   public var children: [EnqueueRequest] = []
   public var childPolicy: Execution.ChildPolicy = .unspecified
   public var causation: String = ""
@@ -1185,7 +1198,7 @@ public struct FollowExecutionRequest: WireMessage {
   /// Of the last item seen; empty is from the beginning.
   public var position: String = ""
   public var omitLogs: Bool = false
-  /// Follows an execution's children too.
+  /// Also sends the states of the executions below it. After a `position`, each is sent once more.
   public var children: Bool = false
 
   public init(execution: String = "", position: String = "", omitLogs: Bool = false, children: Bool = false) {
@@ -1269,6 +1282,7 @@ public struct ListOutcomesResponse: WireMessage {
 
 public struct GetFlowRequest: WireMessage {
   public var execution: String = ""
+  /// Levels below the execution; 0 is all.
   public var depth: UInt32 = 0
   public var pageSize: UInt32 = 0
   public var pageToken: String = ""
@@ -1284,16 +1298,35 @@ public struct GetFlowRequest: WireMessage {
 }
 
 public struct FlowNode: WireMessage {
+  /// Without payload, result and attempts. A step or host that has not begun has no id, and is BLOCKED.
   public var execution: Execution?
   public var parent: String = ""
   public var depth: UInt32 = 0
   public var moreChildren: Bool = false
+  public var step: String = ""
+  public var needs: [String] = []
+  public var host: String = ""
+  /// From 1; 0 for a host that is kept.
+  public var wave: UInt32 = 0
+  /// The host has no worker that could run it.
+  public var away: Bool = false
+  /// It completed before the flow was requeued.
+  public var kept: Bool = false
+  /// It was not reached: it has no id, and is CANCELLED.
+  public var skipped: Bool = false
 
-  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false) {
+  public init(execution: Execution? = nil, parent: String = "", depth: UInt32 = 0, moreChildren: Bool = false, step: String = "", needs: [String] = [], host: String = "", wave: UInt32 = 0, away: Bool = false, kept: Bool = false, skipped: Bool = false) {
     self.execution = execution
     self.parent = parent
     self.depth = depth
     self.moreChildren = moreChildren
+    self.step = step
+    self.needs = needs
+    self.host = host
+    self.wave = wave
+    self.away = away
+    self.kept = kept
+    self.skipped = skipped
   }
 
   public init() {}
@@ -1450,6 +1483,8 @@ extension Execution: @unsafe Carried {
     }
     if unsafe c.pointee.logs.len > 0 { self.logs = try unsafe Reading.text(c.pointee.logs, "logs") }
     if unsafe c.pointee.cancel_reason.len > 0 { self.cancelReason = try unsafe Reading.text(c.pointee.cancel_reason, "cancel_reason") }
+    if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
   }
 
   @inline(never)
@@ -1622,6 +1657,12 @@ extension Execution: @unsafe Carried {
     if !cancelReason.isEmpty {
       unsafe c.pointee.cancel_reason = Writing.bytes(cancelReason)
     }
+    if !step.isEmpty {
+      unsafe c.pointee.step = Writing.bytes(step)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1690,6 +1731,8 @@ extension Execution: @unsafe Carried {
     writer.field("timeouts", timeouts)
     writer.field("logs", logs)
     writer.field("cancelReason", cancelReason)
+    writer.field("step", step)
+    writer.field("host", host)
     writer.endObject()
   }
 }
@@ -3534,6 +3577,15 @@ extension FlowNode: @unsafe Carried {
     if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
     self.depth = unsafe c.pointee.depth
     self.moreChildren = unsafe c.pointee.more_children != 0
+    if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+    if unsafe c.pointee.n_needs > 0 {
+      self.needs = try unsafe Reading.texts(c.pointee.n_needs, c.pointee.needs, "needs")
+    }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.wave = unsafe c.pointee.wave
+    self.away = unsafe c.pointee.away != 0
+    self.kept = unsafe c.pointee.kept != 0
+    self.skipped = unsafe c.pointee.skipped != 0
   }
 
   @inline(never)
@@ -3547,6 +3599,20 @@ extension FlowNode: @unsafe Carried {
     }
     unsafe c.pointee.depth = depth
     unsafe c.pointee.more_children = moreChildren ? 1 : 0
+    if !step.isEmpty {
+      unsafe c.pointee.step = Writing.bytes(step)
+    }
+    if !needs.isEmpty {
+      unsafe c.pointee.n_needs = needs.count
+      unsafe c.pointee.needs = Writing.all(needs)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    unsafe c.pointee.wave = wave
+    unsafe c.pointee.away = away ? 1 : 0
+    unsafe c.pointee.kept = kept ? 1 : 0
+    unsafe c.pointee.skipped = skipped ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -3555,6 +3621,13 @@ extension FlowNode: @unsafe Carried {
     writer.field("parent", parent)
     writer.field("depth", depth)
     writer.field("moreChildren", moreChildren)
+    writer.field("step", step)
+    writer.field("needs", needs)
+    writer.field("host", host)
+    writer.field("wave", wave)
+    writer.field("away", away)
+    writer.field("kept", kept)
+    writer.field("skipped", skipped)
     writer.endObject()
   }
 }

@@ -323,7 +323,7 @@ public struct Placement: WireMessage {
   public init() {}
 }
 
-/// On how many matching workers.
+/// On how many matching hosts. With COUNT and ALL, the execution is the parent of one for each host.
 public struct Target: WireMessage {
   public enum Mode: WireEnum {
     case unspecified
@@ -368,17 +368,24 @@ public struct Target: WireMessage {
 
   public var mode: Target.Mode = .unspecified
   public var count: UInt32 = 0
+  /// Hosts at a time; 0 is all. A wave begins `wave_pause` after the one before it has ended.
   public var wave: UInt32 = 0
   public var wavePause: Timeout?
   /// Failures after which no further wave begins; 0 is never.
   public var stopAfter: UInt32 = 0
+  /// How long a host may be away when it has its turn; 5 minutes if absent.
+  public var waitForHost: Timeout?
+  /// A host without a worker counts if it had one this recently; 24 hours if absent.
+  public var seenWithin: Timeout?
 
-  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: Timeout? = nil, stopAfter: UInt32 = 0) {
+  public init(mode: Target.Mode = .unspecified, count: UInt32 = 0, wave: UInt32 = 0, wavePause: Timeout? = nil, stopAfter: UInt32 = 0, waitForHost: Timeout? = nil, seenWithin: Timeout? = nil) {
     self.mode = mode
     self.count = count
     self.wave = wave
     self.wavePause = wavePause
     self.stopAfter = stopAfter
+    self.waitForHost = waitForHost
+    self.seenWithin = seenWithin
   }
 
   public init() {}
@@ -1290,6 +1297,8 @@ extension Target: @unsafe Carried {
     self.wave = unsafe c.pointee.wave
     if unsafe c.pointee.wave_pause != nil { self.wavePause = try unsafe Reading.timeout(c.pointee.wave_pause, "wave_pause") }
     self.stopAfter = unsafe c.pointee.stop_after
+    if unsafe c.pointee.wait_for_host != nil { self.waitForHost = try unsafe Reading.timeout(c.pointee.wait_for_host, "wait_for_host") }
+    if unsafe c.pointee.seen_within != nil { self.seenWithin = try unsafe Reading.timeout(c.pointee.seen_within, "seen_within") }
   }
 
   @inline(never)
@@ -1302,6 +1311,12 @@ extension Target: @unsafe Carried {
       unsafe c.pointee.wave_pause = Writing.timeout(wavePause)
     }
     unsafe c.pointee.stop_after = stopAfter
+    if let waitForHost {
+      unsafe c.pointee.wait_for_host = Writing.timeout(waitForHost)
+    }
+    if let seenWithin {
+      unsafe c.pointee.seen_within = Writing.timeout(seenWithin)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1311,6 +1326,8 @@ extension Target: @unsafe Carried {
     writer.field("wave", wave)
     writer.field("wavePause", wavePause)
     writer.field("stopAfter", stopAfter)
+    writer.field("waitForHost", waitForHost)
+    writer.field("seenWithin", seenWithin)
     writer.endObject()
   }
 }

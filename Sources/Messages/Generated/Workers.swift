@@ -216,6 +216,7 @@ public struct Lease: WireMessage {
   public var event: String = ""
   public var eventName: String = ""
   public var parent: String = ""
+  /// Of the steps that it needs, and of its children: the first 100, or 256 KiB.
   public var children: [ChildResult] = []
   public var handlerPath: String = ""
   public var schedule: String = ""
@@ -230,8 +231,11 @@ public struct Lease: WireMessage {
   private var launchBox: Box<Launch>?
   /// The job's, with the cluster's rules.
   public var masking: MaskingPolicy?
+  /// Set if `children` is not all: ListChildResults has the rest.
+  public var childrenPageToken: String = ""
+  public var step: String = ""
 
-  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: Timeout? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: Timeout? = nil, progressTimeout: Timeout? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: Timeout? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil) {
+  public init(execution: String = "", token: UInt64 = 0, grant: UInt64 = 0, job: String = "", handler: String = "", payload: Bytes = [], contentType: String = "", attempt: UInt32 = 0, maxAttempts: UInt32 = 0, timeout: Timeout? = nil, bundle: String = "", module: String = "", jobVersion: UInt64 = 0, deadlineTime: Instant? = nil, due: DueTime? = nil, config: Bytes = [], secrets: [SecretReference] = [], resources: ResourceLimits? = nil, trace: TraceContext? = nil, queue: String = "", labels: [Label] = [], lastOutcome: Attempt.Outcome = .unspecified, lastError: String = "", killGrace: Timeout? = nil, progressTimeout: Timeout? = nil, origin: Execution.Origin = .unspecified, requeuedFrom: String = "", logs: LogPolicy? = nil, event: String = "", eventName: String = "", parent: String = "", children: [ChildResult] = [], handlerPath: String = "", schedule: String = "", correlation: String = "", withoutContact: Timeout? = nil, launch: Launch? = nil, masking: MaskingPolicy? = nil, childrenPageToken: String = "", step: String = "") {
     self.execution = execution
     self.token = token
     self.grant = grant
@@ -268,6 +272,8 @@ public struct Lease: WireMessage {
     self.correlation = correlation
     self.withoutContact = withoutContact
     self.masking = masking
+    self.childrenPageToken = childrenPageToken
+    self.step = step
     self.resourcesBox = resources.map { Box($0) }
     self.launchBox = launch.map { Box($0) }
   }
@@ -275,20 +281,57 @@ public struct Lease: WireMessage {
   public init() {}
 }
 
-/// What a parent is told of a child; bodies by page.
+/// How a child or a needed step ended. One with a target or steps is followed by its hosts or steps.
 public struct ChildResult: WireMessage {
   public var execution: String = ""
   public var job: String = ""
   public var state: Execution.State = .unspecified
   public var resultBytes: UInt64 = 0
   public var error: String = ""
+  public var result: Bytes = []
+  public var contentType: String = ""
+  /// Empty for a child; `outer/inner` for a step of a step.
+  public var step: String = ""
+  public var host: String = ""
 
-  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "") {
+  public init(execution: String = "", job: String = "", state: Execution.State = .unspecified, resultBytes: UInt64 = 0, error: String = "", result: Bytes = [], contentType: String = "", step: String = "", host: String = "") {
     self.execution = execution
     self.job = job
     self.state = state
     self.resultBytes = resultBytes
     self.error = error
+    self.result = result
+    self.contentType = contentType
+    self.step = step
+    self.host = host
+  }
+
+  public init() {}
+}
+
+public struct ListChildResultsRequest: WireMessage {
+  public var session: String = ""
+  public var execution: String = ""
+  public var token: UInt64 = 0
+  public var pageToken: String = ""
+
+  public init(session: String = "", execution: String = "", token: UInt64 = 0, pageToken: String = "") {
+    self.session = session
+    self.execution = execution
+    self.token = token
+    self.pageToken = pageToken
+  }
+
+  public init() {}
+}
+
+public struct ListChildResultsResponse: WireMessage {
+  public var children: [ChildResult] = []
+  public var nextPageToken: String = ""
+
+  public init(children: [ChildResult] = [], nextPageToken: String = "") {
+    self.children = children
+    self.nextPageToken = nextPageToken
   }
 
   public init() {}
@@ -1676,6 +1719,8 @@ extension Lease: @unsafe Carried {
     if unsafe c.pointee.masking != nil {
       self.masking = try unsafe Reading.message(c.pointee.masking, "masking")
     }
+    if unsafe c.pointee.children_page_token.len > 0 { self.childrenPageToken = try unsafe Reading.text(c.pointee.children_page_token, "children_page_token") }
+    if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
   }
 
   @inline(never)
@@ -1788,6 +1833,12 @@ extension Lease: @unsafe Carried {
     if let masking {
       unsafe c.pointee.masking = Writing.message(masking)
     }
+    if !childrenPageToken.isEmpty {
+      unsafe c.pointee.children_page_token = Writing.bytes(childrenPageToken)
+    }
+    if !step.isEmpty {
+      unsafe c.pointee.step = Writing.bytes(step)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1830,6 +1881,8 @@ extension Lease: @unsafe Carried {
     writer.field("withoutContact", withoutContact)
     writer.field("launch", launch)
     writer.field("masking", masking)
+    writer.field("childrenPageToken", childrenPageToken)
+    writer.field("step", step)
     writer.endObject()
   }
 }
@@ -1860,6 +1913,10 @@ extension ChildResult: @unsafe Carried {
     self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
     self.resultBytes = unsafe c.pointee.result_bytes
     if unsafe c.pointee.error.len > 0 { self.error = try unsafe Reading.text(c.pointee.error, "error") }
+    if unsafe c.pointee.result.len > 0 { self.result = unsafe Reading.bytes(c.pointee.result) }
+    if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
+    if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
   }
 
   @inline(never)
@@ -1876,6 +1933,18 @@ extension ChildResult: @unsafe Carried {
     if !error.isEmpty {
       unsafe c.pointee.error = Writing.bytes(error)
     }
+    if !result.isEmpty {
+      unsafe c.pointee.result = Writing.bytes(result)
+    }
+    if !contentType.isEmpty {
+      unsafe c.pointee.content_type = Writing.bytes(contentType)
+    }
+    if !step.isEmpty {
+      unsafe c.pointee.step = Writing.bytes(step)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1885,6 +1954,109 @@ extension ChildResult: @unsafe Carried {
     writer.field("state", state)
     writer.field("resultBytes", resultBytes)
     writer.field("error", error)
+    writer.field("result", json: result, contentType: contentType)
+    writer.field("contentType", contentType)
+    writer.field("step", step)
+    writer.field("host", host)
+    writer.endObject()
+  }
+}
+
+extension ListChildResultsRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListChildResultsRequest
+  public static var typeName: String { "carillon.v1.ListChildResultsRequest" }
+  public static var rules: MessageRules { MessageRules(135) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_child_results_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.session.len > 0 { self.session = try unsafe Reading.text(c.pointee.session, "session") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    self.token = unsafe c.pointee.token
+    if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_child_results_request__init(c)
+    if !session.isEmpty {
+      unsafe c.pointee.session = Writing.bytes(session)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    unsafe c.pointee.token = token
+    if !pageToken.isEmpty {
+      unsafe c.pointee.page_token = Writing.bytes(pageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("session", session)
+    writer.field("execution", execution)
+    writer.field("token", token)
+    writer.field("pageToken", pageToken)
+    writer.endObject()
+  }
+}
+
+extension ListChildResultsResponse: @unsafe Carried {
+  typealias Carrier = Carillon__V1__ListChildResultsResponse
+  public static var typeName: String { "carillon.v1.ListChildResultsResponse" }
+  public static var rules: MessageRules { MessageRules(136) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__list_child_results_response()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes, as: Self.self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.init()
+    if unsafe c.pointee.n_children > 0 {
+      self.children = try unsafe Reading.messages(c.pointee.n_children, c.pointee.children, "children")
+    }
+    if unsafe c.pointee.next_page_token.len > 0 { self.nextPageToken = try unsafe Reading.text(c.pointee.next_page_token, "next_page_token") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__list_child_results_response__init(c)
+    if !children.isEmpty {
+      unsafe c.pointee.n_children = children.count
+      unsafe c.pointee.children = Writing.messages(children)
+    }
+    if !nextPageToken.isEmpty {
+      unsafe c.pointee.next_page_token = Writing.bytes(nextPageToken)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("children", children)
+    writer.field("nextPageToken", nextPageToken)
     writer.endObject()
   }
 }
@@ -1892,7 +2064,7 @@ extension ChildResult: @unsafe Carried {
 extension Complete: @unsafe Carried {
   typealias Carrier = Carillon__V1__Complete
   public static var typeName: String { "carillon.v1.Complete" }
-  public static var rules: MessageRules { MessageRules(135) }
+  public static var rules: MessageRules { MessageRules(137) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete()
@@ -1968,7 +2140,7 @@ extension Complete: @unsafe Carried {
 extension Fail: @unsafe Carried {
   typealias Carrier = Carillon__V1__Fail
   public static var typeName: String { "carillon.v1.Fail" }
-  public static var rules: MessageRules { MessageRules(136) }
+  public static var rules: MessageRules { MessageRules(138) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail()
   }
@@ -2096,7 +2268,7 @@ extension Fail: @unsafe Carried {
 extension Hold: @unsafe Carried {
   typealias Carrier = Carillon__V1__Hold
   public static var typeName: String { "carillon.v1.Hold" }
-  public static var rules: MessageRules { MessageRules(137) }
+  public static var rules: MessageRules { MessageRules(139) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__hold()
   }
@@ -2143,7 +2315,7 @@ extension Hold: @unsafe Carried {
 extension AttemptReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AttemptReport
   public static var typeName: String { "carillon.v1.AttemptReport" }
-  public static var rules: MessageRules { MessageRules(138) }
+  public static var rules: MessageRules { MessageRules(140) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt_report()
   }
@@ -2204,7 +2376,7 @@ extension AttemptReport: @unsafe Carried {
 extension LogChunk: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogChunk
   public static var typeName: String { "carillon.v1.LogChunk" }
-  public static var rules: MessageRules { MessageRules(139) }
+  public static var rules: MessageRules { MessageRules(141) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_chunk()
   }
@@ -2269,7 +2441,7 @@ extension LogChunk: @unsafe Carried {
 extension LogLines: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLines
   public static var typeName: String { "carillon.v1.LogLines" }
-  public static var rules: MessageRules { MessageRules(140) }
+  public static var rules: MessageRules { MessageRules(142) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_lines()
   }
@@ -2311,7 +2483,7 @@ extension LogLines: @unsafe Carried {
 extension Extend: @unsafe Carried {
   typealias Carrier = Carillon__V1__Extend
   public static var typeName: String { "carillon.v1.Extend" }
-  public static var rules: MessageRules { MessageRules(141) }
+  public static var rules: MessageRules { MessageRules(143) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend()
   }
@@ -2358,7 +2530,7 @@ extension Extend: @unsafe Carried {
 extension ProgressReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__ProgressReport
   public static var typeName: String { "carillon.v1.ProgressReport" }
-  public static var rules: MessageRules { MessageRules(142) }
+  public static var rules: MessageRules { MessageRules(144) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__progress_report()
   }
@@ -2408,7 +2580,7 @@ extension ProgressReport: @unsafe Carried {
 extension WorkRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest
   public static var typeName: String { "carillon.v1.WorkRequest" }
-  public static var rules: MessageRules { MessageRules(143) }
+  public static var rules: MessageRules { MessageRules(145) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request()
@@ -2528,7 +2700,7 @@ extension WorkRequest: @unsafe Carried {
 extension WorkRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Credit
   public static var typeName: String { "carillon.v1.WorkRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(144) }
+  public static var rules: MessageRules { MessageRules(146) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__credit()
   }
@@ -2565,7 +2737,7 @@ extension WorkRequest.Credit: @unsafe Carried {
 extension WorkRequest.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Beat
   public static var typeName: String { "carillon.v1.WorkRequest.Beat" }
-  public static var rules: MessageRules { MessageRules(145) }
+  public static var rules: MessageRules { MessageRules(147) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__beat()
   }
@@ -2607,7 +2779,7 @@ extension WorkRequest.Beat: @unsafe Carried {
 extension WorkRequest.Goodbye: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkRequest__Goodbye
   public static var typeName: String { "carillon.v1.WorkRequest.Goodbye" }
-  public static var rules: MessageRules { MessageRules(146) }
+  public static var rules: MessageRules { MessageRules(148) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_request__goodbye()
   }
@@ -2654,7 +2826,7 @@ extension WorkRequest.Goodbye: @unsafe Carried {
 extension WorkResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse
   public static var typeName: String { "carillon.v1.WorkResponse" }
-  public static var rules: MessageRules { MessageRules(147) }
+  public static var rules: MessageRules { MessageRules(149) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response()
   }
@@ -2746,7 +2918,7 @@ extension WorkResponse: @unsafe Carried {
 extension WorkResponse.Cancel: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Cancel
   public static var typeName: String { "carillon.v1.WorkResponse.Cancel" }
-  public static var rules: MessageRules { MessageRules(148) }
+  public static var rules: MessageRules { MessageRules(150) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__cancel()
   }
@@ -2801,7 +2973,7 @@ extension WorkResponse.Cancel: @unsafe Carried {
 extension WorkResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Result
   public static var typeName: String { "carillon.v1.WorkResponse.Result" }
-  public static var rules: MessageRules { MessageRules(149) }
+  public static var rules: MessageRules { MessageRules(151) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__result()
   }
@@ -2856,7 +3028,7 @@ extension WorkResponse.Result: @unsafe Carried {
 extension WorkResponse.Results: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Results
   public static var typeName: String { "carillon.v1.WorkResponse.Results" }
-  public static var rules: MessageRules { MessageRules(150) }
+  public static var rules: MessageRules { MessageRules(152) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__results()
   }
@@ -2898,7 +3070,7 @@ extension WorkResponse.Results: @unsafe Carried {
 extension WorkResponse.Beat: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Beat
   public static var typeName: String { "carillon.v1.WorkResponse.Beat" }
-  public static var rules: MessageRules { MessageRules(151) }
+  public static var rules: MessageRules { MessageRules(153) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__beat()
   }
@@ -2942,7 +3114,7 @@ extension WorkResponse.Beat: @unsafe Carried {
 extension WorkResponse.Drain: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Drain
   public static var typeName: String { "carillon.v1.WorkResponse.Drain" }
-  public static var rules: MessageRules { MessageRules(152) }
+  public static var rules: MessageRules { MessageRules(154) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__drain()
   }
@@ -2986,7 +3158,7 @@ extension WorkResponse.Drain: @unsafe Carried {
 extension WorkResponse.Redirect: @unsafe Carried {
   typealias Carrier = Carillon__V1__WorkResponse__Redirect
   public static var typeName: String { "carillon.v1.WorkResponse.Redirect" }
-  public static var rules: MessageRules { MessageRules(153) }
+  public static var rules: MessageRules { MessageRules(155) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__work_response__redirect()
   }
@@ -3035,7 +3207,7 @@ extension WorkResponse.Redirect: @unsafe Carried {
 extension OpenSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionRequest
   public static var typeName: String { "carillon.v1.OpenSessionRequest" }
-  public static var rules: MessageRules { MessageRules(154) }
+  public static var rules: MessageRules { MessageRules(156) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_request()
   }
@@ -3076,7 +3248,7 @@ extension OpenSessionRequest: @unsafe Carried {
 extension OpenSessionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__OpenSessionResponse
   public static var typeName: String { "carillon.v1.OpenSessionResponse" }
-  public static var rules: MessageRules { MessageRules(155) }
+  public static var rules: MessageRules { MessageRules(157) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__open_session_response()
   }
@@ -3117,7 +3289,7 @@ extension OpenSessionResponse: @unsafe Carried {
 extension KeepAliveRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveRequest
   public static var typeName: String { "carillon.v1.KeepAliveRequest" }
-  public static var rules: MessageRules { MessageRules(156) }
+  public static var rules: MessageRules { MessageRules(158) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_request()
   }
@@ -3167,7 +3339,7 @@ extension KeepAliveRequest: @unsafe Carried {
 extension KeepAliveResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__KeepAliveResponse
   public static var typeName: String { "carillon.v1.KeepAliveResponse" }
-  public static var rules: MessageRules { MessageRules(157) }
+  public static var rules: MessageRules { MessageRules(159) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__keep_alive_response()
   }
@@ -3221,7 +3393,7 @@ extension KeepAliveResponse: @unsafe Carried {
 extension LeaseExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsRequest
   public static var typeName: String { "carillon.v1.LeaseExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(158) }
+  public static var rules: MessageRules { MessageRules(160) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_request()
   }
@@ -3279,7 +3451,7 @@ extension LeaseExecutionsRequest: @unsafe Carried {
 extension LeaseExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__LeaseExecutionsResponse
   public static var typeName: String { "carillon.v1.LeaseExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(159) }
+  public static var rules: MessageRules { MessageRules(161) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__lease_executions_response()
   }
@@ -3336,7 +3508,7 @@ extension LeaseExecutionsResponse: @unsafe Carried {
 extension ExtendLeaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseRequest
   public static var typeName: String { "carillon.v1.ExtendLeaseRequest" }
-  public static var rules: MessageRules { MessageRules(160) }
+  public static var rules: MessageRules { MessageRules(162) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_request()
   }
@@ -3385,7 +3557,7 @@ extension ExtendLeaseRequest: @unsafe Carried {
 extension ExtendLeaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExtendLeaseResponse
   public static var typeName: String { "carillon.v1.ExtendLeaseResponse" }
-  public static var rules: MessageRules { MessageRules(161) }
+  public static var rules: MessageRules { MessageRules(163) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__extend_lease_response()
   }
@@ -3424,7 +3596,7 @@ extension ExtendLeaseResponse: @unsafe Carried {
 extension CompleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionRequest
   public static var typeName: String { "carillon.v1.CompleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(162) }
+  public static var rules: MessageRules { MessageRules(164) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_request()
@@ -3474,7 +3646,7 @@ extension CompleteExecutionRequest: @unsafe Carried {
 extension CompleteExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CompleteExecutionResponse
   public static var typeName: String { "carillon.v1.CompleteExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(163) }
+  public static var rules: MessageRules { MessageRules(165) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__complete_execution_response()
   }
@@ -3519,7 +3691,7 @@ extension CompleteExecutionResponse: @unsafe Carried {
 extension FailExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionRequest
   public static var typeName: String { "carillon.v1.FailExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(164) }
+  public static var rules: MessageRules { MessageRules(166) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_request()
   }
@@ -3568,7 +3740,7 @@ extension FailExecutionRequest: @unsafe Carried {
 extension FailExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FailExecutionResponse
   public static var typeName: String { "carillon.v1.FailExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(165) }
+  public static var rules: MessageRules { MessageRules(167) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fail_execution_response()
   }
@@ -3610,7 +3782,7 @@ extension FailExecutionResponse: @unsafe Carried {
 extension AppendLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsRequest
   public static var typeName: String { "carillon.v1.AppendLogsRequest" }
-  public static var rules: MessageRules { MessageRules(166) }
+  public static var rules: MessageRules { MessageRules(168) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_request()
   }
@@ -3659,7 +3831,7 @@ extension AppendLogsRequest: @unsafe Carried {
 extension AppendLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AppendLogsResponse
   public static var typeName: String { "carillon.v1.AppendLogsResponse" }
-  public static var rules: MessageRules { MessageRules(167) }
+  public static var rules: MessageRules { MessageRules(169) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__append_logs_response()
   }
@@ -3699,7 +3871,7 @@ extension AppendLogsResponse: @unsafe Carried {
 extension ReportProgressRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressRequest
   public static var typeName: String { "carillon.v1.ReportProgressRequest" }
-  public static var rules: MessageRules { MessageRules(168) }
+  public static var rules: MessageRules { MessageRules(170) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_request()
   }
@@ -3748,7 +3920,7 @@ extension ReportProgressRequest: @unsafe Carried {
 extension ReportProgressResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReportProgressResponse
   public static var typeName: String { "carillon.v1.ReportProgressResponse" }
-  public static var rules: MessageRules { MessageRules(169) }
+  public static var rules: MessageRules { MessageRules(171) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__report_progress_response()
   }
@@ -3785,7 +3957,7 @@ extension ReportProgressResponse: @unsafe Carried {
 extension CloseSessionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CloseSessionRequest
   public static var typeName: String { "carillon.v1.CloseSessionRequest" }
-  public static var rules: MessageRules { MessageRules(170) }
+  public static var rules: MessageRules { MessageRules(172) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__close_session_request()
   }
@@ -3840,7 +4012,7 @@ extension CloseSessionRequest: @unsafe Carried {
 extension Worker: @unsafe Carried {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(171) }
+  public static var rules: MessageRules { MessageRules(173) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4003,7 +4175,7 @@ extension Worker: @unsafe Carried {
 extension ListWorkersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(172) }
+  public static var rules: MessageRules { MessageRules(174) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4055,7 +4227,7 @@ extension ListWorkersRequest: @unsafe Carried {
 extension ListWorkersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(173) }
+  public static var rules: MessageRules { MessageRules(175) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4117,7 +4289,7 @@ extension ListWorkersResponse: @unsafe Carried {
 extension GetWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(174) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4156,7 +4328,7 @@ extension GetWorkerRequest: @unsafe Carried {
 extension DrainWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

@@ -396,7 +396,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[64] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[66] =
 {
   {
     "id",
@@ -1166,6 +1166,30 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "step",
+    70,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    71,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1195,6 +1219,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   47,   /* field[47] = finish_by_time */
   55,   /* field[55] = flow_depth */
   32,   /* field[32] = handler */
+  65,   /* field[65] = host */
   0,   /* field[0] = id */
   2,   /* field[2] = job */
   3,   /* field[3] = job_version */
@@ -1224,6 +1249,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   46,   /* field[46] = start_by_time */
   21,   /* field[21] = start_time */
   1,   /* field[1] = state */
+  64,   /* field[64] = step */
   54,   /* field[54] = target */
   61,   /* field[61] = timeouts */
   44,   /* field[44] = trace */
@@ -1233,10 +1259,11 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   59,   /* field[59] = warnings */
   25,   /* field[25] = worker */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 64 }
+  { 70, 64 },
+  { 0, 66 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1246,14 +1273,14 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  64,
+  66,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  1,  carillon__v1__execution__number_ranges,
+  2,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[18] =
+static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_number[19] =
 {
   { "REASON_UNSPECIFIED", "CARILLON__V1__WAITING__REASON__REASON_UNSPECIFIED", 0 },
   { "NOT_BEFORE", "CARILLON__V1__WAITING__REASON__NOT_BEFORE", 1 },
@@ -1273,14 +1300,16 @@ static const ProtobufCEnumValue carillon__v1__waiting__reason__enum_values_by_nu
   { "FROZEN", "CARILLON__V1__WAITING__REASON__FROZEN", 15 },
   { "QUEUE_LIMIT", "CARILLON__V1__WAITING__REASON__QUEUE_LIMIT", 16 },
   { "PREDECESSOR", "CARILLON__V1__WAITING__REASON__PREDECESSOR", 17 },
+  { "CHILDREN", "CARILLON__V1__WAITING__REASON__CHILDREN", 20 },
 };
 static const ProtobufCIntRange carillon__v1__waiting__reason__value_ranges[] = {
-{0, 0},{0, 18}
+{0, 0},{20, 18},{0, 19}
 };
-static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[18] =
+static const ProtobufCEnumValueIndex carillon__v1__waiting__reason__enum_values_by_name[19] =
 {
   { "APPROVAL", 3 },
   { "BEHIND", 14 },
+  { "CHILDREN", 18 },
   { "FROZEN", 15 },
   { "HELD", 11 },
   { "JOB_DISABLED", 5 },
@@ -1305,11 +1334,11 @@ const ProtobufCEnumDescriptor carillon__v1__waiting__reason__descriptor =
   "Reason",
   "Carillon__V1__Waiting__Reason",
   "carillon.v1",
-  18,
+  19,
   carillon__v1__waiting__reason__enum_values_by_number,
-  18,
+  19,
   carillon__v1__waiting__reason__enum_values_by_name,
-  1,
+  2,
   carillon__v1__waiting__reason__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
@@ -4433,7 +4462,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_flow_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_flow_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors[11] =
 {
   {
     "execution",
@@ -4483,17 +4512,108 @@ static const ProtobufCFieldDescriptor carillon__v1__flow_node__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "step",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "needs",
+    6,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__FlowNode, n_needs),
+    offsetof(Carillon__V1__FlowNode, needs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "wave",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, wave),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "away",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, away),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "kept",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, kept),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "skipped",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowNode, skipped),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__flow_node__field_indices_by_name[] = {
+  8,   /* field[8] = away */
   2,   /* field[2] = depth */
   0,   /* field[0] = execution */
+  6,   /* field[6] = host */
+  9,   /* field[9] = kept */
   3,   /* field[3] = more_children */
+  5,   /* field[5] = needs */
   1,   /* field[1] = parent */
+  10,   /* field[10] = skipped */
+  4,   /* field[4] = step */
+  7,   /* field[7] = wave */
 };
 static const ProtobufCIntRange carillon__v1__flow_node__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
 {
@@ -4503,7 +4623,7 @@ const ProtobufCMessageDescriptor carillon__v1__flow_node__descriptor =
   "Carillon__V1__FlowNode",
   "carillon.v1",
   sizeof(Carillon__V1__FlowNode),
-  4,
+  11,
   carillon__v1__flow_node__field_descriptors,
   carillon__v1__flow_node__field_indices_by_name,
   1,  carillon__v1__flow_node__number_ranges,

@@ -25,6 +25,12 @@ void   carillon__v1__job__init
   static const Carillon__V1__Job init_value = CARILLON__V1__JOB__INIT;
   *message = init_value;
 }
+void   carillon__v1__flow_step__init
+                     (Carillon__V1__FlowStep         *message)
+{
+  static const Carillon__V1__FlowStep init_value = CARILLON__V1__FLOW_STEP__INIT;
+  *message = init_value;
+}
 void   carillon__v1__indexed_label__init
                      (Carillon__V1__IndexedLabel         *message)
 {
@@ -259,7 +265,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[60] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[61] =
 {
   {
     "name",
@@ -981,6 +987,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[60] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "steps",
+    61,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__Job, n_steps),
+    offsetof(Carillon__V1__Job, steps),
+    &carillon__v1__flow_step__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1033,6 +1051,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   13,   /* field[13] = schedule */
   27,   /* field[27] = secrets */
   35,   /* field[35] = shell */
+  60,   /* field[60] = steps */
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
   16,   /* field[16] = update_time */
@@ -1047,7 +1066,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 60 }
+  { 0, 61 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1057,11 +1076,88 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  60,
+  61,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   1,  carillon__v1__job__number_ranges,
   (ProtobufCMessageInit) carillon__v1__job__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__flow_step__field_descriptors[4] =
+{
+  {
+    "name",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "job",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, job),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "needs",
+    3,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__FlowStep, n_needs),
+    offsetof(Carillon__V1__FlowStep, needs),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "payload",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FlowStep, payload),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__flow_step__field_indices_by_name[] = {
+  1,   /* field[1] = job */
+  0,   /* field[0] = name */
+  2,   /* field[2] = needs */
+  3,   /* field[3] = payload */
+};
+static const ProtobufCIntRange carillon__v1__flow_step__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.FlowStep",
+  "FlowStep",
+  "Carillon__V1__FlowStep",
+  "carillon.v1",
+  sizeof(Carillon__V1__FlowStep),
+  4,
+  carillon__v1__flow_step__field_descriptors,
+  carillon__v1__flow_step__field_indices_by_name,
+  1,  carillon__v1__flow_step__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__flow_step__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__indexed_label__field_descriptors[2] =

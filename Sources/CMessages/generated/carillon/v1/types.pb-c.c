@@ -1011,7 +1011,7 @@ const ProtobufCEnumDescriptor carillon__v1__target__mode__descriptor =
   carillon__v1__target__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[7] =
 {
   {
     "mode",
@@ -1073,18 +1073,44 @@ static const ProtobufCFieldDescriptor carillon__v1__target__field_descriptors[5]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "wait_for_host",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Target, wait_for_host),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "seen_within",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Target, seen_within),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__target__field_indices_by_name[] = {
   1,   /* field[1] = count */
   0,   /* field[0] = mode */
+  6,   /* field[6] = seen_within */
   4,   /* field[4] = stop_after */
+  5,   /* field[5] = wait_for_host */
   2,   /* field[2] = wave */
   3,   /* field[3] = wave_pause */
 };
 static const ProtobufCIntRange carillon__v1__target__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 7 }
 };
 const ProtobufCMessageDescriptor carillon__v1__target__descriptor =
 {
@@ -1094,7 +1120,7 @@ const ProtobufCMessageDescriptor carillon__v1__target__descriptor =
   "Carillon__V1__Target",
   "carillon.v1",
   sizeof(Carillon__V1__Target),
-  5,
+  7,
   carillon__v1__target__field_descriptors,
   carillon__v1__target__field_indices_by_name,
   1,  carillon__v1__target__number_ranges,

@@ -73,6 +73,18 @@ void   carillon__v1__child_result__init
   static const Carillon__V1__ChildResult init_value = CARILLON__V1__CHILD_RESULT__INIT;
   *message = init_value;
 }
+void   carillon__v1__list_child_results_request__init
+                     (Carillon__V1__ListChildResultsRequest         *message)
+{
+  static const Carillon__V1__ListChildResultsRequest init_value = CARILLON__V1__LIST_CHILD_RESULTS_REQUEST__INIT;
+  *message = init_value;
+}
+void   carillon__v1__list_child_results_response__init
+                     (Carillon__V1__ListChildResultsResponse         *message)
+{
+  static const Carillon__V1__ListChildResultsResponse init_value = CARILLON__V1__LIST_CHILD_RESULTS_RESPONSE__INIT;
+  *message = init_value;
+}
 void   carillon__v1__complete__init
                      (Carillon__V1__Complete         *message)
 {
@@ -1265,7 +1277,7 @@ const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__lease__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[38] =
+static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[40] =
 {
   {
     "execution",
@@ -1723,11 +1735,36 @@ static const ProtobufCFieldDescriptor carillon__v1__lease__field_descriptors[38]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "children_page_token",
+    45,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, children_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "step",
+    46,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Lease, step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   7,   /* field[7] = attempt */
   10,   /* field[10] = bundle */
   31,   /* field[31] = children */
+  38,   /* field[38] = children_page_token */
   15,   /* field[15] = config */
   6,   /* field[6] = content_type */
   34,   /* field[34] = correlation */
@@ -1759,15 +1796,17 @@ static const unsigned carillon__v1__lease__field_indices_by_name[] = {
   17,   /* field[17] = resources */
   33,   /* field[33] = schedule */
   16,   /* field[16] = secrets */
+  39,   /* field[39] = step */
   9,   /* field[9] = timeout */
   1,   /* field[1] = token */
   18,   /* field[18] = trace */
   35,   /* field[35] = without_contact */
 };
-static const ProtobufCIntRange carillon__v1__lease__number_ranges[1 + 1] =
+static const ProtobufCIntRange carillon__v1__lease__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 0, 38 }
+  { 45, 38 },
+  { 0, 40 }
 };
 const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
 {
@@ -1777,14 +1816,14 @@ const ProtobufCMessageDescriptor carillon__v1__lease__descriptor =
   "Carillon__V1__Lease",
   "carillon.v1",
   sizeof(Carillon__V1__Lease),
-  38,
+  40,
   carillon__v1__lease__field_descriptors,
   carillon__v1__lease__field_indices_by_name,
-  1,  carillon__v1__lease__number_ranges,
+  2,  carillon__v1__lease__number_ranges,
   (ProtobufCMessageInit) carillon__v1__lease__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descriptors[9] =
 {
   {
     "execution",
@@ -1846,18 +1885,70 @@ static const ProtobufCFieldDescriptor carillon__v1__child_result__field_descript
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "result",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, result),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "content_type",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, content_type),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "step",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ChildResult, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__child_result__field_indices_by_name[] = {
+  6,   /* field[6] = content_type */
   4,   /* field[4] = error */
   0,   /* field[0] = execution */
+  8,   /* field[8] = host */
   1,   /* field[1] = job */
+  5,   /* field[5] = result */
   3,   /* field[3] = result_bytes */
   2,   /* field[2] = state */
+  7,   /* field[7] = step */
 };
 static const ProtobufCIntRange carillon__v1__child_result__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
 {
@@ -1867,11 +1958,139 @@ const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor =
   "Carillon__V1__ChildResult",
   "carillon.v1",
   sizeof(Carillon__V1__ChildResult),
-  5,
+  9,
   carillon__v1__child_result__field_descriptors,
   carillon__v1__child_result__field_indices_by_name,
   1,  carillon__v1__child_result__number_ranges,
   (ProtobufCMessageInit) carillon__v1__child_result__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_child_results_request__field_descriptors[4] =
+{
+  {
+    "session",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListChildResultsRequest, session),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListChildResultsRequest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "token",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_FIXED64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListChildResultsRequest, token),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "page_token",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListChildResultsRequest, page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_child_results_request__field_indices_by_name[] = {
+  1,   /* field[1] = execution */
+  3,   /* field[3] = page_token */
+  0,   /* field[0] = session */
+  2,   /* field[2] = token */
+};
+static const ProtobufCIntRange carillon__v1__list_child_results_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_child_results_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListChildResultsRequest",
+  "ListChildResultsRequest",
+  "Carillon__V1__ListChildResultsRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListChildResultsRequest),
+  4,
+  carillon__v1__list_child_results_request__field_descriptors,
+  carillon__v1__list_child_results_request__field_indices_by_name,
+  1,  carillon__v1__list_child_results_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_child_results_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__list_child_results_response__field_descriptors[2] =
+{
+  {
+    "children",
+    1,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ListChildResultsResponse, n_children),
+    offsetof(Carillon__V1__ListChildResultsResponse, children),
+    &carillon__v1__child_result__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_page_token",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ListChildResultsResponse, next_page_token),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__list_child_results_response__field_indices_by_name[] = {
+  0,   /* field[0] = children */
+  1,   /* field[1] = next_page_token */
+};
+static const ProtobufCIntRange carillon__v1__list_child_results_response__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 2 }
+};
+const ProtobufCMessageDescriptor carillon__v1__list_child_results_response__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.ListChildResultsResponse",
+  "ListChildResultsResponse",
+  "Carillon__V1__ListChildResultsResponse",
+  "carillon.v1",
+  sizeof(Carillon__V1__ListChildResultsResponse),
+  2,
+  carillon__v1__list_child_results_response__field_descriptors,
+  carillon__v1__list_child_results_response__field_indices_by_name,
+  1,  carillon__v1__list_child_results_response__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__list_child_results_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__complete__field_descriptors[7] =

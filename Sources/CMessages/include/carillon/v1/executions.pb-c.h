@@ -113,7 +113,8 @@ typedef enum _Carillon__V1__Waiting__Reason {
   CARILLON__V1__WAITING__REASON__BEHIND = 14,
   CARILLON__V1__WAITING__REASON__FROZEN = 15,
   CARILLON__V1__WAITING__REASON__QUEUE_LIMIT = 16,
-  CARILLON__V1__WAITING__REASON__PREDECESSOR = 17
+  CARILLON__V1__WAITING__REASON__PREDECESSOR = 17,
+  CARILLON__V1__WAITING__REASON__CHILDREN = 20
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__WAITING__REASON)
 } Carillon__V1__Waiting__Reason;
 typedef enum _Carillon__V1__Attempt__Outcome {
@@ -239,10 +240,12 @@ struct  Carillon__V1__Execution
   Carillon__V1__Timeouts *timeouts;
   ProtobufCBinaryData logs;
   ProtobufCBinaryData cancel_reason;
+  ProtobufCBinaryData step;
+  ProtobufCBinaryData host;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__Waiting
@@ -729,10 +732,18 @@ struct  Carillon__V1__FlowNode
   ProtobufCBinaryData parent;
   uint32_t depth;
   protobuf_c_boolean more_children;
+  ProtobufCBinaryData step;
+  size_t n_needs;
+  ProtobufCBinaryData *needs;
+  ProtobufCBinaryData host;
+  uint32_t wave;
+  protobuf_c_boolean away;
+  protobuf_c_boolean kept;
+  protobuf_c_boolean skipped;
 };
 #define CARILLON__V1__FLOW_NODE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_node__descriptor) \
-    , NULL, {0,NULL}, 0, 0 }
+    , NULL, {0,NULL}, 0, 0, {0,NULL}, 0,NULL, {0,NULL}, 0, 0, 0, 0 }
 
 
 struct  Carillon__V1__GetFlowResponse

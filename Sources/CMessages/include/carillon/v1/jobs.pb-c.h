@@ -26,6 +26,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Carillon__V1__Job Carillon__V1__Job;
 typedef struct Carillon__V1__Job__LabelsEntry Carillon__V1__Job__LabelsEntry;
 typedef struct Carillon__V1__Job__EnvironmentEntry Carillon__V1__Job__EnvironmentEntry;
+typedef struct Carillon__V1__FlowStep Carillon__V1__FlowStep;
 typedef struct Carillon__V1__IndexedLabel Carillon__V1__IndexedLabel;
 typedef struct Carillon__V1__EndedExecution Carillon__V1__EndedExecution;
 typedef struct Carillon__V1__CreateJobRequest Carillon__V1__CreateJobRequest;
@@ -152,6 +153,8 @@ struct  Carillon__V1__Job
   ProtobufCBinaryData *writable_paths;
   Carillon__V1__MaskingPolicy *masking;
   Carillon__V1__NotifyPolicy *notify;
+  size_t n_steps;
+  Carillon__V1__FlowStep **steps;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -175,7 +178,21 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+
+
+struct  Carillon__V1__FlowStep
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData job;
+  size_t n_needs;
+  ProtobufCBinaryData *needs;
+  ProtobufCBinaryData payload;
+};
+#define CARILLON__V1__FLOW_STEP__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__flow_step__descriptor) \
+    , {0,NULL}, {0,NULL}, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__IndexedLabel
@@ -497,6 +514,9 @@ void   carillon__v1__job__environment_entry__init
 /* Carillon__V1__Job methods */
 void   carillon__v1__job__init
                      (Carillon__V1__Job         *message);
+/* Carillon__V1__FlowStep methods */
+void   carillon__v1__flow_step__init
+                     (Carillon__V1__FlowStep         *message);
 /* Carillon__V1__IndexedLabel methods */
 void   carillon__v1__indexed_label__init
                      (Carillon__V1__IndexedLabel         *message);
@@ -574,6 +594,9 @@ typedef void (*Carillon__V1__Job__EnvironmentEntry_Closure)
 typedef void (*Carillon__V1__Job_Closure)
                  (const Carillon__V1__Job *message,
                   void *closure_data);
+typedef void (*Carillon__V1__FlowStep_Closure)
+                 (const Carillon__V1__FlowStep *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__IndexedLabel_Closure)
                  (const Carillon__V1__IndexedLabel *message,
                   void *closure_data);
@@ -649,6 +672,7 @@ typedef void (*Carillon__V1__ApplyJobsResponse_Closure)
 extern const ProtobufCMessageDescriptor carillon__v1__job__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__flow_step__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__indexed_label__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__ended_execution__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__create_job_request__descriptor;

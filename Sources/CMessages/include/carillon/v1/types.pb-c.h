@@ -246,10 +246,12 @@ struct  Carillon__V1__Target
   uint32_t wave;
   Google__Protobuf__Duration *wave_pause;
   uint32_t stop_after;
+  Google__Protobuf__Duration *wait_for_host;
+  Google__Protobuf__Duration *seen_within;
 };
 #define CARILLON__V1__TARGET__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__target__descriptor) \
-    , CARILLON__V1__TARGET__MODE__MODE_UNSPECIFIED, 0, 0, NULL, 0 }
+    , CARILLON__V1__TARGET__MODE__MODE_UNSPECIFIED, 0, 0, NULL, 0, NULL, NULL }
 
 
 struct  Carillon__V1__PoolClaim

@@ -32,6 +32,8 @@ typedef struct Carillon__V1__Welcome Carillon__V1__Welcome;
 typedef struct Carillon__V1__Lease Carillon__V1__Lease;
 typedef struct Carillon__V1__Lease__LabelsEntry Carillon__V1__Lease__LabelsEntry;
 typedef struct Carillon__V1__ChildResult Carillon__V1__ChildResult;
+typedef struct Carillon__V1__ListChildResultsRequest Carillon__V1__ListChildResultsRequest;
+typedef struct Carillon__V1__ListChildResultsResponse Carillon__V1__ListChildResultsResponse;
 typedef struct Carillon__V1__Complete Carillon__V1__Complete;
 typedef struct Carillon__V1__Fail Carillon__V1__Fail;
 typedef struct Carillon__V1__Hold Carillon__V1__Hold;
@@ -297,10 +299,12 @@ struct  Carillon__V1__Lease
   Google__Protobuf__Duration *without_contact;
   Carillon__V1__Launch *launch;
   Carillon__V1__MaskingPolicy *masking;
+  ProtobufCBinaryData children_page_token;
+  ProtobufCBinaryData step;
 };
 #define CARILLON__V1__LEASE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__lease__descriptor) \
-    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL }
+    , {0,NULL}, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, 0,NULL, NULL, NULL, {0,NULL}, 0,NULL, CARILLON__V1__ATTEMPT__OUTCOME__OUTCOME_UNSPECIFIED, {0,NULL}, NULL, NULL, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, {0,NULL}, NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__ChildResult
@@ -311,10 +315,39 @@ struct  Carillon__V1__ChildResult
   Carillon__V1__Execution__State state;
   uint64_t result_bytes;
   ProtobufCBinaryData error;
+  ProtobufCBinaryData result;
+  ProtobufCBinaryData content_type;
+  ProtobufCBinaryData step;
+  ProtobufCBinaryData host;
 };
 #define CARILLON__V1__CHILD_RESULT__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__child_result__descriptor) \
-    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL} }
+    , {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+
+
+struct  Carillon__V1__ListChildResultsRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData session;
+  ProtobufCBinaryData execution;
+  uint64_t token;
+  ProtobufCBinaryData page_token;
+};
+#define CARILLON__V1__LIST_CHILD_RESULTS_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_child_results_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, {0,NULL} }
+
+
+struct  Carillon__V1__ListChildResultsResponse
+{
+  ProtobufCMessage base;
+  size_t n_children;
+  Carillon__V1__ChildResult **children;
+  ProtobufCBinaryData next_page_token;
+};
+#define CARILLON__V1__LIST_CHILD_RESULTS_RESPONSE__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__list_child_results_response__descriptor) \
+    , 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__Complete
@@ -975,6 +1008,12 @@ void   carillon__v1__lease__init
 /* Carillon__V1__ChildResult methods */
 void   carillon__v1__child_result__init
                      (Carillon__V1__ChildResult         *message);
+/* Carillon__V1__ListChildResultsRequest methods */
+void   carillon__v1__list_child_results_request__init
+                     (Carillon__V1__ListChildResultsRequest         *message);
+/* Carillon__V1__ListChildResultsResponse methods */
+void   carillon__v1__list_child_results_response__init
+                     (Carillon__V1__ListChildResultsResponse         *message);
 /* Carillon__V1__Complete methods */
 void   carillon__v1__complete__init
                      (Carillon__V1__Complete         *message);
@@ -1136,6 +1175,12 @@ typedef void (*Carillon__V1__Lease_Closure)
 typedef void (*Carillon__V1__ChildResult_Closure)
                  (const Carillon__V1__ChildResult *message,
                   void *closure_data);
+typedef void (*Carillon__V1__ListChildResultsRequest_Closure)
+                 (const Carillon__V1__ListChildResultsRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__ListChildResultsResponse_Closure)
+                 (const Carillon__V1__ListChildResultsResponse *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Complete_Closure)
                  (const Carillon__V1__Complete *message,
                   void *closure_data);
@@ -1279,6 +1324,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__welcome__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__lease__labels_entry__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__child_result__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_child_results_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__list_child_results_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__complete__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__fail__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__hold__descriptor;
