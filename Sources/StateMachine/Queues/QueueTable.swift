@@ -10,12 +10,20 @@ struct QueueState: Sendable, Hashable {
   /// Who paused it.
   var author = ""
   var pausedSince = Instant.epoch
+  /// The epoch if its pause has no end.
+  var pausedUntil = Instant.epoch
   var description = ""
   var labels: [Label] = []
   /// How many run at a time; 0 is no limit.
   var concurrency: UInt32 = 0
   /// How many may wait; 0 means the cluster's setting.
   var depth: UInt64 = 0
+  var rate: RateLimit?
+  var weights: [Queue.FairnessWeight] = []
+  /// How many run, and how many may wait, with one fairness key; 0 is no limit.
+  var concurrencyPerKey: UInt32 = 0
+  var depthPerKey: UInt64 = 0
+  var windows: [ExclusionWindow] = []
   var created = Instant.epoch
   var updated = Instant.epoch
   /// Counted, not stored.
@@ -55,6 +63,11 @@ struct QueueState: Sendable, Hashable {
     record.number(depth)
     record.time(created)
     record.time(updated)
+    let limits = limits.encoded()
+    if !limits.isEmpty || pausedUntil != .epoch {
+      record.time(pausedUntil)
+      record.blob(limits)
+    }
     return record.bytes
   }
 
@@ -75,6 +88,11 @@ struct QueueState: Sendable, Hashable {
     depth = record.number()
     created = record.time()
     updated = record.time()
+    if !record.isAtEnd {
+      pausedUntil = record.time()
+      guard let stored = try? Queue(decoding: record.blob()) else { return nil }
+      limits = stored
+    }
     if record.isDamaged { return nil }
   }
 }
@@ -83,6 +101,8 @@ struct QueueState: Sendable, Hashable {
 struct QueueTable: Sendable {
   private(set) var queues: [QueueState] = []
   private var names: [String: Int32] = [:]
+  /// The pauses that end by themselves, by time and name.
+  private(set) var pauseEnds: [(time: Instant, queue: String)] = []
 
   init() {}
 
@@ -109,9 +129,14 @@ struct QueueTable: Sendable {
     return insert(queue)
   }
 
-  /// Puts a stored queue into its slot.
+  /// Puts a stored or changed queue into its slot.
   mutating func put(_ queue: QueueState) {
     let slot = findOrCreate(queue.name)
+    if queues[Int(slot)].pausedUntil != .epoch { pauseEnds.removeAll { $0.queue == queue.name } }
+    if queue.pausedUntil != .epoch {
+      let end = (queue.pausedUntil, queue.name)
+      pauseEnds.insert(end, at: pauseEnds.lowerBound(where: { $0 < end }))
+    }
     queues[Int(slot)] = queue
   }
 

@@ -4,15 +4,14 @@ import Units
 extension Rendering {
   static func queue(_ machine: StateMachine, _ slot: Int32) -> Queue {
     let state = machine.queues[slot]
-    var queue = Queue(name: state.name)
+    var queue = state.settings
+    queue.name = state.name
     queue.version = state.number
-    queue.description = state.description
-    queue.labels = state.labels
-    queue.concurrency = state.concurrency
     queue.depthLimit = state.depth == 0 ? machine.settings.queueDepth : state.depth
     if state.isPaused {
       queue.pause = Pause(
-        note: state.note, author: state.author, startTime: time(state.pausedSince))
+        note: state.note, author: state.author, startTime: time(state.pausedSince),
+        untilTime: time(state.pausedUntil))
     }
     queue.createTime = time(state.created)
     queue.updateTime = time(state.updated)

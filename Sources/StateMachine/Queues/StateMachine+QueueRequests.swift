@@ -3,6 +3,7 @@ import Units
 
 extension StateMachine {
   static let mostQueues = 10_000
+  private static let maxQueuePause = Timeout.hours(24 * 366)
 
   /// The queue of this name, which is created if it does not exist.
   mutating func queue(named name: String, _ output: inout ApplyOutput) -> Int32 {
@@ -43,21 +44,22 @@ extension StateMachine {
           .queue, name: message.name, has: queues[known].number, expected: request.expectedVersion)
       }
     }
-    let mask = request.updateMask
-    for path in mask
-    where !["description", "labels", "concurrency", "depth_limit", "name"].contains(path) {
-      throw .notUpdatable(.queue, path: path)
-    }
+    let merged = try FieldTable.queue.merge(
+      known.map { queues[$0].settings } ?? Queue(), message, request.updateMask, keys: ["name"],
+      of: .queue, at: version)
+    try FieldTable.queue.check(merged, "queue", at: version)
     if let refusal = Names.refuse(message.name, "queue.name") { throw refusal }
     try checkLimits(queues: [message.name])
     if request.validateOnly { return answer(output) { message.encoded() } }
     let slot = try findOrCreateQueue(message.name, &output)
     var queue = queues[slot]
-    if mask.isEmpty || mask.contains("concurrency") { queue.concurrency = message.concurrency }
-    if mask.isEmpty || mask.contains("depth_limit") { queue.depth = message.depthLimit }
-    if mask.isEmpty || mask.contains("description") { queue.description = message.description }
-    if mask.isEmpty || mask.contains("labels") { queue.labels = message.labels }
-    if queue != queues[slot] { put(queue, slot, "queue.updated", command.principal, &output) }
+    queue.take(merged, at: version)
+    // By bytes, because keys that Swift takes as equal may differ.
+    let changesLimits = queue.limits.encoded() != queues[slot].limits.encoded()
+    if changesLimits || queue != queues[slot] {
+      put(queue, slot, "queue.updated", command.principal, &output)
+    }
+    if changesLimits { queueLimitsChanged(slot) }
     return answer(output) { Rendering.queue(self, slot).encoded() }
   }
 
@@ -65,13 +67,22 @@ extension StateMachine {
     _ request: PauseQueueRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
+    var until = Instant.epoch
+    if version >= .functions, let end = request.untilTime {
+      let latest = time + StateMachine.maxQueuePause
+      guard time < end, end <= latest else {
+        throw .timeOutOfRange("until_time", after: time, latest: latest)
+      }
+      until = end
+    }
     let slot = try findOrCreateQueue(request.queue, &output)
-    if !queues[slot].isPaused {
+    if !queues[slot].isPaused || queues[slot].pausedUntil != until {
       var queue = queues[slot]
+      if !queue.isPaused { queue.pausedSince = time }
       queue.isPaused = true
-      queue.note = request.note
+      if !request.note.isEmpty { queue.note = request.note }
       queue.author = command.principal
-      queue.pausedSince = time
+      queue.pausedUntil = until
       put(queue, slot, "queue.paused", command.principal, &output)
     }
     return answer(output) { Rendering.queue(self, slot).encoded() }
@@ -83,15 +94,28 @@ extension StateMachine {
     guard let slot = queues.slot(named: request.queue) else {
       throw .notFound(.queue, name: request.queue)
     }
-    if queues[slot].isPaused {
-      var queue = queues[slot]
-      queue.isPaused = false
-      queue.note = ""
-      queue.author = ""
-      queue.pausedSince = .epoch
-      put(queue, slot, "queue.resumed", command.principal, &output)
-    }
+    if queues[slot].isPaused { resume(queue: slot, principal: command.principal, &output) }
     return answer(output) { Rendering.queue(self, slot).encoded() }
+  }
+
+  /// What does not fit into this entry is left to the next.
+  mutating func endQueuePauses(_ output: inout ApplyOutput) {
+    var count = 0
+    while let end = queues.pauseEnds.first, end.time <= time, count < 100,
+      entry.room > StateMachine.margin + recordsPerEvent(of: "queue.resumed"),
+      let slot = queues.slot(named: end.queue)
+    {
+      resume(queue: slot, principal: "", &output)
+      count += 1
+    }
+  }
+
+  private mutating func resume(queue slot: Int32, principal: String, _ output: inout ApplyOutput) {
+    var queue = queues[slot]
+    queue.isPaused = false
+    (queue.note, queue.author) = ("", "")
+    (queue.pausedSince, queue.pausedUntil) = (.epoch, .epoch)
+    put(queue, slot, "queue.resumed", principal, &output)
   }
 
   private mutating func put(
@@ -101,7 +125,7 @@ extension StateMachine {
     var queue = queue
     queue.number += 1
     queue.updated = time
-    queues[slot] = queue
+    queues.put(queue)
     output.put(Keys.key(.queue, queue.name), queue.encoded())
     var text = JSONText()
     text.member("queue", queue.name)

@@ -1,0 +1,60 @@
+import Messages
+import Units
+
+/// The checks of rates, claims and weights that need no state.
+enum LimitCheck {
+  static let maxCount: UInt32 = 1_000_000
+  static let maxPeriod = Timeout.hours(24 * 31)
+  static let maxWeights = 1_000
+
+  static func count(_ value: UInt32, _ field: String, min: UInt32 = 0, max: UInt32 = maxCount)
+    throws(Refusal)
+  {
+    guard (min...max).contains(value) else {
+      throw .outOfRange(field, value: Int64(value), least: Int64(min), most: Int64(max))
+    }
+  }
+
+  /// An empty message is no rate.
+  static func rate(_ rate: RateLimit?, _ field: String) throws(Refusal) {
+    guard let rate, rate != RateLimit() else { return }
+    let inner = field + (field.utf8.starts(with: "manifest/".utf8) ? "/" : ".")
+    try count(rate.permits, inner + "permits", min: 1)
+    try count(rate.burst, inner + "burst")
+    if let period = try Bounds.check(span: rate.period, inner + "period", maxPeriod),
+      period < .milliseconds(1)
+    {
+      throw .outOfRange(inner + "period", value: 0, least: 1, most: maxPeriod.milliseconds)
+    }
+  }
+
+  static func claims(_ claims: [PoolClaim], _ field: String) throws(Refusal) {
+    guard claims.count <= LimitOptions.maxClaims else {
+      throw .tooMany(field, count: claims.count, most: LimitOptions.maxClaims)
+    }
+    for (index, claim) in claims.enumerated() {
+      if let refusal = Names.refuse(claim.pool, field) { throw refusal }
+      if claims[..<index].contains(where: { $0.pool == claim.pool }) {
+        throw .givenTwice(field, name: claim.pool)
+      }
+    }
+  }
+
+  static func weight(_ weight: UInt32, _ field: String) throws(Refusal) {
+    try count(weight, field, min: 1, max: LimitOptions.maxWeight)
+  }
+
+  static func weights(_ weights: [Queue.FairnessWeight], _ field: String) throws(Refusal) {
+    guard weights.count <= maxWeights else {
+      throw .tooMany(field, count: weights.count, most: maxWeights)
+    }
+    var keys: Set<Bytes> = []
+    for (index, item) in weights.enumerated() {
+      try Bounds.check(text: item.key, "\(field)[\(index)].key", LimitOptions.maxKeyBytes)
+      try weight(item.weight, "\(field)[\(index)].weight")
+      guard keys.insert(Bytes(item.key.utf8)).inserted else {
+        throw .givenTwice(field, name: item.key)
+      }
+    }
+  }
+}

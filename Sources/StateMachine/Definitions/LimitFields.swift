@@ -1,0 +1,79 @@
+import Messages
+import Units
+
+/// The fields that limit a job's starts by key, by rate and by pool, and share them between keys.
+extension FieldTable<Job> {
+  static let startLimits = byKey + rate + [pools]
+
+  static let claimKeys = [
+    ManifestKey("pool", .text(most: 255), "", "its name; it has to exist"),
+    ManifestKey("units", .number(1...maxLimit), "1", "how many an attempt takes"),
+  ]
+
+  private static let maxLimit = Int64(LimitCheck.maxCount)
+  private static let keyPointer = ManifestValue.text(max: IndexedLabelReading.longestPointer)
+
+  private static let byKey: [JobField] = [
+    row(
+      "concurrency.limit_per_key", \.concurrency.orEmpty.limitPerKey, "concurrencyPerKey",
+      .number(0...maxLimit), "0",
+      "how many run at a time [with one key](throttling.md#keys); 0 is no limit"
+    ) { limit, field throws(Refusal) in try LimitCheck.count(limit, field) },
+    concurrencyPointer,
+    row(
+      "fairness_pointer", \.fairnessPointer, "fairnessPointer", keyPointer, "none",
+      "where the payload has the key for [fair shares](throttling.md#fair-shares): `/tenant`",
+      check: IndexedLabelReading.check(pointer:_:)),
+    row(
+      "fairness_weight", \.fairnessWeight, "fairnessWeight",
+      .number(1...Int64(LimitOptions.maxWeight)), "1",
+      "the share of a key that has no other weight"
+    ) { weight, field throws(Refusal) in try LimitCheck.weight(max(1, weight), field) },
+  ]
+
+  private static var concurrencyPointer: JobField {
+    var field = row(
+      "concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, "concurrencyPointer", keyPointer,
+      "none", "where the payload has that key: `/host`")
+    // Release 0.2.0 accepts any text here, but no limit by key.
+    field.check = { job, field throws(Refusal) in
+      guard let concurrency = job.concurrency, concurrency.limitPerKey > 0 else { return }
+      try IndexedLabelReading.check(pointer: concurrency.keyPointer, field)
+    }
+    return field
+  }
+
+  private static let rate: [JobField] = [
+    row(
+      "rate", \.rate, "rate", .object(.rate), "no limit",
+      "[how often](throttling.md#rates) an attempt may start", check: LimitCheck.rate),
+    row(
+      "rate.permits", \.rate.orEmpty.permits, "rate/permits", .number(1...maxLimit), "",
+      "starts in each period, evenly spaced"),
+    row(
+      "rate.period", \.rate.orEmpty.period, "rate/period", .span(max: LimitCheck.maxPeriod), "1s",
+      "the period"),
+    row(
+      "rate.burst", \.rate.orEmpty.burst, "rate/burst", .number(0...maxLimit),
+      "what 100ms bring, at least 1", "how many may start at once after a quiet time"),
+    row(
+      "rate.key_pointer", \.rate.orEmpty.keyPointer, "rate/keyPointer", keyPointer, "none",
+      "where the payload has a key; each key has the whole rate",
+      check: IndexedLabelReading.check(pointer:_:)),
+  ]
+
+  private static let pools = row(
+    "pools", \.pools, "pools", .claims, "none",
+    "what each attempt takes of up to eight [pools](throttling.md#pools)", check: LimitCheck.claims)
+}
+
+extension ManifestValue<[PoolClaim]> {
+  fileprivate static var claims: Self {
+    Self(kind: .list(.claim)) { object, key throws(Refusal) in
+      try object.objects(key).map { item throws(Refusal) in
+        guard let pool = try item.text("pool") else { throw .required(item.field("pool")) }
+        return PoolClaim(pool: pool, units: UInt32(try item.number("units") ?? 0))
+      }
+    }
+  }
+}

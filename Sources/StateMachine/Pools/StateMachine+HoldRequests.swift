@@ -1,0 +1,66 @@
+import Messages
+import Units
+
+extension StateMachine {
+  func listHolds(_ request: ListHoldsRequest, _ visibility: Visibility) throws(Failure) -> QueryStep
+  {
+    let page = try Page(
+      of: "holds", request.pageSize, request.pageToken, request.filter, "",
+      fields: ["scope", "name", "job", "queue"])
+    // Pages follow a hash of the id, which stays while other holds begin and end.
+    let shown = holds.compactMap { view(of: $0, visibility) }
+      .map { (key: Hash128(of: Bytes($0.id.utf8)).low | 1, hold: $0) }
+      .sorted { $0.key < $1.key }
+    func value(_ hold: HoldRecord, _ field: String) -> Filter.Value {
+      switch field {
+      case "scope": .text(hold.scope.protoName ?? "")
+      case "name": .text(hold.name)
+      case "job": .text(hold.job)
+      default: .text(hold.queue)
+      }
+    }
+    let selected = page.select(shown, key: { $0.key }, { $0.hold }, { value($0.hold, $1) })
+    return .answer(
+      ListHoldsResponse(holds: selected.messages, nextPageToken: selected.token).encoded())
+  }
+
+  mutating func endHold(
+    _ request: ReleaseHoldRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard !request.hold.isEmpty else { throw .required("hold") }
+    guard let hold = activeHold(request.hold), releaseHold(hold.id, &output) else {
+      throw .notFound(.hold, name: request.hold)
+    }
+    let shown = view(of: hold, visibility(for: command.principal)) ?? HoldRecord(id: hold.id)
+    return answer(output) { shown.encoded() }
+  }
+
+  /// A release needs the role over what is held.
+  func scope(hold id: String) -> CommandScope {
+    var item = CommandScope.Item(kind: .hold, name: id, target: .cluster)
+    guard let hold = activeHold(id) else { return CommandScope([item]) }
+    switch hold.scope {
+    case .pool: return .cluster(hold.name)
+    case .queue: item.target = AccessTarget(queue: hold.queue)
+    default: item.target = target(ofJob: hold.job)
+    }
+    return CommandScope(
+      [item], subject: hold.scope == .key ? "\(hold.job) key=\(hold.name)" : hold.name)
+  }
+
+  private func activeHold(_ id: String) -> ActiveHold? {
+    holds.first { $0.id.utf8.elementsEqual(id.utf8) }
+  }
+
+  /// Who sees only the queue or the pool does not learn which job holds it.
+  private func view(of hold: ActiveHold, _ visibility: Visibility) -> HoldRecord? {
+    var record = HoldRecord(
+      id: hold.id, scope: hold.scope, name: hold.name, startTime: hold.since, untilTime: hold.until)
+    guard visibility.shows(job: jobs.slot(named: hold.job).map { jobs[job: $0].id } ?? .none) else {
+      return hold.scope == .pool || hold.scope == .queue && visibility.shows(queue: hold.queue)
+        ? record : nil
+    }
+    (record.execution, record.job, record.queue) = (hold.execution.text, hold.job, hold.queue)
+    return record
+  }
+}

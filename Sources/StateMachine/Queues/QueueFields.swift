@@ -1,0 +1,55 @@
+import Messages
+import Units
+
+extension FieldTable<Queue> {
+  /// Every field of a queue that an update may change.
+  static let queue = FieldTable([
+    DefinitionField("description", \.description),
+    DefinitionField("labels", \.labels),
+    DefinitionField("concurrency", \.concurrency),
+    DefinitionField("depth_limit", \.depthLimit),
+    DefinitionField("rate", \.rate, since: .functions, check: LimitCheck.rate),
+    DefinitionField("rate.permits", \.rate.orEmpty.permits, since: .functions),
+    DefinitionField("rate.period", \.rate.orEmpty.period, since: .functions),
+    DefinitionField("rate.burst", \.rate.orEmpty.burst, since: .functions),
+    DefinitionField(
+      "rate.key_pointer", \.rate.orEmpty.keyPointer, since: .functions,
+      check: { pointer, field throws(Refusal) in
+        if !pointer.isEmpty { throw .meaningless(field) }
+      }),
+    DefinitionField("weights", \.weights, since: .functions, check: LimitCheck.weights),
+    DefinitionField("concurrency_per_key", \.concurrencyPerKey, since: .functions),
+    DefinitionField("depth_limit_per_key", \.depthLimitPerKey, since: .functions),
+    DefinitionField("windows", \.windows, since: .functions),
+  ])
+}
+
+extension QueueState {
+  /// What an update may change.
+  var settings: Queue {
+    var queue = limits
+    (queue.description, queue.labels) = (description, labels)
+    (queue.concurrency, queue.depthLimit) = (concurrency, depth)
+    return queue
+  }
+
+  mutating func take(_ settings: Queue, at version: UInt32) {
+    (description, labels) = (settings.description, settings.labels)
+    (concurrency, depth) = (settings.concurrency, settings.depthLimit)
+    if version >= .functions { limits = settings }
+  }
+
+  /// The settings that its record holds as a message.
+  var limits: Queue {
+    get {
+      Queue(
+        rate: rate, weights: weights, windows: windows, depthLimitPerKey: depthPerKey,
+        concurrencyPerKey: concurrencyPerKey)
+    }
+    set {
+      rate = newValue.rate == RateLimit() ? nil : newValue.rate
+      (weights, windows) = (newValue.weights, newValue.windows)
+      (depthPerKey, concurrencyPerKey) = (newValue.depthLimitPerKey, newValue.concurrencyPerKey)
+    }
+  }
+}
