@@ -3,8 +3,8 @@ internal import Messages
 internal import Node
 internal import StateMachine
 
-/// `carillon.v1.QueueService`: queues and freezes. `OperationService` has purges and changes of
-/// priority.
+/// `carillon.v1.QueueService`: queues, pools, holds and freezes. `OperationService` has purges and
+/// changes of priority.
 struct QueueService {
   let context: ServiceContext
 
@@ -15,6 +15,13 @@ struct QueueService {
     context.registerWrite(&router, Method.updateQueue, .updateQueue)
     context.registerWrite(&router, Method.pauseQueue, .pauseQueue)
     context.registerWrite(&router, Method.resumeQueue, .resumeQueue)
+    context.registerWrite(&router, Method.createPool, .createPool)
+    context.registerRead(&router, Method.getPool, .getPool)
+    context.registerRead(&router, Method.listPools, .listPools)
+    context.registerWrite(&router, Method.updatePool, .updatePool)
+    context.registerWrite(&router, Method.deletePool, .deletePool)
+    context.registerRead(&router, Method.listHolds, .listHolds)
+    context.registerWrite(&router, Method.releaseHold, .releaseHold)
     context.registerWrite(&router, Method.freeze, .freeze)
     context.registerWrite(&router, Method.unfreeze, .unfreeze)
     context.registerRead(&router, Method.listFreezes, .listFreezes)

@@ -47,6 +47,7 @@ public struct StateMachine: Sendable {
   var hookCalls = HookCalls()
   var consumers = ConsumerTable()
   var secrets = SecretTable()
+  var pools = ResourceTable<PoolState>()
   var noticeState = NoticeState()
   var idempotency = IdempotencyWindow()
   var deadLetters = DeadLetterTable()

@@ -7,7 +7,6 @@ enum NodeFacts {
   private static let notServed: Set<Substring> = [
     "CreateCalendar", "ListCalendars", "GetCalendar", "UpdateCalendar", "DeleteCalendar",
     "GetFlow", "ApproveExecution", "RefuseExecution",
-    "CreatePool", "ListPools", "GetPool", "UpdatePool", "DeletePool",
     "ListSettingsHistory", "Compact",
   ]
 
@@ -32,7 +31,7 @@ enum NodeFacts {
 
   /// By method, the fields of its resource that it needs and other methods do not.
   private static let requiredInResource: [Substring: [String]] = [
-    "CreateJob": ["name"], "CreateSchedule": ["job"],
+    "CreateJob": ["name"], "CreateSchedule": ["job"], "CreatePool": ["name", "units"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
     "CreateSecret": ["name", "value"], "CreateNoticeChannel": ["name"],
   ]

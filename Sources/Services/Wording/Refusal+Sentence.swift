@@ -13,6 +13,7 @@ extension Refusal {
     // Access control.
     case .denied(let denial): denial.sentence
     case .secret(let refusal): refusal.sentence
+    case .pool(let refusal): refusal.sentence
     case .foreignSession: "this session belongs to another principal: open one of your own"
     case .lastAdmin:
       "this would leave no admin of the whole cluster with a token for another hour: make one first, "
@@ -40,7 +41,8 @@ extension Refusal {
     case .textTooLong(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
     case .tooLarge(_, let bytes, let most): "it has \(bytes) bytes, at most \(most) are allowed"
     case .tooMany(_, let count, let most): "\(count) are given, at most \(most) may be"
-    case .outOfRange(let field, let value, let least, let most) where Refusal.isSpanSetting(field):
+    case .outOfRange(let field, let value, let least, let most)
+    where Refusal.isSpanSetting(field) || field.hasSuffix("rate.period"):
       "it is \(Timeout.milliseconds(least).exactText) to \(Timeout.milliseconds(most).exactText), "
         + "not \(Timeout.milliseconds(value).exactText)"
     case .outOfRange(_, let value, let least, let most):
@@ -127,6 +129,8 @@ extension Refusal {
     case .notFound(let kind, let name): "there is no \(kind.name) \(quoted(name))"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
       "there is no \(kind.name) \(quoted(name)): name one that 'clusterctl \(kind.name) list' shows"
+    case .unknownReference(_, .pool, let name):
+      "there is no pool \(quoted(name)): create it with 'clusterctl pool create'"
     case .unknownReference(_, let kind, let name):
       "there is no \(kind.name) \(quoted(name)), or it is being deleted"
     case .ambiguous(_, .schedule, let name, let count):
@@ -284,13 +288,17 @@ extension Refusal {
         "module, handler, enabled, description, queue, priority, config, retry, timeouts, concurrency, "
           + "schedule, zone, labels, resources, payload_schema, indexed_labels, retention, command, "
           + "shell, input, environment, directory, user, wait_for_background, at_boot, placement, "
+          + "rate, pools, fairness_pointer, fairness_weight, "
           + "isolation, writable_paths, secrets, masking, notify"
       case .consumer:
         "mode, filter, max_in_flight, max_deliveries, acknowledge_timeout, backoff, description, job, "
           + "coalesce, reenter, labels; a seek moves it"
       case .noticeChannel:
         "description, addresses, url, url_secret, format, signing_secret, all_jobs, modules, on"
-      case .queue: "description, labels, concurrency, depth_limit"
+      case .queue:
+        "description, labels, concurrency, depth_limit, rate, weights, concurrency_per_key, "
+          + "depth_limit_per_key, windows"
+      case .pool: "description, units, labels"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "
           + "schedules, jobs, idempotency_keys, idempotency_age, session_ttl, kill_grace, lateness, "

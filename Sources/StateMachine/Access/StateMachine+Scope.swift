@@ -156,6 +156,10 @@ extension StateMachine {
     case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
     case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
     case .resumeQueue: items = [item(queue: try read(ResumeQueueRequest.self).queue)]
+    case .createPool: return scope(pool: try read(CreatePoolRequest.self).pool?.name ?? "")
+    case .updatePool: return scope(pool: try read(UpdatePoolRequest.self).pool?.name ?? "")
+    case .deletePool: return scope(pool: try read(DeletePoolRequest.self).pool)
+    case .releaseHold: return scope(hold: try read(ReleaseHoldRequest.self).hold)
     case .freeze: return .cluster(subject(try read(FreezeRequest.self)))
     case .unfreeze: return .cluster(try read(UnfreezeRequest.self).freeze.prefix(bytes: 64))
 

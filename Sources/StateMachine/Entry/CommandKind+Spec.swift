@@ -100,6 +100,10 @@ extension CommandKind {
     case .updateQueue: Spec("UpdateQueue", .operator, Queue.rules, .grows)
     case .pauseQueue: Spec("PauseQueue", .operator, Queue.rules, [])
     case .resumeQueue: Spec("ResumeQueue", .operator, Queue.rules, [])
+    case .createPool: Spec("CreatePool", .operator, Pool.rules, [.grows, .clusterWide])
+    case .updatePool: Spec("UpdatePool", .operator, Pool.rules, .clusterWide)
+    case .deletePool: Spec("DeletePool", .operator, nil, .clusterWide)
+    case .releaseHold: Spec("ReleaseHold", .operator, HoldRecord.rules, [])
     case .freeze: Spec("Freeze", .operator, FreezeRecord.rules, .clusterWide)
     case .unfreeze: Spec("Unfreeze", .operator, FreezeRecord.rules, .clusterWide)
 

@@ -164,4 +164,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   /// `SealNoticesCommand` and `SettleNoticesCommand`, by the leader.
   case sealNotices = 255
   case settleNotices = 256
+
+  // Pools and holds.
+  case createPool = 280
+  case updatePool = 281
+  case deletePool = 282
+  case releaseHold = 283
 }

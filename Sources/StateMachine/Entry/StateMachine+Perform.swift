@@ -119,6 +119,10 @@ extension StateMachine {
     case .updateQueue: try updateQueue(command.request(), command, &output)
     case .pauseQueue: try pauseQueue(command.request(), command, &output)
     case .resumeQueue: try resumeQueue(command.request(), command, &output)
+    case .createPool: try createPool(command.request(), command, &output)
+    case .updatePool: try updatePool(command.request(), &output)
+    case .deletePool: try deletePool(command.request(), &output)
+    case .releaseHold: try endHold(command.request(), command, &output)
     case .freeze: try freeze(command.request(), command, &output)
     case .unfreeze: try unfreeze(command.request(), command, &output)
 

@@ -3,7 +3,7 @@ public import Units
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
-    notices, gates
+    notices, gates, queuePauses
 
   static let ordered = allCases
 }
@@ -44,6 +44,7 @@ extension StateMachine {
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
     case .notices: heldSince == nil ? soonestNoticeCheck : nil
     case .gates: gates.buckets.nextOpening
+    case .queuePauses: queues.pauseEnds.first?.time
     }
   }
 
@@ -65,6 +66,7 @@ extension StateMachine {
       case .consumers: advanceConsumers(&output)
       case .notices: advanceWatches(&output)
       case .gates: advanceGates(&output)
+      case .queuePauses: endQueuePauses(&output)
       }
     }
   }

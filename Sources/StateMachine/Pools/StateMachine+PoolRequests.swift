@@ -61,7 +61,7 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     guard let given = request.pool else { throw .required("pool") }
     let index = try pools.find(
-      given.name.isEmpty ? given.id : given.name, field: "pool.name",
+      given.name, field: "pool.name",
       expecting: request.expectedVersion)
     var pool = pools[index]
     pool.definition = try merge(given, into: pool.definition, mask: request.updateMask)

@@ -32,6 +32,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.
   case deletion
   case getQueue, listQueues, listFreezes
+  case getPool, listPools, listHolds
   case listWorkers, getWorker
   case getEvent, listEvents, traceEvent
   /// An `EventRange`; answers a `ListEventsResponse` in ascending order.
@@ -71,7 +72,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   package var isList: Bool {
     switch self {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
-      .operationCount, .listQueues,
+      .operationCount, .listQueues, .listPools, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
       .listConsumers, .listSecrets, .listNotices:
       true

@@ -70,6 +70,9 @@ extension StateMachine {
       else { throw .notFound("queue", request.queue) }
       return .answer(QueueDepths.adding(to: [Rendering.queue(self, slot)], in: self)[0].encoded())
     case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body), visibility)
+    case .getPool: return getPool(try GetPoolRequest(decoding: query.body), visibility)
+    case .listPools: return try listPools(ListPoolsRequest(decoding: query.body), visibility)
+    case .listHolds: return try listHolds(ListHoldsRequest(decoding: query.body), visibility)
     case .listFreezes: return try listFreezes(ListFreezesRequest(decoding: query.body))
     // `Services` adds what only the leader knows by the ids of sessions, and hides them afterwards.
     case .listWorkers: return try listWorkers(ListWorkersRequest(decoding: query.body))

@@ -87,6 +87,7 @@ public enum Keys {
     case access = 0x13
     case binding = 0x14
     case token = 0x15
+    case pool = 0x16
     case indexedLabel = 0x17
     case freeze = 0x18
     case secret = 0x19

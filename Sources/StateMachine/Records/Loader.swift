@@ -126,6 +126,7 @@ extension StateMachine {
         machine.modules.bundles.append(bundle)
       case .secret: return machine.secrets.resources.load(key, value)
       case .secretKey: return machine.secrets.loadActiveKey(value)
+      case .pool: return machine.pools.load(key, value)
       case .eventType: return machine.eventTypes.load(key, value)
       case .eventSeries: return machine.eventLedger.load(key, value)
       case .consumer, .consumerProgress, .pendingEvent, .deadEvent:

@@ -81,6 +81,7 @@ extension StateMachine {
       lines.append("label \(key) \(since)")
     }
     lines += ledger.memoryLines + secrets.memoryLines + gateLines
+    lines += pools.memoryLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines

@@ -50,6 +50,7 @@ extension Refusal {
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .secret(let refusal): refusal.status
+    case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
     case .versionMismatch, .zonesChanged: (.aborted, .versionMismatch)
@@ -100,6 +101,7 @@ extension Refusal {
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
+    case .pool(let refusal): refusal.field.isEmpty ? nil : refusal.field
     case .badHardCap: "event_type.hard_cap_bytes"
     case .chunkSize: "data"
     case .dueTimeDecided: "due_times"
@@ -187,6 +189,8 @@ extension Refusal.ResourceKind {
     case .eventType: "event type"
     case .consumer: "consumer"
     case .secret: "secret"
+    case .pool: "pool"
+    case .hold: "hold"
     case .route: "route"
     case .delayedEvent: "delayed event"
     case .noticeChannel: "channel"

@@ -114,6 +114,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case notDelivered(String, offset: UInt64)
   /// Its events go to a job, and to no client.
   case consumerHasJob(String)
+  indirect case pool(PoolRefusal)
 
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
@@ -237,5 +238,7 @@ public enum Refusal: Error, Hashable, Sendable {
     case delayedEvent = 21
     case secret = 22
     case noticeChannel = 25
+    case pool = 30
+    case hold = 31
   }
 }
