@@ -57,8 +57,8 @@ extension IdleField {
 extension Job: HasIdleFields {
   static let idleFields: [IdleField<Job>] =
     IdleField.ofTarget { $0.target } + [
-      IdleField("concurrency.key_pointer", "the limit is that of the whole job") {
-        $0.concurrency?.keyPointer.isEmpty == false
+      IdleField("concurrency.key_pointer", "the job has no concurrency.limit_per_key") {
+        $0.concurrency?.keyPointer.isEmpty == false && $0.concurrency?.limitPerKey == 0
       },
       IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
       IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {

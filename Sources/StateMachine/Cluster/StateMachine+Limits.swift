@@ -21,6 +21,7 @@ extension StateMachine {
 
   /// - Parameter isEnabled: whether the module is enabled once the plan is carried out.
   func checkLimits(of plan: ModulePlan, isEnabled: Bool) throws(Refusal) {
+    try checkClaims(of: plan)
     // The new jobs of a disabled module are created when it is enabled.
     let items = plan.items.filter { isEnabled || $0.slot != nil }
     var added = 0

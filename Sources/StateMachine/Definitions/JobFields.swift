@@ -7,8 +7,10 @@ extension FieldTable<Job> {
   /// Every field of a job that an update may change. A row gives the field its place in masks,
   /// comparisons, manifests, deploys and the manual's table of keys.
   static let job = FieldTable(
-    [general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch].flatMap
-    { $0 })
+    [
+      general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch,
+      startLimits,
+    ].flatMap { $0 })
 
   static let maxSpan = Timeout.hours(24 * 30)
 
@@ -98,7 +100,6 @@ extension FieldTable<Job> {
       "concurrency.limit", \.concurrency.orEmpty.limit, since: .functions,
       manifest: .init(
         "concurrency", .number(0...1_000_000), "0", "how many run at a time; 0 is no limit")),
-    JobField("concurrency.key_pointer", \.concurrency.orEmpty.keyPointer, since: .functions),
   ]
 
   private static let timing: [JobField] = [

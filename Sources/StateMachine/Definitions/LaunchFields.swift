@@ -97,7 +97,7 @@ extension FieldTable<Job> {
     ),
   ]
 
-  private static func row<Value: Equatable & Sendable>(
+  static func row<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Job, Value> & Sendable, _ key: String,
     _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil

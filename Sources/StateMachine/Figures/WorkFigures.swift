@@ -7,6 +7,8 @@ package struct WorkFigures: Sendable {
   package struct Limits: Sendable {
     /// Queues that are reported by name: those with the most live executions.
     package var queues = 100
+    /// Pools that are reported: the oldest.
+    package var pools = 100
     /// To find a queue's reasons, every worker is compared with it. The most such pairs.
     package var pairs = 10_000
 
@@ -28,6 +30,15 @@ package struct WorkFigures: Sendable {
     package var depths: [Depth] = []
   }
 
+  package struct PoolFigures: Sendable, Equatable {
+    package var name: String
+    package var units: Int
+    package var inUse: Int
+    package var waiting: Int
+  }
+
+  package var pools: [PoolFigures] = []
+  package var holds = 0
   package var queues: [QueueFigures] = []
   package var queueCount: Int
   package var counts: Counts
@@ -54,6 +65,13 @@ extension StateMachine {
       schedules: schedules.schedules.count - schedules.suspendedCount,
       nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count,
       keys: keyUsage)
+    figures.holds = holds.count
+    figures.pools = pools.all.prefix(limits.pools).map { pool in
+      let usage = usage(ofPool: pool.name)
+      return WorkFigures.PoolFigures(
+        name: pool.name, units: Int(pool.definition.units), inUse: usage.inUse,
+        waiting: usage.waiting)
+    }
     if ledger.isOpen { figures.retained = ledger.totals }
     for place in sessions.sessions.indices {
       if sessions[place].isDraining {

@@ -128,6 +128,7 @@ enum JobReading {
     if job.placement == Placement() { job.placement = nil }
     if job.masking == MaskingPolicy() { job.masking = nil }
     if job.notify == NotifyPolicy() { job.notify = nil }
+    if job.rate == RateLimit() { job.rate = nil }
     return job
   }
 

@@ -10,6 +10,7 @@ extension StateMachine {
     var definition = try JobReading.definition(job, at: version)
     let schedule = try ScheduleReading.ofJob(job, "job")
     if let refusal = refuse(new: definition) { throw refusal }
+    try checkClaims(job.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     try checkLimits(queues: [definition.queue], schedules: schedule == nil ? 0 : 1)
     if request.validateOnly { return answer(output) { job.encoded() } }
@@ -69,6 +70,7 @@ extension StateMachine {
     if merged.retry == before.retry { definition.backoff = old.backoff }
     if merged.resources == before.resources { definition.limits = old.limits }
     let schedule = try ScheduleReading.ofJob(merged, "job")
+    try checkClaims(merged.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
     try checkLimits(queues: [definition.queue], schedules: addsSchedule ? 1 : 0)

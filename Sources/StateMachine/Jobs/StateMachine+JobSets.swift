@@ -79,6 +79,7 @@ extension StateMachine {
     var definition = try JobReading.definition(job, path, at: version)
     let schedule = try ScheduleReading.ofJob(job, path)
     try resolveModule(of: &definition, "\(path).module")
+    try checkClaims(job.pools, "\(path).pools")
     guard let slot = jobs.slot(named: job.name), !jobs[job: slot].isHidden else {
       if let refusal = refuse(new: definition) { throw refusal }
       return JobPlan(message: job, definition: definition, schedule: schedule, slot: nil)

@@ -16,6 +16,8 @@ extension JobDefinition {
     let (new, present) = (effectiveMessage, current.effectiveMessage)
     var job = FieldTable.job.deploy(new, over: present, since: base.effectiveMessage)
     job.module = module
+    // The manifest's permits in an operator's period would be a rate that nobody chose.
+    if new.rate != base.message.rate { job.rate = new.rate }
     // An operator has exchanged handler and command, and the manifest has changed its own since.
     if job.isCommand != job.handler.isEmpty {
       (job.handler, job.command) = (new.handler, new.command)

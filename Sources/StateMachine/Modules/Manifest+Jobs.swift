@@ -37,7 +37,7 @@ extension Manifest {
         throw refusal
       }
     }
-    if job.concurrency?.limit == 0 { job.concurrency = nil }
+    if job.concurrency == Concurrency() { job.concurrency = nil }
     // In a message, a jitter of 0 and an absent one are the same.
     if let retry = try item.object("retry") {
       if retry.gives("jitterPercent") {
@@ -51,7 +51,7 @@ extension Manifest {
     // A listener is named after its handler's file, which a command lacks.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobReading.normalized(job, at: version)
-    for field in FieldTable.launch {
+    for field in FieldTable.launch + FieldTable.startLimits {
       guard let place = field.manifest else { continue }
       try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))
     }

@@ -56,6 +56,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
   case placement, secret, masking, notify
+  case rate, claim
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -101,6 +102,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .masking: FieldTable.job.manifestKeys(in: ["masking"]),
     .notify: FieldTable.job.manifestKeys(in: ["notify"]),
     .secret: secretKeys,
+    .rate: FieldTable.job.manifestKeys(in: ["rate"]),
+    .claim: FieldTable.claimKeys,
     .retention: FieldTable.job.manifestKeys(in: ["retention"]),
     .retentionRule: FieldTable.job.manifestKeys(in: ["retention", "completed"]),
     .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))

@@ -122,6 +122,11 @@ extension OperationSpec {
   /// The time between two items at a rate; zero without one.
   public static func spacing(of rate: RateLimit?) throws(Failure) -> Timeout {
     guard let rate else { return .zero }
+    guard rate.burst == 0, rate.keyPointer.isEmpty else {
+      throw .field(
+        rate.burst == 0 ? "rate.key_pointer" : "rate.burst", .fieldInvalid,
+        "an operation keeps one even pace: give only permits and period")
+    }
     let period = rate.period ?? .seconds(1)
     guard rate.permits > 0, period > .zero, period <= .hours(24) else {
       throw .field("rate", .fieldInvalid, "a rate has at least 1 permit, in a period of up to 24h")

@@ -30,7 +30,7 @@ extension StateMachine {
       ListPoolsResponse(pools: selected.messages, nextPageToken: selected.token).encoded())
   }
 
-  func view(of state: PoolState, _ visibility: Visibility) -> Pool {
+  private func view(of state: PoolState, _ visibility: Visibility) -> Pool {
     var pool = state.message
     let usage = usage(ofPool: state.name)
     pool.unitsInUse = UInt32(clamping: usage.inUse)

@@ -104,9 +104,18 @@ extension StateMachine {
     case .snooze(let span):
       report.outcome = .snoozed
       report.retryAfter = try Bounds.check(span: span, "fail.snooze", most)
-    case .hold: throw .meaningless("fail.hold")
+    case .hold:
+      guard version >= .functions else { throw .meaningless("fail.hold") }
+      // The hold keeps this execution back too, so that a release lets it start.
+      report.outcome = .snoozed
     }
     let session = try sessionID(command, request.session)
+    if case .hold(let asked) = message.next,
+      let slot = self.lease(lease.execution, lease.token, session)
+    {
+      try checkHold(asked, by: slot)
+      hold(asked, by: slot, &output)
+    }
     guard let result = fail(report, session: session, &output) else {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
