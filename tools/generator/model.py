@@ -4,6 +4,7 @@ from wire import every, one, packed, parse, text
 
 MESSAGE, ENUM, STRING, BYTES, BOOL = 11, 14, 9, 12, 8
 REPEATED = 3
+DEPRECATED_FIELD_OPTION, DEPRECATED_VALUE_OPTION = 3, 1
 JSON_OPTION, SEALED_OPTION, ROLE_OPTION, HTTP_OPTION = 50002, 50001, 50003, 72295728
 SINCE_OPTION, WORDING_OPTION, OUTPUT_ONLY_OPTION = 50004, 50005, 50008
 VALUE_SINCE_OPTION, METHOD_SINCE_OPTION, FIRST_RELEASE_OPTION = 50006, 50007, 50009
@@ -39,6 +40,7 @@ class Field:
         self.since = one(options, SINCE_OPTION)
         self.is_wording = bool(one(options, WORDING_OPTION, 0))
         self.is_output_only = bool(one(options, OUTPUT_ONLY_OPTION, 0))
+        self.is_deprecated = bool(one(options, DEPRECATED_FIELD_OPTION, 0))
         self.is_in_first_release = bool(one(options, FIRST_RELEASE_OPTION, 0))
         self.docs = docs
         self.is_repeated = self.label == REPEATED
@@ -53,9 +55,13 @@ class Enum:
         self.values = []
         # Number → machine version; absent where no version acts on the value yet.
         self.since = {}
+        self.deprecated = set()
         for place, value in enumerate(every(fields, 2)):
             value = parse(value)
-            since = one(parse(one(value, 3, b"")), VALUE_SINCE_OPTION)
+            options = parse(one(value, 3, b""))
+            if one(options, DEPRECATED_VALUE_OPTION, 0):
+                self.deprecated.add(one(value, 2, 0))
+            since = one(options, VALUE_SINCE_OPTION)
             if since:
                 self.since[one(value, 2, 0)] = since
             self.values.append((text(value, 1), one(value, 2, 0), docs.at(path + (2, place))))
