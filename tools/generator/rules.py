@@ -1,5 +1,7 @@
 """Sources/CMessages/generated/rules.c: which machine version acts on what, from the options of carillon.v1."""
 
+import json
+
 from model import BYTES, ENUM, MESSAGE, STRING
 
 PACKAGE = "carillon.v1"
@@ -8,6 +10,13 @@ PRESENT, NUMBER, TEXT, ENUMERATION, NESTED = range(5)
 REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 32
 # An update's mask holds a bit for each field of its resource.
 MOST_MASKED = 64
+
+
+def deprecation(name, docs):
+    """The comment of a deprecated field or value, which its refusal quotes, as a row in C."""
+    if not docs:
+        raise SystemExit(f"{name} is deprecated: say why, and what to use, in a comment above it")
+    return json.dumps(" ".join(docs), ensure_ascii=False) + ","
 
 
 class Rules:
@@ -76,7 +85,7 @@ class Rules:
         return 0, 0
 
     def source(self):
-        fields, field_names = [], []
+        fields, field_names, field_notes = [], [], []
         messages = ["{0, 0, 0, 0, 0},"]
         for message in self.messages:
             known = {field.number: field for field in message.fields}
@@ -88,13 +97,20 @@ class Rules:
             )
             for number in range(count):
                 field = known.get(number)
+                if field and field.is_deprecated:
+                    field_notes.append(f"[{len(fields)}] = {deprecation(field.name, field.docs)}")
                 fields.append(f"{self.field(field)}," if field else f"{{{UNKNOWN}, 0, 0, 0, 0}},")
                 field_names.append(f'"{field.name}",' if field else "NULL,")
-        values, value_names, enums = [], [], []
+        values, value_names, value_notes, enums = [], [], [], []
         for enum in self.enums:
             known = {number: name for name, number, _ in enum.values}
             assert min(known) == 0 and max(known) < 256, enum.full_name
             enums.append(f"{{{len(values)}, {max(known) + 1}}}, /* {enum.full_name} */")
+            value_notes += [
+                f"[{len(values) + number}] = {deprecation(name, docs)}"
+                for name, number, docs in enum.values
+                if number in enum.deprecated
+            ]
             for number in range(max(known) + 1):
                 # Zero means "unspecified" and is always in force.
                 since = enum.since.get(number, NONE) if number else 0
@@ -109,6 +125,8 @@ class Rules:
             ("uint16_t carillon_value_rules", values),
             ("char *const carillon_value_names", value_names),
             ("carillon_enum_rule carillon_enum_rules", enums),
+            ("char *const carillon_field_deprecations", field_notes + [f"[{len(fields)}] = NULL,"]),
+            ("char *const carillon_value_deprecations", value_notes + [f"[{len(values)}] = NULL,"]),
         ):
             lines += ["", f"const {declaration}[] = {{"] + [f"  {row}" for row in rows] + ["};"]
         return {"Sources/CMessages/generated/rules.c": "\n".join(lines + [""])}

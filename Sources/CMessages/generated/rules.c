@@ -20,17 +20,17 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 1, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 1, 33, 0},
   {9, 2, 3, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
+  {9, 0, 0, 32, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
+  {9, 0, 0, 32, 0},
   {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -97,8 +97,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 0, 0},
   {9, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 7, 3, 0, 0},
+  {9, 0, 1, 32, 0},
+  {9, 7, 3, 32, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -362,7 +362,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 24, 4, 0, 0},
   {1, 66, 4, 0, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -375,8 +375,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65535, 0, 0, 5, 0},
-  {65535, 6, 4, 0, 0},
-  {65535, 7, 4, 0, 0},
+  {9, 6, 4, 32, 0},
+  {9, 7, 4, 32, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -407,7 +407,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {65535, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 1, 32, 0},
   {9, 0, 0, 32, 0},
@@ -457,10 +457,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 0, 17, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {1, 10, 4, 0, 0},
-  {65535, 6, 4, 0, 0},
-  {65535, 7, 4, 0, 0},
+  {9, 6, 4, 32, 0},
+  {9, 7, 4, 32, 0},
   {1, 11, 4, 0, 0},
   {9, 13, 4, 33, 0},
   {9, 0, 2, 32, 0},
@@ -506,7 +506,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -536,7 +536,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {6, 2, 4, 0, 0},
   {6, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {6, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -896,13 +896,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 24, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 17, 0},
-  {65535, 14, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {65535, 14, 3, 8, 0},
+  {65535, 0, 2, 8, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 8, 0},
   {1, 12, 3, 0, 0},
   {1, 0, 2, 0, 0},
-  {65535, 22, 4, 0, 0},
+  {65535, 22, 4, 8, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {9, 0, 2, 32, 0},
@@ -958,9 +958,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 2, 2},
   {1, 0, 0, 2, 2},
   {9, 139, 4, 34, 2},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 32, 0},
   {1, 0, 2, 0, 0},
-  {65535, 25, 4, 1, 0},
+  {9, 25, 4, 33, 0},
   {1, 140, 4, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1032,7 +1032,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 26, 4, 0, 0},
-  {65535, 0, 0, 1, 0},
+  {65535, 0, 0, 9, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 151, 4, 1, 0},
@@ -1118,7 +1118,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 127, 4, 1, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 8, 0},
   {1, 0, 0, 1, 0},
   {9, 154, 4, 32, 0},
   {65535, 0, 1, 0, 0},
@@ -1844,7 +1844,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 13, 4, 33, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 1, 32, 0},
-  {65535, 22, 4, 0, 0},
+  {9, 22, 4, 32, 0},
   {1, 11, 3, 0, 0},
   {6, 286, 4, 1, 0},
   {9, 0, 2, 0, 0},
@@ -4884,8 +4884,8 @@ const carillon_message_rule carillon_message_rules[] = {
   {3, 3, 1, 0, 0}, /* carillon.v1.Count */
   {6, 3, 65535, 0, 0}, /* carillon.v1.ListNote */
   {9, 3, 6, 0, 0}, /* carillon.v1.TimeRange */
-  {12, 10, 65535, 0, 0}, /* carillon.v1.RetryPolicy */
-  {22, 8, 65535, 0, 0}, /* carillon.v1.Timeouts */
+  {12, 10, 9, 0, 0}, /* carillon.v1.RetryPolicy */
+  {22, 8, 9, 0, 0}, /* carillon.v1.Timeouts */
   {30, 4, 9, 0, 0}, /* carillon.v1.Concurrency */
   {34, 5, 9, 0, 0}, /* carillon.v1.RateLimit */
   {39, 4, 65535, 0, 0}, /* carillon.v1.Deduplication */
@@ -4900,7 +4900,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {85, 0, 0, 0, 0}, /* carillon.v1.Isolation */
   {85, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
   {88, 6, 9, 0, 0}, /* carillon.v1.NotifyPolicy */
-  {94, 3, 65535, 0, 0}, /* carillon.v1.LogPolicy */
+  {94, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
   {97, 5, 65535, 0, 0}, /* carillon.v1.ExclusionWindow */
   {102, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
   {105, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
@@ -4960,7 +4960,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {516, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
   {521, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
   {528, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {531, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {531, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
   {536, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
   {543, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
   {550, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
@@ -5016,7 +5016,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {929, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
   {934, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
   {937, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {945, 16, 65535, 0, 0}, /* carillon.v1.Fail */
+  {945, 16, 9, 0, 0}, /* carillon.v1.Fail */
   {961, 4, 9, 0, 0}, /* carillon.v1.Hold */
   {965, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
   {972, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
@@ -5044,7 +5044,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {1070, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
   {1072, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
   {1076, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1079, 4, 65535, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1079, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
   {1083, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
   {1086, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
   {1090, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
@@ -5132,12 +5132,12 @@ const carillon_message_rule carillon_message_rules[] = {
   {1644, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
   {1647, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
   {1652, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1656, 43, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1699, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1656, 43, 9, 0, 0}, /* carillon.v1.Consumer */
+  {1699, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
   {1702, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
   {1704, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
   {1709, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1712, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1712, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
   {1717, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
   {1721, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
   {1725, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
@@ -5298,8 +5298,8 @@ const uint16_t carillon_value_rules[] = {
   9,
   9,
   0,
-  65535,
-  65535,
+  9,
+  9,
   0,
   6,
   6,
@@ -5771,4 +5771,66 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {220, 3}, /* carillon.v1.Module.State */
   {223, 3}, /* carillon.v1.NoticeChannel.Format */
   {226, 5}, /* carillon.v1.JobNotice.State */
+};
+
+const char *const carillon_field_deprecations[] = {
+  [104] = "Only `traceparent` is carried.",
+  [122] = "A token is known by its `id` and its `principal`.",
+  [124] = "A token changes only by RotateToken, which sets `expire_time`.",
+  [126] = "Roles belong to principals: use a binding.",
+  [128] = "It would make a write of every read. ListAudit has the changes that a principal made.",
+  [129] = "RevokeToken deletes a token.",
+  [138] = "A token changes only by RotateToken, which sets `expire_time`.",
+  [139] = "Nothing selects it by labels: use the name of its principal.",
+  [144] = "Only the caller knows a new token's secret: create it, and undo that with RevokeToken.",
+  [149] = "Always empty: only the caller knows the secret.",
+  [185] = "Nothing selects it by labels: use the name of its principal.",
+  [193] = "A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.",
+  [285] = "No request gives an operation labels: use `kind`, `subject` and `creator`.",
+  [329] = "Use `start_time`, `end_time` and the times of `attempts`.",
+  [332] = "Executions have no versions: FollowExecution sends each change.",
+  [369] = "Masking leaves a marker in the text itself.",
+  [390] = "It would be a guess: use `behind` and `until_time`.",
+  [403] = "The log of each attempt begins at 0.",
+  [430] = "Use `Timeouts.progress` to end an attempt that shows none.",
+  [505] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [508] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [866] = "Send unanswered changes again: none is applied twice.",
+  [869] = "Pace logs by the results of their chunks.",
+  [902] = "Use the member `event` of a listener's payload.",
+  [1020] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1115] = "A session belongs to no node.",
+  [1119] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1121] = "Use `create_time` and the events `worker.*`.",
+  [1124] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1148] = "A queue is known by its `name`.",
+  [1158] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1165] = "A queue begins with its first use. ListAudit says who changed it.",
+  [2082] = "Use `Job.isolation`.",
+  [2087] = "Use `Job.labels`.",
+  [2095] = "Use `Job.description`.",
+  [2386] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2387] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2388] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2389] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2403] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2408] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2409] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2410] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2412] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2413] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2414] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2415] = "Use `retention`.",
+  [2416] = "Use `retention`.",
+  [2435] = NULL,
+};
+
+const char *const carillon_value_deprecations[] = {
+  [44] = "Retention works all the time, and is no operation.",
+  [45] = "A deletion is no operation: it goes on by itself and cannot be stopped.",
+  [75] = "A replayed event has the origin EVENT, and `replayed` in its payload.",
+  [161] = "Send NONE; gRPC's gzip compresses whole messages.",
+  [166] = "The cluster does not judge workers: use DrainWorker.",
+  [167] = "A lost session is deleted, with an event.",
+  [231] = NULL,
 };

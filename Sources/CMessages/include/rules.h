@@ -63,6 +63,8 @@ extern const carillon_message_rule carillon_message_rules[];
 extern const uint16_t carillon_value_rules[];
 extern const char *const carillon_value_names[];
 extern const carillon_enum_rule carillon_enum_rules[];
+extern const char *const carillon_field_deprecations[];
+extern const char *const carillon_value_deprecations[];
 
 static inline carillon_message_rule carillon_rule_of_message(uint16_t message) {
   return carillon_message_rules[message];
@@ -89,6 +91,17 @@ static inline uint16_t carillon_since_of_value(uint16_t type, uint64_t value) {
 static inline const char *carillon_name_of_value(uint16_t type, uint64_t value) {
   const carillon_enum_rule *rule = &carillon_enum_rules[type];
   return value < rule->count ? carillon_value_names[rule->first + value] : NULL;
+}
+
+/* Why the field is deprecated; NULL where it is not. */
+static inline const char *carillon_deprecation_of_field(uint16_t message, uint64_t number) {
+  const carillon_message_rule *rule = &carillon_message_rules[message];
+  return number < rule->count ? carillon_field_deprecations[rule->first + number] : NULL;
+}
+
+static inline const char *carillon_deprecation_of_value(uint16_t type, uint64_t value) {
+  const carillon_enum_rule *rule = &carillon_enum_rules[type];
+  return value < rule->count ? carillon_value_deprecations[rule->first + value] : NULL;
 }
 
 #endif

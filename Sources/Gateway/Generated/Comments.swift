@@ -14,15 +14,15 @@ enum Comments {
     carillon.v1.RetryPolicy Backoff between attempts, and how many there are.
     carillon.v1.RetryPolicy.retries Retries after the first attempt: 3 is four attempts in all. Presence: 0 is a meaningful value.
     carillon.v1.RetryPolicy.jitter_percent Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
-    carillon.v1.RetryPolicy.multiplier_permille Thousandths by which an exponential delay grows; 0 is 2,000.
-    carillon.v1.RetryPolicy.lost_limit LOST and MEMORY in a row before the execution is POISONED; 0 is 3.
-    carillon.v1.RetryPolicy.final_exit_codes Exit codes that end the execution at once.
+    carillon.v1.RetryPolicy.multiplier_permille The factor between two exponential waits, in thousandths: 1,000 to 100,000; 0 is 2,000.
+    carillon.v1.RetryPolicy.lost_limit So many LOST and MEMORY in a row fail the execution as POISONED: 1 to 100; 0 is 3.
+    carillon.v1.RetryPolicy.final_exit_codes An attempt that fails with one of these, 1 to 255, is not retried.
     carillon.v1.RetryPolicy.on_lost For attempts that end LOST, INTERRUPTED or MEMORY.
     carillon.v1.Timeouts.attempt Of each attempt; 300 s where it is absent.
-    carillon.v1.Timeouts.total From first due time to the end, waits and retries included.
-    carillon.v1.Timeouts.progress Without progress message, log byte or beat.
+    carillon.v1.Timeouts.total From when the execution could first start to its end, waits and retries included: then TIMEOUT.
+    carillon.v1.Timeouts.progress The worker ends an attempt that shows neither progress nor output for this long, as TIMEOUT.
     carillon.v1.Timeouts.start_within Not started this long after it was due: EXPIRED.
-    carillon.v1.Timeouts.finish_within Only a notice.
+    carillon.v1.Timeouts.finish_within Not ended this long after it could first start: the event `execution.late` and a notice. It goes on.
     carillon.v1.Timeouts.kill_grace Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
     carillon.v1.Timeouts.without_contact How much longer than the setting `session_ttl` an attempt goes on while its worker has no contact with the cluster. The execution is not granted again meanwhile.
     carillon.v1.Concurrency How many may run at once.
@@ -65,9 +65,11 @@ enum Comments {
     carillon.v1.NotifyPolicy.start_within For DID_NOT_START: how long an execution may wait after it was due. Absent is 15 minutes.
     carillon.v1.NotifyPolicy.success_within For NO_SUCCESS: how old the last success may be. Absent is never.
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
+    carillon.v1.LogPolicy.limit_bytes Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
     carillon.v1.ExclusionWindow.cron When it opens.
     carillon.v1.TraceContext W3C trace context.
+    carillon.v1.TraceContext.tracestate Only `traceparent` is carried.
     carillon.v1.EventDraft One event to publish.
     carillon.v1.EventDraft.not_before_time Not visible before.
     carillon.v1.EventDraft.causation What caused it: an event's or an execution's id.
@@ -81,11 +83,19 @@ enum Comments {
     carillon.v1.AccessService.CheckAccess Whether a call is permitted under access control, also while that is off.
     carillon.v1.AccessService.GetAccessReport Who would be refused if access control were switched on.
     carillon.v1.Token What proves a principal: a bearer token, or a client's certificate with `subject`.
+    carillon.v1.Token.name A token is known by its `id` and its `principal`.
+    carillon.v1.Token.version A token changes only by RotateToken, which sets `expire_time`.
+    carillon.v1.Token.role Roles belong to principals: use a binding.
     carillon.v1.Token.expire_time Absent for a subject without a lifetime: its certificate has an end.
+    carillon.v1.Token.use_time It would make a write of every read. ListAudit has the changes that a principal made.
+    carillon.v1.Token.revoked RevokeToken deletes a token.
     carillon.v1.Token.subject As `clusterctl cert show -o json` prints it.
     carillon.v1.Token.previous_expire_time After a rotation: until when the secret before it serves.
     carillon.v1.Token.parent Of a token that SignIn made: the id of the token that it ends with.
+    carillon.v1.Token.update_time A token changes only by RotateToken, which sets `expire_time`.
+    carillon.v1.Token.labels Nothing selects it by labels: use the name of its principal.
     carillon.v1.CreateTokenRequest.lifetime 90 days by default, ten years at most.
+    carillon.v1.CreateTokenRequest.validate_only Only the caller knows a new token's secret: create it, and undo that with RevokeToken.
     carillon.v1.CreateTokenRequest.secret_hash SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes no second token. Empty with `token.subject`.
     carillon.v1.CreateTokenRequest.binding Made in the same step, or neither is.
     carillon.v1.CreateTokenResponse.secret Always empty: only the caller knows the secret.
@@ -98,10 +108,12 @@ enum Comments {
     carillon.v1.Binding Gives a principal a role. A record has to match each list that is not empty.
     carillon.v1.Binding.name `PRINCIPAL-ROLE` by default.
     carillon.v1.Binding.names Patterns over the names of jobs and events; for a worker, of handlers. `*` stands for any text.
+    carillon.v1.Binding.labels Nothing selects it by labels: use the name of its principal.
     carillon.v1.Binding.Quota Limits at each node; 0 sets none. Of a principal's bindings the lowest limit counts.
     carillon.v1.Binding.Quota.streams Open streams and long polls.
     carillon.v1.Binding.Quota.bytes_per_second Of what the principal sends.
     carillon.v1.CreateBindingRequest.binding Replaces the principal's binding of the same name.
+    carillon.v1.CreateBindingRequest.validate_only A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.
     carillon.v1.SignInRequest.secret_hash As in `CreateTokenRequest`.
     carillon.v1.SignInRequest.ticket Makes a token for a link instead: it serves for two minutes, and for one SignIn only.
     carillon.v1.WhoAmIResponse.means By what: `token`, `certificate`, `loopback`; empty for `anonymous`.
@@ -125,6 +137,7 @@ enum Comments {
     carillon.v1.Operation.skipped Counted, but changed or gone when their turn came; due times that the overlap policy left out.
     carillon.v1.Operation.description What it was asked to do, in one sentence.
     carillon.v1.Operation.item_errors The first items that failed.
+    carillon.v1.Operation.labels No request gives an operation labels: use `kind`, `subject` and `creator`.
     carillon.v1.Operation.subject What it is about: a schedule, a queue, a consumer.
     carillon.v1.Operation.counting The count is not finished, and `total` is what it has found so far. Nothing is touched before its end.
     carillon.v1.Operation.cancelled_by Who stopped it.
@@ -138,10 +151,14 @@ enum Comments {
     carillon.v1.ExecutionService.ListOutcomes How many executions ended in each minute of the last day, by outcome.
     carillon.v1.Execution.attempt Attempts begun.
     carillon.v1.Execution.cancelling RUNNING, and asked to stop.
+    carillon.v1.Execution.update_time Use `start_time`, `end_time` and the times of `attempts`.
+    carillon.v1.Execution.version Executions have no versions: FollowExecution sends each change.
     carillon.v1.Execution.end_reason Why it ended so, beside `error`: `POISONED`, `RESULT_TOO_LARGE` …
     carillon.v1.Execution.causation The event that a listener answered, or that caused it.
     carillon.v1.Execution.placement As its request had it.
-    carillon.v1.Execution.redacted Fields masked by redaction rules.
+    carillon.v1.Execution.redacted Masking leaves a marker in the text itself.
+    carillon.v1.Execution.retry As its request had it.
+    carillon.v1.Execution.timeouts As its request had it.
     carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
     carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
     carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
@@ -149,7 +166,10 @@ enum Comments {
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
     carillon.v1.Waiting.behind How many are before it.
+    carillon.v1.Waiting.estimate It would be a guess: use `behind` and `until_time`.
     carillon.v1.Attempt.token The fencing token of its lease.
+    carillon.v1.Attempt.log_start The log of each attempt begins at 0.
+    carillon.v1.Attempt.retry_delay The wait before the next attempt, after one that failed or timed out.
     carillon.v1.Attempt.handler_version As its worker named it in `Hello`.
     carillon.v1.Attempt.unenforced What the host could not enforce.
     carillon.v1.Attempt.reason Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
@@ -159,17 +179,24 @@ enum Comments {
     carillon.v1.DueTime The due time of a schedule that an execution stands for.
     carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
     carillon.v1.ExecutionProgress.percent 0 to 100.
+    carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to end an attempt that shows none.
     carillon.v1.EnqueueRequest.job Name or id.
     carillon.v1.EnqueueRequest.content_type Empty is `application/json`.
     carillon.v1.EnqueueRequest.queue Empty is the job's.
     carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
     carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
+    carillon.v1.EnqueueRequest.finish_by_time Instead of `timeouts.finish_within`.
+    carillon.v1.EnqueueRequest.retry What it leaves out is the job's.
+    carillon.v1.EnqueueRequest.timeouts What it leaves out is the job's.
     carillon.v1.EnqueueRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
     carillon.v1.EnqueueRequest.parent A live execution that gets this one as a child. If it runs, it runs again after its children.
     carillon.v1.EnqueueRequest.children They run first. All of them are accepted, or none; at most 1,000 with their own children.
     carillon.v1.EnqueueResponse.children Of the flow's children, in the order given.
     carillon.v1.EnqueueBatchResponse.responses One for each request, in order.
     carillon.v1.GetExecutionRequest.include_logs Fills `logs`.
+    carillon.v1.CancelExecutionRequest.grace Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten it.
+    carillon.v1.CancelExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
+    carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
     carillon.v1.RequeueExecutionsRequest.keep_definition Keeps the definition and bundle that it was created with, instead of the newest.
     carillon.v1.RequeueExecutionsRequest.failed_only Only what ended FAILED, TIMEOUT or EXPIRED.
     carillon.v1.RequeueExecutionsResponse.items Where ids were given.
@@ -177,6 +204,7 @@ enum Comments {
     carillon.v1.RequeueExecutionsResponse.would_touch With `validate_only`.
     carillon.v1.RequeueExecutionsResponse.Item.error Why it was left out, with `failed_only`.
     carillon.v1.RequeueExecutionsResponse.Item.requeued_before As what it had been requeued before, where it had.
+    carillon.v1.CancelExecutionsRequest.grace Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten it.
     carillon.v1.LogLine.offset Of its first byte, within the attempt.
     carillon.v1.LogLine.dropped_bytes Bytes left out right before this line.
     carillon.v1.ListLogsRequest.attempt 0 is the newest.
@@ -263,13 +291,16 @@ enum Comments {
     carillon.v1.Capabilities.boot_time When that was. Of a host that the cluster has not seen, it tells whether a job is older than the boot.
     carillon.v1.Launch How to start the process of an attempt. The fields are those of `Job`.
     carillon.v1.Welcome.still_held Of those that `Hello` named, the ones that are still its own.
-    carillon.v1.Welcome.last_answered The last sequence number that was answered.
+    carillon.v1.Welcome.last_answered Send unanswered changes again: none is applied twice.
+    carillon.v1.Welcome.log_budget_bytes Pace logs by the results of their chunks.
     carillon.v1.Welcome.capabilities What the cluster knows of the session; absent while it takes none, during an upgrade.
     carillon.v1.Welcome.warnings About the `Hello`.
     carillon.v1.Lease One grant.
     carillon.v1.Lease.grant Increases with each grant of the session, with gaps.
     carillon.v1.Lease.last_outcome Of the last attempt.
+    carillon.v1.Lease.progress_timeout `Timeouts.progress`, which the worker enforces.
     carillon.v1.Lease.event The event that a listener answers.
+    carillon.v1.Lease.event_name Use the member `event` of a listener's payload.
     carillon.v1.Lease.children Of the steps that it needs, and of its children: the first 100, or 256 KiB.
     carillon.v1.Lease.without_contact How much longer than the session's `ttl` the attempt may go on after the last confirmed renewal. The cluster keeps the session and this lease for as long.
     carillon.v1.Lease.masking The job's, with the cluster's rules.
@@ -282,6 +313,8 @@ enum Comments {
     carillon.v1.Fail.final Do not retry.
     carillon.v1.Fail.snooze Later, uncounted.
     carillon.v1.Fail.hold Later, uncounted; and nothing else of its key, job, queue or pool starts meanwhile.
+    carillon.v1.Fail.result Becomes the execution's result if this attempt is its last.
+    carillon.v1.Fail.events Published with the end of the attempt, also if another follows.
     carillon.v1.Hold.name Empty is the execution's own; another's is refused.
     carillon.v1.Hold.span At most 24 hours.
     carillon.v1.AttemptReport What the supervisor saw.
@@ -293,6 +326,7 @@ enum Comments {
     carillon.v1.WorkRequest.capabilities Replaces those of the session. It has no result: the answers to later beats show it.
     carillon.v1.WorkRequest.Credit How many leases it takes beyond `last_grant`; replaces what it said before, so that it cannot drift.
     carillon.v1.WorkRequest.Goodbye.returned Handed back: returned to the queue, and counted as nothing.
+    carillon.v1.WorkResponse.redirect Every node passes the stream on to the leader. After UNAVAILABLE, connect again.
     carillon.v1.WorkResponse.Cancel.void Not the worker's any more: kill it at once and report nothing.
     carillon.v1.WorkResponse.Result.error Absent is success.
     carillon.v1.WorkResponse.Result.created Events and executions that a `Complete` made.
@@ -305,18 +339,24 @@ enum Comments {
     carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
     carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
     carillon.v1.Worker.id The session's.
+    carillon.v1.Worker.node A session belongs to no node.
     carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
+    carillon.v1.Worker.completed A session counts nothing: use `Execution.worker` in ListExecutions.
+    carillon.v1.Worker.update_time Use `create_time` and the events `worker.*`.
+    carillon.v1.Worker.failed A session counts nothing: use `Execution.worker` in ListExecutions.
     carillon.v1.GetWorkerRequest.worker Session id, or name where it is unique.
     carillon.v1.QueueService.UpdateQueue Makes it where it is new.
     carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
     carillon.v1.QueueService.ListHolds What handlers hold back at present.
     carillon.v1.QueueService.ReleaseHold Ends a hold before its time.
     carillon.v1.QueueService.Freeze Nothing of its scope starts until it ends; what runs goes on.
+    carillon.v1.Queue.id A queue is known by its `name`.
     carillon.v1.Queue.concurrency Running at once; 0 is without limit.
     carillon.v1.Queue.depth_limit In all; 0 is 10,000,000.
     carillon.v1.Queue.depth_limit_per_key Waiting of one fairness key; 0 is without limit.
-    carillon.v1.Queue.aging Refused: fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
+    carillon.v1.Queue.aging Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
     carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
+    carillon.v1.Queue.creator A queue begins with its first use. ListAudit says who changed it.
     carillon.v1.Queue.pending Output only.
     carillon.v1.Queue.Depth What waits, by reason. Only in reads.
     carillon.v1.PauseQueueRequest.until_time Absent: until ResumeQueue.
@@ -528,6 +568,7 @@ enum Comments {
     carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
     carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
     carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operations.md) make the file.
+    carillon.v1.MaintenanceService.Compact Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
     carillon.v1.SaveSnapshotRequest.rate Bytes a second at most; 0 is no bound.
     carillon.v1.SaveSnapshotRequest.token Of an earlier call's header, at the same node: goes on with that backup from `offset` on. Where the node has it no more a new one begins, with a header.
     carillon.v1.SaveSnapshotResponse.Header.configuration `Configuration.encoded()`.
@@ -541,6 +582,8 @@ enum Comments {
     carillon.v1.DiagnoseResponse.check `clock`, `disk`, `files`, `version`, `certificate`, `lag` …
     carillon.v1.DiagnoseResponse.remedy What to do.
     carillon.v1.SetLogLevelRequest.label A part of the daemon; empty is all.
+    carillon.v1.CompactRequest.node Empty is the node that answers.
+    carillon.v1.CompactResponse.bytes_before Of the state's files. Changes that were only in memory and in the log count only afterwards.
     carillon.v1.ModuleService.GetBundle How much of an upload is here, to go on after.
     carillon.v1.ModuleService.RollbackModule Applies the manifest and the bundle of an earlier version again.
     carillon.v1.ModuleService.CallHook Publishes the event of a module's route, with the body as its payload.
@@ -550,9 +593,12 @@ enum Comments {
     carillon.v1.UploadBundleRequest.offset Of `data`; equals what is here already.
     carillon.v1.Module.module_version As the manifest says: `1.0.0`.
     carillon.v1.Module.manifest JSON, as it was applied.
+    carillon.v1.Module.isolation Use `Job.isolation`.
+    carillon.v1.Module.labels Use `Job.labels`.
     carillon.v1.Module.history What RollbackModule can go back to, newest first.
     carillon.v1.Module.disabled Who disabled it, and why.
     carillon.v1.Module.changes In the answer to a call that changes it: what became of its jobs, schedules and listeners.
+    carillon.v1.Module.Handler.description Use `Job.description`.
     carillon.v1.Module.Listener.predicate The manifest's `filter`.
     carillon.v1.Module.Listener.coalesce At most one live execution for each key of the events.
     carillon.v1.Module.Listener.reenter How often the same chain may come by here again.
@@ -636,7 +682,21 @@ enum Comments {
     carillon.v1.RotateSecretKeyRequest.force Goes on although a member lacks the key or does not answer, or a value cannot be opened.
     carillon.v1.RotateSecretKeyResponse.resealed How many values this call has sealed again.
     carillon.v1.ResolveSecretsRequest.names Some of `Lease.secrets`; empty is all of them.
+    carillon.v1.SettingsService.ListSettingsHistory The settings in force, and up to 100 versions before them.
     carillon.v1.Settings 0 or absent is the default, which `GetSettings` names.
+    carillon.v1.Settings.batch_items The size of a batch is fixed, so that clients can rely on it: send several batches.
+    carillon.v1.Settings.batch_bytes The size of a batch is fixed, so that clients can rely on it: send several batches.
+    carillon.v1.Settings.labels A record has up to 64 labels of 256 bytes: put larger data into the payload.
+    carillon.v1.Settings.label_value_bytes A record has up to 64 labels of 256 bytes: put larger data into the payload.
+    carillon.v1.Settings.attempt_timeout It would change all jobs at once: use `timeouts.attempt` of a job.
+    carillon.v1.Settings.log_budget_bytes_per_second Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
+    carillon.v1.Settings.log_budget_percent Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
+    carillon.v1.Settings.bundle_bytes The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.
+    carillon.v1.Settings.live_executions Use `queue_depth`, or `depth_limit` of a queue.
+    carillon.v1.Settings.listeners_per_event An event starts up to 16 listeners in its own log entry: use consumers for more.
+    carillon.v1.Settings.lost_limit It would change all jobs at once: use `retry.lost_limit` of a job.
+    carillon.v1.Settings.history_age Use `retention`.
+    carillon.v1.Settings.history_count Use `retention`.
     carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
     carillon.v1.Settings.warnings About the request that this answers.
     carillon.v1.Settings.no_default_masking Workers mask the default patterns only for jobs that set `masking.defaults`.

@@ -6,14 +6,19 @@ public import Units
 
 /// What proves a principal: a bearer token, or a client's certificate with `subject`.
 public struct Token: WireMessage {
+  /// A token is known by its `id` and its `principal`.
   public var name: String = ""
   public var id: String = ""
+  /// A token changes only by RotateToken, which sets `expire_time`.
   public var version: UInt64 = 0
   public var principal: String = ""
+  /// Roles belong to principals: use a binding.
   public var role: Access.Role = .unspecified
   /// Absent for a subject without a lifetime: its certificate has an end.
   public var expireTime: Instant?
+  /// It would make a write of every read. ListAudit has the changes that a principal made.
   public var useTime: Instant?
+  /// RevokeToken deletes a token.
   public var revoked: Bool = false
   /// As `clusterctl cert show -o json` prints it.
   public var subject: String = ""
@@ -22,7 +27,9 @@ public struct Token: WireMessage {
   /// Of a token that SignIn made: the id of the token that it ends with.
   public var parent: String = ""
   public var createTime: Instant?
+  /// A token changes only by RotateToken, which sets `expire_time`.
   public var updateTime: Instant?
+  /// Nothing selects it by labels: use the name of its principal.
   public var labels: [Label] = []
   public var creator: String = ""
 
@@ -51,6 +58,7 @@ public struct CreateTokenRequest: WireMessage {
   public var token: Token?
   /// 90 days by default, ten years at most.
   public var lifetime: Timeout?
+  /// Only the caller knows a new token's secret: create it, and undo that with RevokeToken.
   public var validateOnly: Bool = false
   /// SHA-256 of a secret with 128 random bits or more, which the caller draws and keeps. A repeat makes
   /// no second token. Empty with `token.subject`.
@@ -178,6 +186,7 @@ public struct Binding: WireMessage {
   public var quota: Binding.Quota?
   public var createTime: Instant?
   public var updateTime: Instant?
+  /// Nothing selects it by labels: use the name of its principal.
   public var labels: [Label] = []
   public var creator: String = ""
 
@@ -203,6 +212,7 @@ public struct Binding: WireMessage {
 public struct CreateBindingRequest: WireMessage {
   /// Replaces the principal's binding of the same name.
   public var binding: Binding?
+  /// A binding starts no work: create it, test it with CheckAccess, and undo it with DeleteBinding.
   public var validateOnly: Bool = false
 
   public init(binding: Binding? = nil, validateOnly: Bool = false) {

@@ -128,6 +128,7 @@ public struct Execution: WireMessage {
     case parent
     case requeue
     case backfill
+    /// A replayed event has the origin EVENT, and `replayed` in its payload.
     case replay
     case handler
     /// `Job.at_boot`.
@@ -207,9 +208,11 @@ public struct Execution: WireMessage {
   /// RUNNING, and asked to stop.
   public var cancelling: Bool = false
   public var createTime: Instant?
+  /// Use `start_time`, `end_time` and the times of `attempts`.
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
+  /// Executions have no versions: FollowExecution sends each change.
   public var version: UInt64 = 0
   public var dueTime: Instant?
   public var startTime: Instant?
@@ -262,16 +265,18 @@ public struct Execution: WireMessage {
   }
   private var targetBox: Box<Target>?
   public var flowDepth: UInt32 = 0
-  /// Fields masked by redaction rules.
+  /// Masking leaves a marker in the text itself.
   public var redacted: [String] = []
   public var payloadBytes: UInt64 = 0
   public var resultBytes: UInt64 = 0
   public var warnings: [String] = []
+  /// As its request had it.
   public var retry: RetryPolicy? {
     get { retryBox?.value }
     set { retryBox = newValue.map { Box($0) } }
   }
   private var retryBox: Box<RetryPolicy>?
+  /// As its request had it.
   public var timeouts: Timeouts? {
     get { timeoutsBox?.value }
     set { timeoutsBox = newValue.map { Box($0) } }
@@ -471,6 +476,7 @@ public struct Waiting: WireMessage {
   /// How many are before it.
   public var behind: UInt64 = 0
   public var untilTime: Instant?
+  /// It would be a guess: use `behind` and `until_time`.
   public var estimate: Timeout?
 
   public init(reason: Waiting.Reason = .unspecified, detail: String = "", on: [String] = [], behind: UInt64 = 0, untilTime: Instant? = nil, estimate: Timeout? = nil) {
@@ -563,8 +569,10 @@ public struct Attempt: WireMessage {
   public var error: String = ""
   public var exitCode: Int32?
   public var signal: UInt32 = 0
+  /// The log of each attempt begins at 0.
   public var logStart: UInt64 = 0
   public var logEnd: UInt64 = 0
+  /// The wait before the next attempt, after one that failed or timed out.
   public var retryDelay: Timeout?
   /// As its worker named it in `Hello`.
   public var handlerVersion: String = ""
@@ -647,6 +655,7 @@ public struct ExecutionProgress: WireMessage {
   /// 0 to 100.
   public var percent: UInt32 = 0
   public var message: String = ""
+  /// Use `Timeouts.progress` to end an attempt that shows none.
   public var time: Instant?
 
   public init(percent: UInt32 = 0, message: String = "", time: Instant? = nil) {
@@ -739,13 +748,16 @@ public struct EnqueueRequest: WireMessage {
   public var delay: Timeout?
   public var labels: [Label] = []
   public var startByTime: Instant?
+  /// Instead of `timeouts.finish_within`.
   public var finishByTime: Instant?
   public var deduplication: Deduplication?
+  /// What it leaves out is the job's.
   public var retry: RetryPolicy? {
     get { retryBox?.value }
     set { retryBox = newValue.map { Box($0) } }
   }
   private var retryBox: Box<RetryPolicy>?
+  /// What it leaves out is the job's.
   public var timeouts: Timeouts? {
     get { timeoutsBox?.value }
     set { timeoutsBox = newValue.map { Box($0) } }
@@ -967,7 +979,10 @@ public struct AwaitExecutionRequest: WireMessage {
 public struct CancelExecutionRequest: WireMessage {
   public var execution: String = ""
   public var reason: String = ""
+  /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
+  /// it.
   public var grace: Timeout?
+  /// Executions have no versions, and their ids are never used again: leave it out.
   public var expectedVersion: UInt64 = 0
 
   public init(execution: String = "", reason: String = "", grace: Timeout? = nil, expectedVersion: UInt64 = 0) {
@@ -982,6 +997,7 @@ public struct CancelExecutionRequest: WireMessage {
 
 public struct DeleteExecutionRequest: WireMessage {
   public var execution: String = ""
+  /// Executions have no versions, and their ids are never used again: leave it out.
   public var expectedVersion: UInt64 = 0
 
   public init(execution: String = "", expectedVersion: UInt64 = 0) {
@@ -1070,6 +1086,8 @@ public struct DiscardExecutionsRequest: WireMessage {
 public struct CancelExecutionsRequest: WireMessage {
   public var selection: Selection?
   public var reason: String = ""
+  /// Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten
+  /// it.
   public var grace: Timeout?
   public var validateOnly: Bool = false
 

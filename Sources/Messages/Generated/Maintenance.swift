@@ -195,6 +195,7 @@ public struct SetLogLevelRequest: WireMessage {
 }
 
 public struct CompactRequest: WireMessage {
+  /// Empty is the node that answers.
   public var node: String = ""
 
   public init(node: String = "") {
@@ -205,6 +206,7 @@ public struct CompactRequest: WireMessage {
 }
 
 public struct CompactResponse: WireMessage {
+  /// Of the state's files. Changes that were only in memory and in the log count only afterwards.
   public var bytesBefore: UInt64 = 0
   public var bytesAfter: UInt64 = 0
 

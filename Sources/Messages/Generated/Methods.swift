@@ -839,6 +839,7 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
       since: nil, requestRules: MessageRules(314), responseRules: MessageRules(0))
+    /// Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
@@ -1048,6 +1049,7 @@ public enum Methods {
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
       since: 1, requestRules: MessageRules(380), responseRules: MessageRules(378))
+    /// The settings in force, and up to 100 versions before them.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,

@@ -133,6 +133,7 @@ public struct Module: WireMessage {
   public struct Handler: WireMessage {
     public var name: String = ""
     public var path: String = ""
+    /// Use `Job.description`.
     public var description: String = ""
     public var schedule: String = ""
     public var timeout: Timeout?
@@ -249,9 +250,11 @@ public struct Module: WireMessage {
   public var listeners: [Module.Listener] = []
   public var emitters: [Module.Emitter] = []
   public var routes: [Module.Route] = []
+  /// Use `Job.isolation`.
   public var isolation: [String] = []
   public var createTime: Instant?
   public var updateTime: Instant?
+  /// Use `Job.labels`.
   public var labels: [Label] = []
   public var creator: String = ""
   /// What RollbackModule can go back to, newest first.

@@ -14,7 +14,9 @@ public struct Operation: WireMessage {
     case reprioritize
     case backfill
     case replay
+    /// Retention works all the time, and is no operation.
     case retention
+    /// A deletion is no operation: it goes on by itself and cannot be stopped.
     case delete
     case makeUp
     /// A value that this version does not know; it survives as it is.
@@ -141,6 +143,7 @@ public struct Operation: WireMessage {
   public var version: UInt64 = 0
   public var createTime: Instant?
   public var updateTime: Instant?
+  /// No request gives an operation labels: use `kind`, `subject` and `creator`.
   public var labels: [Label] = []
   public var creator: String = ""
   public var endTime: Instant?

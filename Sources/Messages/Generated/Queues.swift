@@ -33,6 +33,7 @@ public struct Queue: WireMessage {
   }
 
   public var name: String = ""
+  /// A queue is known by its `name`.
   public var id: String = ""
   public var version: UInt64 = 0
   public var description: String = ""
@@ -46,13 +47,14 @@ public struct Queue: WireMessage {
   public var depthLimit: UInt64 = 0
   /// Waiting of one fairness key; 0 is without limit.
   public var depthLimitPerKey: UInt64 = 0
-  /// Refused: fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
+  /// Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.
   public var aging: Timeout?
   /// Running at once of one fairness key; 0 is without limit.
   public var concurrencyPerKey: UInt32 = 0
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
+  /// A queue begins with its first use. ListAudit says who changed it.
   public var creator: String = ""
   /// Output only.
   public var pending: UInt64 = 0

@@ -12,9 +12,13 @@ public struct Settings: WireMessage {
   public var payloadBytes: UInt64 = 0
   public var resultBytes: UInt64 = 0
   public var eventBytes: UInt64 = 0
+  /// The size of a batch is fixed, so that clients can rely on it: send several batches.
   public var batchItems: UInt32 = 0
+  /// The size of a batch is fixed, so that clients can rely on it: send several batches.
   public var batchBytes: UInt64 = 0
+  /// A record has up to 64 labels of 256 bytes: put larger data into the payload.
   public var labels: UInt32 = 0
+  /// A record has up to 64 labels of 256 bytes: put larger data into the payload.
   public var labelValueBytes: UInt32 = 0
   public var idempotencyKeys: UInt64 = 0
   public var idempotencyAge: Timeout?
@@ -29,6 +33,7 @@ public struct Settings: WireMessage {
   public var consumers: UInt32 = 0
   public var sessionTtl: Timeout?
   public var killGrace: Timeout?
+  /// It would change all jobs at once: use `timeouts.attempt` of a job.
   public var attemptTimeout: Timeout?
   public var lateness: Timeout?
   public var catchUpWindow: Timeout?
@@ -38,14 +43,22 @@ public struct Settings: WireMessage {
   }
   private var retentionBox: Box<Retention>?
   public var eventRetention: Retention.Rule?
+  /// Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
   public var logBudgetBytesPerSecond: UInt64 = 0
+  /// Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.
   public var logBudgetPercent: UInt32 = 0
+  /// The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.
   public var bundleBytes: UInt64 = 0
   public var jobs: UInt32 = 0
+  /// Use `queue_depth`, or `depth_limit` of a queue.
   public var liveExecutions: UInt64 = 0
+  /// An event starts up to 16 listeners in its own log entry: use consumers for more.
   public var listenersPerEvent: UInt32 = 0
+  /// It would change all jobs at once: use `retry.lost_limit` of a job.
   public var lostLimit: UInt32 = 0
+  /// Use `retention`.
   public var historyAge: Timeout?
+  /// Use `retention`.
   public var historyCount: UInt64 = 0
   public var auditAge: Timeout?
   /// Regular expressions for what workers mask in the logs of all jobs.

@@ -142,11 +142,11 @@ public struct RetryPolicy: WireMessage {
   public var maxDelay: Timeout?
   /// Percent of the delay, 0 to 100, drawn by the leader and carried in the log.
   public var jitterPercent: UInt32 = 0
-  /// Thousandths by which an exponential delay grows; 0 is 2,000.
+  /// The factor between two exponential waits, in thousandths: 1,000 to 100,000; 0 is 2,000.
   public var multiplierPermille: UInt32 = 0
-  /// LOST and MEMORY in a row before the execution is POISONED; 0 is 3.
+  /// So many LOST and MEMORY in a row fail the execution as POISONED: 1 to 100; 0 is 3.
   public var lostLimit: UInt32 = 0
-  /// Exit codes that end the execution at once.
+  /// An attempt that fails with one of these, 1 to 255, is not retried.
   public var finalExitCodes: [Int32] = []
   /// For attempts that end LOST, INTERRUPTED or MEMORY.
   public var onLost: RetryPolicy.OnLost = .unspecified
@@ -169,13 +169,13 @@ public struct RetryPolicy: WireMessage {
 public struct Timeouts: WireMessage {
   /// Of each attempt; 300 s where it is absent.
   public var attempt: Timeout?
-  /// From first due time to the end, waits and retries included.
+  /// From when the execution could first start to its end, waits and retries included: then TIMEOUT.
   public var total: Timeout?
-  /// Without progress message, log byte or beat.
+  /// The worker ends an attempt that shows neither progress nor output for this long, as TIMEOUT.
   public var progress: Timeout?
   /// Not started this long after it was due: EXPIRED.
   public var startWithin: Timeout?
-  /// Only a notice.
+  /// Not ended this long after it could first start: the event `execution.late` and a notice. It goes on.
   public var finishWithin: Timeout?
   /// Between SIGTERM and SIGKILL; if it is absent, the cluster's setting `kill_grace` applies.
   public var killGrace: Timeout?
@@ -675,6 +675,7 @@ public struct LogPolicy: WireMessage {
     public static let allCases: [Self] = [.unspecified, .truncate, .fail]
   }
 
+  /// Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
   public var limitBytes: UInt64 = 0
   public var overflow: LogPolicy.Overflow = .unspecified
 
@@ -707,6 +708,7 @@ public struct ExclusionWindow: WireMessage {
 /// W3C trace context.
 public struct TraceContext: WireMessage {
   public var traceparent: String = ""
+  /// Only `traceparent` is carried.
   public var tracestate: String = ""
 
   public init(traceparent: String = "", tracestate: String = "") {

@@ -148,10 +148,11 @@ public struct Welcome: WireMessage {
   /// Of those that `Hello` named, the ones that are still its own.
   public var stillHeld: [HeldLease] = []
   public var epoch: UInt64 = 0
-  /// The last sequence number that was answered.
+  /// Send unanswered changes again: none is applied twice.
   public var lastAnswered: UInt64 = 0
   public var killGrace: Timeout?
   public var draining: Bool = false
+  /// Pace logs by the results of their chunks.
   public var logBudgetBytes: UInt64 = 0
   /// What the cluster knows of the session; absent while it takes none, during an upgrade.
   public var capabilities: Capabilities?
@@ -208,12 +209,14 @@ public struct Lease: WireMessage {
   public var lastOutcome: Attempt.Outcome = .unspecified
   public var lastError: String = ""
   public var killGrace: Timeout?
+  /// `Timeouts.progress`, which the worker enforces.
   public var progressTimeout: Timeout?
   public var origin: Execution.Origin = .unspecified
   public var requeuedFrom: String = ""
   public var logs: LogPolicy?
   /// The event that a listener answers.
   public var event: String = ""
+  /// Use the member `event` of a listener's payload.
   public var eventName: String = ""
   public var parent: String = ""
   /// Of the steps that it needs, and of its children: the first 100, or 256 KiB.
@@ -380,8 +383,10 @@ public struct Fail: WireMessage {
   public var exitCode: Int32?
   public var signal: UInt32 = 0
   public var next: Next?
+  /// Becomes the execution's result if this attempt is its last.
   public var result: Bytes = []
   public var contentType: String = ""
+  /// Published with the end of the attempt, also if another follows.
   public var events: [EventDraft] = []
   public var report: AttemptReport?
   public var reason: String = ""
@@ -490,6 +495,7 @@ public struct LogChunk: WireMessage {
   public enum Compression: WireEnum {
     case unspecified
     case none
+    /// Send NONE; gRPC's gzip compresses whole messages.
     case zlib
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
@@ -665,6 +671,7 @@ public struct WorkResponse: WireMessage {
     case cancel(WorkResponse.Cancel)
     case welcome(Welcome)
     case drain(WorkResponse.Drain)
+    /// Every node passes the stream on to the leader. After UNAVAILABLE, connect again.
     case redirect(WorkResponse.Redirect)
   }
 
@@ -1000,8 +1007,9 @@ public struct Worker: WireMessage {
     case active
     case draining
     case drained
-    /// Failed many different jobs while others succeeded.
+    /// The cluster does not judge workers: use DrainWorker.
     case setAside
+    /// A lost session is deleted, with an event.
     case lost
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
@@ -1056,16 +1064,20 @@ public struct Worker: WireMessage {
   public var capacity: UInt32 = 0
   public var busy: UInt32 = 0
   public var leases: [HeldLease] = []
+  /// A session belongs to no node.
   public var node: String = ""
   /// Of one that has room and asks for no work: since when. Only in lists.
   public var seenTime: Instant?
   public var isolation: [String] = []
   public var drain: WorkResponse.Drain?
+  /// A session counts nothing: use `Execution.worker` in ListExecutions.
   public var completed: UInt64 = 0
   public var createTime: Instant?
+  /// Use `create_time` and the events `worker.*`.
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
+  /// A session counts nothing: use `Execution.worker` in ListExecutions.
   public var failed: UInt64 = 0
   public var host: String = ""
   public var process: UInt32 = 0

@@ -65,8 +65,10 @@ public struct MessageRules: Hashable, Sendable {
 /// A part of a request that the current machine version does not support.
 public struct UnsupportedField: Hashable, Sendable {
   public enum Cause: Hashable, Sendable {
-    /// The API defines it, but no version supports it yet.
+    /// The API defines it, but no request may have it.
     case unsupported
+    /// With the reason, and what to use.
+    case deprecated(String)
     /// It is supported from that machine version on.
     case newer(UInt32)
     /// This build does not know it.

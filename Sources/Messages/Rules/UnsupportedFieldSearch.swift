@@ -60,8 +60,8 @@ struct UnsupportedFieldSearch {
     guard UnsupportedFieldSearch.isSet(rule, cursor),
       !isReplaced(rule, cursor, in: bytes, message)
     else { return }
-    found.append(
-      UnsupportedField(path: FieldNames.field(message, cursor.number), cause: cause(rule.since)))
+    let cause = FieldNames.deprecation(ofField: cursor.number, message) ?? cause(rule.since)
+    found.append(UnsupportedField(path: FieldNames.field(message, cursor.number), cause: cause))
   }
 
   private mutating func checkValues(
@@ -96,7 +96,7 @@ struct UnsupportedFieldSearch {
     found.append(
       UnsupportedField(
         path: FieldNames.field(message, cursor.number), value: FieldNames.value(rule.type, value),
-        cause: cause(since)))
+        cause: FieldNames.deprecation(ofValue: value, rule.type) ?? cause(since)))
   }
 
   private func cause(_ since: UInt16) -> UnsupportedField.Cause {
@@ -161,6 +161,16 @@ extension carillon_field_rule {
 
 /// The names of the proto, for messages to people.
 enum FieldNames {
+  static func deprecation(ofField number: UInt64, _ message: UInt16) -> UnsupportedField.Cause? {
+    guard let text = unsafe carillon_deprecation_of_field(message, number) else { return nil }
+    return .deprecated(unsafe String(cString: text))
+  }
+
+  static func deprecation(ofValue value: UInt64, _ type: UInt16) -> UnsupportedField.Cause? {
+    guard let text = unsafe carillon_deprecation_of_value(type, value) else { return nil }
+    return .deprecated(unsafe String(cString: text))
+  }
+
   static func field(_ message: UInt16, _ number: UInt64) -> String {
     guard let name = unsafe carillon_name_of_field(message, number) else { return "\(number)" }
     return unsafe String(cString: name)

@@ -42,6 +42,11 @@ enum VersionCheck {
         "this build does not know \(list(unknown)): leave it out, or upgrade the cluster first")
     }
     for field in fields {
+      if case .deprecated(let reason) = field.cause {
+        sentences.append(
+          "\(name(field)) is deprecated. \(reason.hasSuffix(".") ? reason.dropLast() : reason[...])"
+        )
+      }
       guard case .newer(let since) = field.cause else { continue }
       sentences.append("\(name(field)) \(newer(since, version))")
     }
@@ -62,6 +67,7 @@ enum VersionCheck {
     let subject = field.value.map { "\($0): " } ?? ""
     return switch field.cause {
     case .unsupported: "\(subject)not supported by this version"
+    case .deprecated(let reason): "\(subject)deprecated. \(reason)"
     case .newer(let since): "\(subject)exists since machine version \(since)"
     case .unknown: "\(subject)not known to this build"
     case .malformed: "no valid protobuf"
