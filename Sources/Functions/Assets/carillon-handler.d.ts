@@ -57,6 +57,8 @@ declare module "carillon-handler" {
     noRetry(): void;
     /** Runs the execution again after so many seconds. This attempt uses up no try. */
     snooze(seconds: number): void;
+    /** Like `snooze`, and nothing else of its key (the default), job, queue or pool starts meanwhile. */
+    hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
   /** The returned value is the execution's result, and has to be JSON. An exception fails the attempt. */

@@ -117,6 +117,10 @@ class Context:
         """Runs the execution again after so many seconds. This attempt uses up no try."""
         _report({"snooze": seconds})
 
+    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
+
 
 def _encode(value: Any) -> bytes:
     return json.dumps(value, allow_nan=False, ensure_ascii=False, separators=(",", ":")).encode()

@@ -116,5 +116,10 @@ export function makeContext(signal) {
     retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
     noRetry: () => report({ final: true }),
     snooze: (span) => report({ snooze: seconds(span, "snooze") }),
+    hold(span, options = {}) {
+      if (typeof options !== "object") throw new TypeError("hold takes seconds and { scope, name }");
+      const { scope = "key", name = "" } = options;
+      report({ hold: { scope, name: String(name), seconds: seconds(span, "hold"), snooze: true } });
+    },
   };
 }

@@ -51,11 +51,23 @@ extension EndReport {
     case .retryAfter(let span): fail.next = .retryAfter(span)
     case .final: fail.next = .final(true)
     case .snooze(let span): fail.next = .snooze(span)
-    // The cluster cannot hold back other executions yet, so only this one waits.
-    case .hold(let hold): fail.next = .retryAfter(hold.span)
+    case .hold(let hold): fail.next = .hold(hold.message)
     case nil: break
     }
     return .fail(fail)
+  }
+}
+
+extension RetryRequest.Hold {
+  fileprivate var message: Messages.Hold {
+    let scope: Messages.Hold.Scope =
+      switch scope {
+      case .key: .key
+      case .queue: .queue
+      case .pool: .pool
+      case .job: .job
+      }
+    return Messages.Hold(scope: scope, name: name, span: max(ReportRules.shortestSnooze, span))
   }
 }
 

@@ -65,7 +65,7 @@ extension WorkerState.Attempt {
     switch ended.reason {
     case .exited:
       failure.retryRequest = handlerReport.retryRequest
-      if case .snooze = handlerReport.retryRequest {
+      if handlerReport.retryRequest?.snoozes == true {
         guard handlerReport.problem != nil else {
           return fail(.snoozed, "the handler asked to be run later", "SNOOZED")
         }

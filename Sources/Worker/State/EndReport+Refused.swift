@@ -11,6 +11,13 @@ extension EndReport {
       next.failure = Failure(outcome: .failed, error: describe(refusal), reason: refusal.reason)
       return next
     }
+    if case .hold(let hold) = failure.retryRequest {
+      // This execution at least leaves alone what the handler wanted to spare.
+      next = self
+      next.failure?.retryRequest = hold.snoozes ? .snooze(hold.span) : .retryAfter(hold.span)
+      next.failure?.error += "; nothing else is held: \(refusal.message)"
+      return next
+    }
     next.failure = failure
     next.failure?.retryRequest = nil
     if next != self { return next }

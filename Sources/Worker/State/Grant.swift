@@ -50,6 +50,16 @@ enum RetryRequest: Hashable, Sendable {
     var scope: Scope
     var name: String
     var span: Timeout
+    /// Whether it counts whatever the exit code. Else it counts only if the attempt fails.
+    var snoozes = false
+  }
+
+  var snoozes: Bool {
+    switch self {
+    case .snooze: true
+    case .hold(let hold): hold.snoozes
+    case .retryAfter, .final: false
+    }
   }
 }
 

@@ -148,7 +148,10 @@ enum HandlerLine: Hashable, Sendable {
     guard case .object(let members) = value else {
       throw Problem("hold is an object with scope, name and seconds")
     }
-    try check(members, allowed: ["scope", "name", "seconds"])
+    try check(members, allowed: ["scope", "name", "seconds", "snooze"])
+    guard case .bool(let snoozes) = value["snooze"] ?? .bool(false) else {
+      throw Problem("snooze in a hold is true or false")
+    }
     guard let scope = value["scope"]?.text.flatMap(RetryRequest.Hold.Scope.init(rawValue:)) else {
       let scopes = RetryRequest.Hold.Scope.allCases.map(\.rawValue).joined(separator: ", ")
       throw Problem("the scope of hold is one of \(scopes)")
@@ -156,7 +159,7 @@ enum HandlerLine: Hashable, Sendable {
     guard let seconds = value["seconds"] else { throw Problem("hold needs seconds") }
     return RetryRequest.Hold(
       scope: scope, name: try readText(value["name"], "the name of hold", most: 256),
-      span: try readSpan(seconds, "seconds"))
+      span: try readSpan(seconds, "seconds"), snoozes: snoozes)
   }
 
   /// Seconds, to the microsecond, or a text with a unit.
