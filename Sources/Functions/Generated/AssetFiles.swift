@@ -64,6 +64,8 @@ declare module "carillon-handler" {
     noRetry(): void;
     /** Runs the execution again after so many seconds. This attempt uses up no try. */
     snooze(seconds: number): void;
+    /** Like `snooze`, and nothing else of its key (the default), job, queue or pool starts meanwhile. */
+    hold(seconds: number, options?: { scope?: "key" | "job" | "queue" | "pool"; name?: string }): void;
   }
 
   /** The returned value is the execution's result, and has to be JSON. An exception fails the attempt. */
@@ -190,6 +192,10 @@ class Context:
     def snooze(self, seconds: float) -> None:
         """Runs the execution again after so many seconds. This attempt uses up no try."""
         _report({"snooze": seconds})
+
+    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        _report({"hold": {"scope": scope, "name": str(name), "seconds": seconds, "snooze": True}})
 
 
 def _encode(value: Any) -> bytes:
@@ -678,6 +684,11 @@ export function makeContext(signal) {
     retryAfter: (span) => report({ retry_after: seconds(span, "retryAfter") }),
     noRetry: () => report({ final: true }),
     snooze: (span) => report({ snooze: seconds(span, "snooze") }),
+    hold(span, options = {}) {
+      if (typeof options !== "object") throw new TypeError("hold takes seconds and { scope, name }");
+      const { scope = "key", name = "" } = options;
+      report({ hold: { scope, name: String(name), seconds: seconds(span, "hold"), snooze: true } });
+    },
   };
 }
 
