@@ -16,7 +16,8 @@ struct Clusterctl: AsyncParsableCommand {
     version: Control.version,
     subcommands: [
       StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
-      QueueCommand.self, FreezeCommand.self, UnfreezeCommand.self, OperationCommand.self,
+      QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
+      UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ConsumerCommand.self, NoticeCommand.self, ModuleCommand.self,
       ImportCommand.self,
       WorkerCommand.self, SettingsCommand.self, ConsoleCommand.self,

@@ -53,6 +53,8 @@ enum ExecutionText {
       ("origin", execution.origin == .boot ? "the boot of its host" : ""),
       ("runs on", execution.placement?.required ?? ""),
       ("prefers", execution.placement?.preferred ?? ""),
+      ("key", execution.concurrencyKey), ("fair key", execution.fairnessKey),
+      ("pools", execution.pools.map(\.text).joined(separator: " ")),
       ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
       ("dedup key", execution.dedupKey), ("causation", execution.causation),

@@ -28,7 +28,7 @@ enum ExecutionOptions: FlagTable {
       ),
       FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
       FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    ] + PlacementFlags.rows
+    ] + PlacementFlags.rows + LimitFlags.ofExecution
 }
 
 struct ExecutionRun: ClusterCommand {

@@ -7,7 +7,8 @@ enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
   static let rows = [
-    general, process, PlacementFlags.rows, notices, attempts, protection, limits, retention,
+    general, process, PlacementFlags.rows, LimitFlags.ofJob, notices, attempts, protection, limits,
+    retention,
   ].flatMap { $0 }
 
   private static let general: [FlagRow] = [

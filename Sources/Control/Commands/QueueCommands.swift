@@ -6,7 +6,8 @@ struct QueueCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "queue", abstract: "List, limit, pause, resume and purge queues.",
     subcommands: [
-      QueueList.self, QueueUpdate.self, QueuePause.self, QueueResume.self, QueuePurge.self,
+      QueueList.self, QueueGet.self, QueueUpdate.self, QueuePause.self, QueueResume.self,
+      QueuePurge.self,
       QueueReprioritize.self,
     ],
     defaultSubcommand: QueueList.self, aliases: ["queues"])
@@ -32,19 +33,39 @@ struct QueueList: ClusterCommand {
     Printer(format: cluster.output).list(queues.items, names: \.name) { queues, _ in
       var table = Table([
         .init("QUEUE"), .init("PENDING", .right), .init("RUNNING", .right),
-        .init("DELAYED", .right), .init("LIMIT", .right), .init("PAUSED"),
+        .init("DELAYED", .right), .init("LIMIT", .right), .init("WHY THEY WAIT"), .init("PAUSED"),
       ])
       for queue in queues {
         table.add([
           queue.name, NumberText.grouped(queue.pending), NumberText.grouped(queue.running),
           NumberText.grouped(queue.delayed), queue.concurrency == 0 ? "–" : "\(queue.concurrency)",
-          queue.pause.map { "by \($0.author)" + ($0.note.isEmpty ? "" : ": \($0.note)") } ?? "",
+          queue.depths.map(\.text).joined(separator: ", "), queue.pauseText,
         ])
       }
       return table
     }
     queues.reportTruncation()
   }
+}
+
+enum QueueOptions: FlagTable {
+  static let type = MessageType(Queue.self)
+
+  static let rows: [FlagRow] = [
+    FlagRow("concurrency", "concurrency", "The most executions that run at a time; 0 is no limit."),
+    FlagRow(
+      "depth_limit", "depth-limit",
+      "The most executions that it holds; more are refused. 0 is 10,000,000."),
+    LimitFlags.rate, LimitFlags.burst,
+    FlagRow(
+      "concurrency_per_key", "concurrency-per-key", "Like --concurrency, for each fairness key."),
+    FlagRow(
+      "depth_limit_per_key", "depth-limit-per-key",
+      "Like --depth-limit, for each fairness key; 0 is no limit."),
+    LimitFlags.weights,
+    FlagRow("description", "description", "What it is for."),
+    FlagRow("labels", "label", "A label of the queue; may be repeated.", clearFlag: "no-labels"),
+  ]
 }
 
 struct QueueUpdate: ClusterCommand {
@@ -57,21 +78,19 @@ struct QueueUpdate: ClusterCommand {
       Examples:
         clusterctl queue update nightly --concurrency 4 --description 'reads from the array'
         clusterctl queue update default --depth-limit 100000 --dry-run
+        clusterctl queue update mail --rate 100/m --concurrency-per-key 2 --weight acme=3
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Its name.", completion: Completion.queues) var queue: String
-  @Option(help: "The most executions that run at a time; 0 is no limit.") var concurrency: UInt32?
-  @Option(help: "The most executions that it holds; more are refused. 0 is 10,000,000.")
-  var depthLimit: UInt64?
-  @Option(help: "What it is for.") var description: String?
+  @OptionGroup var settings: FieldFlags<Updating<QueueOptions>>
   @Flag(help: "Check the settings, and change nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
-    let request = try request()
+    let request = try await request()
     let stored = try await stored(on: cluster)
     let changed: Queue = try await cluster.write(Methods.QueueService.updateQueue, request)
-    let fields = request.updateMask.joined(separator: ", ")
+    let fields = settings.given.paths.joined(separator: ", ")
     Printer(format: cluster.output).object(changed, name: changed.name) {
       let name = "queue \(changed.name)"
       // A misspelled name shows as a creation.
@@ -82,21 +101,18 @@ struct QueueUpdate: ClusterCommand {
     }
   }
 
-  func request() throws -> UpdateQueueRequest {
-    let given = [
-      ("concurrency", concurrency != nil), ("depth_limit", depthLimit != nil),
-      ("description", description != nil),
-    ]
-    let mask = given.filter(\.1).map(\.0)
+  func request() async throws -> UpdateQueueRequest {
+    // Another rate keeps the burst, and none removes it.
+    let mask = settings.given.paths.flatMap {
+      $0 == "rate" && settings.given[$0] != "" ? ["rate.permits", "rate.period"] : [$0]
+    }
     // An empty mask would replace all settings.
     guard !mask.isEmpty else {
       throw Problem(
         "no setting is given", hint: "see clusterctl queue update --help", status: .usage)
     }
-    let settings = Queue(
-      name: queue, description: description ?? "", concurrency: concurrency ?? 0,
-      depthLimit: depthLimit ?? 0)
-    return UpdateQueueRequest(queue: settings, updateMask: mask, validateOnly: dryRun)
+    let changed: Queue = try await settings.given.message(["name": .text(queue)])
+    return UpdateQueueRequest(queue: changed, updateMask: mask, validateOnly: dryRun)
   }
 
   private func stored(on cluster: Cluster) async throws -> Queue? {
@@ -115,18 +131,36 @@ struct QueuePause: ClusterCommand {
     discussion: """
       Examples:
         clusterctl queue pause nightly --note 'the array is being replaced'
-        clusterctl queue pause default
+        clusterctl queue pause default --for 2h
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Its name.", completion: Completion.queues) var queue: String
   @Option(help: "Why, for whoever finds it stopped.") var note = ""
+  @Option(
+    help: ArgumentHelp(
+      "When it resumes: the next 06:00 on this machine, or as 2027-03-27T06:00:00Z.",
+      valueName: "time"))
+  var until: String?
+  @Option(name: .customLong("for"), help: "How long it pauses, as 90m or 2h.") var span: String?
+
+  func request(_ moments: MomentText) throws(Problem) -> PauseQueueRequest {
+    guard until == nil || span == nil else {
+      throw Problem("give one of --until and --for, not both", status: .usage)
+    }
+    var request = PauseQueueRequest(queue: queue, note: note)
+    if let until { request.untilTime = try moments.read(until, "--until").local }
+    if let span {
+      request.untilTime = try moments.read(SpanText.read(span, "--for").exactText, "--for").local
+    }
+    return request
+  }
 
   func run(on cluster: Cluster) async throws {
     let paused: Queue = try await cluster.write(
-      Methods.QueueService.pauseQueue, PauseQueueRequest(queue: queue, note: note))
+      Methods.QueueService.pauseQueue, try request(.local(.future)))
     Printer(format: cluster.output).object(paused, name: paused.name) {
-      ["queue \(paused.name) paused"]
+      ["queue \(paused.name) paused\(paused.pauseEndText)"]
     }
   }
 }

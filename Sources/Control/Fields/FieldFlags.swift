@@ -99,6 +99,9 @@ struct GivenFields: Sendable {
       }
       let (kind, flag) = (row.kind(in: type), "--\(row.flag)")
       values[row.path] = nil
+      if case .message = kind, texts == [""] {
+        values = values.filter { !$0.key.isOrIsIn(row.path) }
+      }
       guard let text = texts.last, !text.isEmpty || row.isRepeated(in: type) else { continue }
       if let read = row.read {
         values.merge(try read(texts)) { $1 }

@@ -52,13 +52,9 @@ struct ScheduleBackfill: ClusterCommand {
 
   /// Reads `10/s`, `1/m`, `100/5m`.
   static func rate(_ text: String) throws -> RateLimit {
-    let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
-    guard parts.count == 2, let permits = UInt32(parts[0]), permits > 0,
-      let period = SpanText.parse(parts[1]) ?? SpanText.parse("1" + parts[1]),
-      period > .zero, parts[1].first != "."
-    else {
+    guard let rate = RateLimit(text: text) else {
       throw Problem("--rate: '\(text)' is no rate", hint: "as in 10/s or 100/5m", status: .usage)
     }
-    return RateLimit(permits: permits, period: period)
+    return rate
   }
 }

@@ -1,0 +1,70 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct HoldCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "hold", abstract: "List and release what handlers hold back for a while.",
+    subcommands: [HoldList.self, HoldRelease.self], defaultSubcommand: HoldList.self,
+    aliases: ["holds"])
+}
+
+struct HoldList: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "list", abstract: "List the keys, jobs, queues and pools that are held.",
+    discussion: """
+      Examples:
+        clusterctl hold list
+        clusterctl hold list --filter 'scope = KEY AND job = sync' -o name
+      """, aliases: ["ls"])
+
+  @OptionGroup var global: GlobalOptions
+  @Option(help: "Only those that match (AIP-160), by scope, name, job or queue.") var filter = ""
+
+  func run(on cluster: Cluster) async throws {
+    let holds = try await Listing<HoldRecord>(filter: filter) { size, token in
+      let page: ListHoldsResponse = try await cluster.read(
+        Methods.QueueService.listHolds,
+        ListHoldsRequest(pageSize: size, pageToken: token, filter: filter))
+      return (page.holds, page.nextPageToken)
+    }
+    let sorted = holds.items.sorted { ($0.job, $0.name) < ($1.job, $1.name) }
+    Printer(format: cluster.output).list(sorted, names: \.id) { holds, _ in
+      let now = TimeText.now()
+      var table = Table([
+        .init("HOLD"), .init("SCOPE"), .init("NAME"), .init("LEFT", .right), .init("JOB"),
+        .init("EXECUTION"),
+      ])
+      for hold in holds {
+        let left = max(.zero, (hold.untilTime ?? now) - now)
+        table.add([
+          hold.id, ChoiceText.name(hold.scope), hold.name, TimeText.span(left), hold.job,
+          hold.execution,
+        ])
+      }
+      return table
+    }
+    holds.reportTruncation()
+  }
+}
+
+struct HoldRelease: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "release", abstract: "End a hold before its time.",
+    discussion: """
+      Examples:
+        clusterctl hold release 0000000AK0001
+        clusterctl hold release 0000000AK0001 -o json
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Its id, as 'hold list' shows it.") var id: String
+
+  func run(on cluster: Cluster) async throws {
+    let hold: HoldRecord = try await cluster.write(
+      Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: id))
+    Printer(format: cluster.output).object(hold, name: hold.id) {
+      ["the \(ChoiceText.name(hold.scope)) '\(hold.name)' is released"]
+    }
+  }
+}

@@ -1,0 +1,49 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct QueueGet: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "get", abstract: "Show one queue, with its limits and why its executions wait.",
+    discussion: """
+      Examples:
+        clusterctl queue get default
+        clusterctl queue get default -o json
+      """, aliases: ["show"])
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: "Its name.", completion: Completion.queues) var queue: String
+
+  func run(on cluster: Cluster) async throws {
+    let found: Queue = try await cluster.read(
+      Methods.QueueService.getQueue, GetQueueRequest(queue: queue))
+    Printer(format: cluster.output).object(found, name: found.name) {
+      found.lines(now: TimeText.now())
+    }
+  }
+}
+
+extension Queue {
+  func lines(now: Instant) -> [String] {
+    var lines = ["\(name)   version \(version)"]
+    lines += FieldLine.all(["about": description, "paused": pauseText])
+    lines += FieldValues(of: self).lines(of: QueueOptions.type, except: ["name", "description"])
+    lines += FieldLine.all(["workers": "\(workers)", "running": NumberText.grouped(running)])
+    return lines
+      + depths.map { depth in
+        let age = depth.oldestTime.map { ", the oldest for \(TimeText.span(max(.zero, now - $0)))" }
+        return FieldLine.text("waiting", depth.text + (age ?? ""))
+      }
+  }
+
+  var pauseText: String {
+    guard let pause else { return "" }
+    return "by \(pause.author)\(pauseEndText)" + (pause.note.isEmpty ? "" : ": \(pause.note)")
+  }
+
+  var pauseEndText: String { pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? "" }
+}
+
+extension Queue.Depth {
+  var text: String { "\(NumberText.grouped(count)) \(reason)" }
+}

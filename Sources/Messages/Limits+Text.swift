@@ -1,0 +1,54 @@
+import Units
+
+extension RateLimit {
+  /// Reads `10/s`, `1/m`, `100/5m`.
+  public init?(text: String) {
+    let parts = text.split(separator: "/", omittingEmptySubsequences: false).map(String.init)
+    guard parts.count == 2, let permits = UInt32(parts[0]), permits > 0,
+      let period = Timeout(text: parts[1]) ?? Timeout(text: "1" + parts[1]),
+      period > .zero, parts[1].first != "."
+    else { return nil }
+    self.init(permits: permits, period: period)
+  }
+
+  /// Its permits and period, as they are typed.
+  public var text: String {
+    let span = (period ?? .seconds(1)).exactText
+    return "\(permits)/\(span.dropFirst(span.count == 2 && span.first == "1" ? 1 : 0))"
+  }
+
+  /// All of it, for people.
+  public var summary: String {
+    text + (burst == 0 ? "" : ", \(burst) at once")
+      + (keyPointer.isEmpty ? "" : ", for each \(keyPointer)")
+  }
+}
+
+extension PoolClaim {
+  /// Reads `database` or `database=2`.
+  public init?(text: String) {
+    guard let (pool, units) = namedNumber(text.contains("=") ? text : text + "=1"), !pool.isEmpty
+    else { return nil }
+    self.init(pool: pool, units: text.contains("=") ? units : 0)
+  }
+
+  public var text: String { units == 0 ? pool : "\(pool)=\(units)" }
+}
+
+extension Queue.FairnessWeight {
+  /// Reads `acme=3`.
+  public init?(text: String) {
+    guard let (key, weight) = namedNumber(text) else { return nil }
+    self.init(key: key, weight: weight)
+  }
+
+  public var text: String { "\(key)=\(weight)" }
+}
+
+/// The name may contain `=` itself, and the number is at least 1.
+private func namedNumber(_ text: String) -> (String, UInt32)? {
+  guard let sign = text.lastIndex(of: "="), let number = UInt32(text[sign...].dropFirst()),
+    number > 0
+  else { return nil }
+  return (String(text[..<sign]), number)
+}
