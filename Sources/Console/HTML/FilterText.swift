@@ -18,7 +18,7 @@ enum FilterText {
     terms.filter { !$0.isEmpty }.joined(separator: " AND ")
   }
 
-  static let waiting = "state = PENDING OR state = DELAYED"
+  static let waiting = "state = PENDING OR state = DELAYED OR state = BLOCKED"
   static let unsuccessful = "state = FAILED OR state = TIMEOUT OR state = EXPIRED"
 
   /// The parts of a filter between its outermost ANDs.

@@ -59,6 +59,8 @@ extension Link {
   static let notices = Link("notices")
   static let noticeChannels = Link("notices", "channels")
   static let queues = Link("queues")
+  static let pools = Link("pools")
+  static let holds = Link("holds")
   static let workers = Link("workers")
   static let modules = Link("modules")
   static let operations = Link("operations")

@@ -45,7 +45,8 @@ extension Page {
   }
 
   func document(for visit: Visit, strip: HTML, modules: HTML, notice: String) -> HTML {
-    let top = Link(segments: Array(visit.here.segments.prefix(1)))
+    var top = Link(segments: Array(visit.here.segments.prefix(1)))
+    if [.pools, .holds].contains(top) { top = .queues }
     let current = [.eventTypes, .consumers].contains(top) ? Link.events : top
     let links = Page.places.map { place -> HTML in
       let isCurrent = place.target == current

@@ -136,6 +136,9 @@ enum ExecutionPage {
         }
       ),
       ("Deduplication key", .code(execution.dedupKey)),
+      ("Concurrency key", .code(execution.concurrencyKey)),
+      ("Fairness key", .code(execution.fairnessKey)),
+      ("Pools", PoolPages.links(execution.pools)),
       ("Created", .exactTime(execution.createTime)),
       ("Created by", .excerpt(execution.creator)), ("Ended", .exactTime(execution.endTime)),
       ("Log", .text(ByteCount(execution.logBytes).description)),

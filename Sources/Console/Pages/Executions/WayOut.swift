@@ -29,6 +29,16 @@ enum WayOut {
     case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
     case .behind: return overQueue.button("Queue", queue, for: .viewer)
     case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
+    case .keyLimit, .rate:
+      return execution.waiting?.detail.contains("queue '") == true
+        ? overQueue.button("Change the limit…", queue / "edit")
+        : overJob.button("Change the limit…", job / "edit")
+    case .pool:
+      return visit.button(
+        "Pool", execution.waiting?.on.first.map { .pools / $0 } ?? .pools, for: .viewer)
+    // The hold after a restore has no end.
+    case .held where execution.waiting?.untilTime != nil:
+      return visit.button("Holds", .holds, for: .viewer)
     default: return ""
     }
   }

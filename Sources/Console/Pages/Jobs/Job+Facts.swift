@@ -5,7 +5,7 @@ extension Job {
   /// All of it but its schedules, configuration and schema.
   func definition(_ visit: Visit) -> HTML {
     let limit = concurrency?.limit ?? 0
-    let facts: [(String, HTML?)] = [
+    var facts: [(String, HTML?)] = [
       ("Handler", "\(HTML.code(handler))\(if: !runtime.isEmpty, ", a \(runtime) function")"),
       ("Module", visit.link(module: module)),
       ("Queue", "\(visit.link(queue: queue)), priority \(priority)"),
@@ -20,6 +20,7 @@ extension Job {
       ("Retention", .retention(retention)), ("Version", "\(version), of \(HTML.time(updateTime))"),
       ("Owner", .excerpt(owner)),
     ]
+    facts.insert(contentsOf: limitFacts, at: facts.firstIndex { $0.0 == "Limits" } ?? 0)
     return .facts(isCommand ? launchFacts + facts : facts + launchFacts)
   }
 

@@ -22,7 +22,8 @@ struct JobDraft: Sendable {
     throws(Failure)
   {
     (self.visit, self.base, values, secret) = (visit, base, Self.jobValues(form), NewSecret(form))
-    let kept = Job(name: base.name, retry: base.retry, concurrency: base.concurrency)
+    let kept = Job(
+      name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
     self.schedules = schedules.filter { $0.name != "default" && form.flag("named_schedules") }
     if isNew { job.name = form.text("name") }

@@ -67,6 +67,12 @@ enum JobLayout {
       all["notify.to"] = Offers(
         list.channels.map(\.name), separator: ", ", isCut: !list.nextPageToken.isEmpty)
     }
+    if let list: ListPoolsResponse = try await visit.readIfServed(
+      Methods.QueueService.listPools, ListPoolsRequest(pageSize: size))
+    {
+      all["pools"] = Offers(
+        list.pools.map(\.name), separator: "\n", isCut: !list.nextPageToken.isEmpty)
+    }
     // A refused call would be an audit event.
     if visit.overCluster.may(.admin),
       let list: ListSecretsResponse = try await visit.readIfServed(

@@ -11,6 +11,7 @@ extension FormRow<Job> {
   static let all = [
     essentials, handler.under(handlerGroup), general.under(generalGroup),
     start.under("When and where it starts"), notices.under("Which notices"),
+    startLimits.under("Rate, pools and keys"),
     process.under("User and environment"), protection.under("Isolation and masking"),
     attempts.under("Waits and lost attempts"), limits.under("Limits of an attempt"),
     retention.under("Retention"), data.under("Labels, configuration and schema"),

@@ -20,7 +20,7 @@ struct PortableJob: Sendable {
     (job.counts, job.warnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
     job.nextRunSkipped = false
     // These have no effect.
-    (job.target, job.childPolicy, job.concurrency.orEmpty.keyPointer) = (nil, .unspecified, "")
+    (job.target, job.childPolicy) = (nil, .unspecified)
     self.schedules = schedules.sorted { $0.name < $1.name }.map { stored in
       var one = stored
       (one.id, one.version, one.job, one.creator, one.words, one.warnings) = ("", 0, "", "", "", [])
@@ -95,7 +95,7 @@ struct PortableJob: Sendable {
 extension JSON {
   private static let spanKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
-    "successWithin", "jitter", "spread", "catchUpWindow", "lateness",
+    "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "period",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",

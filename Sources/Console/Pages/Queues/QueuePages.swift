@@ -37,7 +37,7 @@ enum QueuePages {
     return Page(
       "Queues",
       [
-        .heading("Queues", actions: [FreezePages.button(visit)]),
+        .heading("Queues", actions: [FreezePages.button(visit)]), tabs(.queues),
         listing.box(example: "A part of the name, or paused = true"),
         table.html(
           ifEmpty: listing.nothing(
@@ -49,6 +49,12 @@ enum QueuePages {
           )),
         listing.pager(list.nextPageToken, list.note),
       ])
+  }
+
+  /// Links between the pages that the navigation has under Queues.
+  static func tabs(_ current: Link) -> HTML {
+    let all: [(HTML, Link)] = [("Queues", .queues), ("Pools", .pools), ("Holds", .holds)]
+    return .tabs("Limits", all.map { ($0, $1, $1 == current) })
   }
 
   static func one(_ visit: Visit) async throws -> Page {
@@ -70,6 +76,7 @@ enum QueuePages {
       own.button("Change priorities…", link / "reprioritize"),
       own.button("Purge…", link / "purge"),
     ]
+    let held = try await HoldPages.callout(.queue, queue.name, visit)
     let figures = HTML.facts([
       ("Running", running(queue)), ("Waiting", waiting(queue)),
       ("Workers", .count(queue.workers, .workers)),
@@ -81,17 +88,37 @@ enum QueuePages {
         .heading(
           "Queue \(queue.name)", about: .excerpt(queue.description, bytes: 4_000), actions: actions),
         .callout(.paused, paused(queue), actions: pauseButton(queue, visit)),
-        #"<div class="figures">\#(figures)</div>"#,
+        held, #"<div class="figures">\#(figures)</div>"#,
+        .section("Limits", limits(queue)),
         .section("Why they wait", depths.isEmpty ? "" : depths.html),
         .section(
           "Waiting longest",
           aside: front.isEmpty
             ? ""
             : .link(
-              "All \((queue.pending + queue.delayed).grouped)",
+              "All \((queue.pending + queue.delayed + queue.blocked).grouped)",
               .executions(where: scope, FilterText.waiting)),
           front.html(ifEmpty: "Nothing waits.")),
       ])
+  }
+
+  private static func limits(_ queue: Queue) -> HTML {
+    let facts: [(String, HTML?)] = [
+      ("Rate", queue.rate.map { .text($0.summary) }),
+      (
+        "Running with one key",
+        queue.concurrencyPerKey == 0 ? nil : "at most \(queue.concurrencyPerKey.grouped)"
+      ),
+      (
+        "Waiting with one key",
+        queue.depthLimitPerKey == 0 ? nil : "at most \(queue.depthLimitPerKey.grouped)"
+      ),
+      (
+        "Weights",
+        queue.weights.isEmpty ? nil : .labels(queue.weights.map { Label($0.key, "\($0.weight)") })
+      ),
+    ]
+    return facts.contains { $0.1 != nil } ? .facts(facts) : ""
   }
 
   private static func running(_ queue: Queue) -> HTML {
@@ -102,12 +129,15 @@ enum QueuePages {
 
   private static func waiting(_ queue: Queue) -> HTML {
     .count(
-      queue.pending + queue.delayed,
+      queue.pending + queue.delayed + queue.blocked,
       .executions(where: FilterText.term("queue", queue.name), FilterText.waiting))
   }
 
   private static func paused(_ queue: Queue) -> HTML {
-    queue.pause.map { "\(Badge.html(state: "PAUSED")) \(HTML.author(of: $0))" } ?? ""
+    guard let pause = queue.pause else { return "" }
+    return .line(
+      "\(Badge.html(state: "PAUSED")) \(HTML.author(of: pause))",
+      pause.untilTime.map { "resumes \(HTML.time($0))" })
   }
 
   private static func pauseButton(_ queue: Queue, _ visit: Visit) -> HTML {

@@ -1,0 +1,68 @@
+import Messages
+import Units
+
+/// `/holds`: what have handlers stopped, and until when?
+enum HoldPages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListHoldsResponse = try await listing.read(
+      Methods.QueueService.listHolds,
+      ListHoldsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "holds", [.init("Held", .wide), "Asked by", .init("Since", .minor), "Until", .actions])
+    for hold in listing.sorted(list.holds, more: list.nextPageToken, by: \.name) {
+      table.add(
+        hold.id,
+        [
+          "\(hold.scope.word.lowercased()) \(HTML.code(hold.name))", author(of: hold),
+          .time(hold.startTime), .time(hold.untilTime), button(hold, visit),
+        ])
+    }
+    let hint: HTML = "Nothing is held. A handler can hold its key, job, queue or pool for a while."
+    return Page(
+      "Holds",
+      [
+        .heading("Holds"), QueuePages.tabs(.holds),
+        listing.box(example: "A part of the name, or job = sync"),
+        table.html(ifEmpty: listing.nothing("hold", otherwise: hint)),
+        listing.pager(list.nextPageToken),
+      ])
+  }
+
+  static func release(_ visit: Visit) async throws -> Form {
+    var form = Form("Release the hold", [], visit, back: .holds)
+    form.about = "What it holds back starts, although a handler has asked for a pause."
+    form.command = Command("hold release", visit.name)
+    return form.submits("Release", done: "The hold is released.") { _ in
+      try await visit.perform(
+        Methods.QueueService.releaseHold, ReleaseHoldRequest(hold: visit.name))
+    }
+  }
+
+  /// For the page of a queue or a pool; empty unless it is held.
+  static func callout(_ scope: Hold.Scope, _ name: String, _ visit: Visit) async throws -> HTML {
+    let list: ListHoldsResponse? = try await visit.readIfServed(
+      Methods.QueueService.listHolds,
+      ListHoldsRequest(filter: "scope = \(scope.word) AND \(FilterText.term("name", name))"))
+    guard let hold = list?.holds.first else { return "" }
+    return .callout(
+      .paused,
+      .line("A handler holds it. That ends \(HTML.time(hold.untilTime))", author(of: hold)),
+      actions: button(hold, visit))
+  }
+
+  private static func author(of hold: HoldRecord) -> HTML {
+    hold.job.isEmpty
+      ? "" : "\(HTML.link(hold.job, .job(hold.job))) \(HTML.execution(hold.execution))"
+  }
+
+  private static func button(_ hold: HoldRecord, _ visit: Visit) -> HTML {
+    let own =
+      switch hold.scope {
+      case .pool: visit.overCluster
+      case .queue: visit.over(queue: hold.name)
+      default: visit.over(module: nil, queue: nil, name: hold.job)
+      }
+    return own.button("Release…", .holds / hold.id / "release")
+  }
+}

@@ -1,0 +1,64 @@
+import Messages
+import Units
+
+/// `/pools`: what is used up, and by whom?
+enum PoolPages {
+  static func list(_ visit: Visit) async throws -> Page {
+    var listing = Listing(visit, searching: "name")
+    let list: ListPoolsResponse = try await listing.read(
+      Methods.QueueService.listPools,
+      ListPoolsRequest(pageSize: 200, pageToken: listing.pageToken, filter: listing.filter), visit)
+    var table = Table(
+      "pools",
+      [
+        "Pool", "Units in use", .init("Reserved", .number), .init("Waiting", .number),
+        .init("About", .wide),
+      ])
+    for pool in listing.sorted(list.pools, more: list.nextPageToken, by: \.name) {
+      table.add(
+        pool.name,
+        [
+          .link(pool.name, pool.link),
+          "\(HTML.progress(pool.unitsInUse, of: pool.units)) \(use(of: pool))",
+          .text(pool.unitsReserved.grouped), .text(pool.waiting.grouped),
+          .muted(.excerpt(pool.description)),
+        ])
+    }
+    return Pool.listPage(
+      "Pools", tabs: QueuePages.tabs(.pools), listing, table, next: list.nextPageToken,
+      example: "labels.team = billing",
+      ifEmpty: "A pool limits what several jobs share, such as the connections of a database.",
+      visit.overCluster)
+  }
+
+  static func one(_ visit: Visit) async throws -> Page {
+    let pool = try await Pool.find(visit)
+    let figures = HTML.facts([
+      ("Units in use", use(of: pool)),
+      ("Reserved for the next claim", .text(pool.unitsReserved.grouped)),
+      ("Waiting", .text(pool.waiting.grouped)), ("Labels", .labels(pool.labels)),
+    ])
+    let held = try await HoldPages.callout(.pool, pool.name, visit)
+    let holders = HTML(pool.holders.map { .execution($0) }, separator: ", ")
+    return Page(
+      "Pool \(pool.name)",
+      [
+        .heading(
+          "\(HTML.link("Pool", .pools)) \(pool.name)",
+          about: .excerpt(pool.description, bytes: 4_000),
+          actions: pool.editButtons(visit.overCluster)),
+        held, #"<div class="figures">\#(figures)</div>"#,
+        .section("Executions that have units", pool.holders.isEmpty ? "" : "<p>\(holders)</p>"),
+      ])
+  }
+
+  static func links(_ claims: [PoolClaim]) -> HTML {
+    HTML(
+      claims.map { "\(max(1, $0.units).of("unit")) of \(HTML.link($0.pool, .pools / $0.pool))" },
+      separator: ", ")
+  }
+
+  private static func use(of pool: Pool) -> HTML {
+    "\(pool.unitsInUse.grouped) of \(pool.units.grouped)"
+  }
+}
