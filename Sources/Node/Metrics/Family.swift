@@ -63,6 +63,16 @@ enum Family {
   static let queueLimitExecutions = MetricFamily(
     "carillon_queue_limit_executions", .gauge, labels: ["queue"],
     "How many executions may wait in a queue.")
+  static let poolUnits = MetricFamily(
+    "carillon_pool_units", .gauge, labels: ["pool"], "The units that a pool has.")
+  static let poolUsedUnits = MetricFamily(
+    "carillon_pool_used_units", .gauge, labels: ["pool"],
+    "The units of a pool that running attempts have.")
+  static let poolWaitingExecutions = MetricFamily(
+    "carillon_pool_waiting_executions", .gauge, labels: ["pool"],
+    "Executions that wait for the units of a pool.")
+  static let holds = MetricFamily(
+    "carillon_holds", .gauge, "Keys, jobs, queues and pools that handlers hold back.")
   static let workers = MetricFamily(
     "carillon_workers", .gauge, labels: ["state"], "Workers that have a session.")
   static let workerSlots = MetricFamily(

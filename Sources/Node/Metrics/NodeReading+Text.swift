@@ -11,6 +11,7 @@ extension NodeReading {
     if let work {
       writeTotals(work, to: &text)
       writeQueues(work.queues, to: &text)
+      writePools(work, to: &text)
       text.add(Family.delayedEvents, count: delayedEvents)
       ConsumerMetrics(consumers).write(to: &text, at: clock)
       writeNotices(to: &text)
@@ -55,6 +56,15 @@ extension NodeReading {
     text.add(Family.scheduleOverdue, span: age(of: work.nextDue ?? clock))
     text.add(Family.held, flag: work.isHeld)
     text.add(Family.freezes, count: work.freezes)
+  }
+
+  private func writePools(_ work: WorkFigures, to text: inout MetricsText) {
+    for pool in work.pools { text.add(Family.poolUnits, [pool.name], count: pool.units) }
+    for pool in work.pools { text.add(Family.poolUsedUnits, [pool.name], count: pool.inUse) }
+    for pool in work.pools {
+      text.add(Family.poolWaitingExecutions, [pool.name], count: pool.waiting)
+    }
+    text.add(Family.holds, count: work.holds)
   }
 
   private func writeQueues(_ queues: [WorkFigures.QueueFigures], to text: inout MetricsText) {
