@@ -9,7 +9,8 @@ enum EveryField {
   static let excluded = [
     "target": "an execution runs on one worker",
     "child_policy": "there are no flows",
-    "concurrency.key_pointer": "there is no limit per key",
+    "rate.permits": "one flag sets it with the period; see LimitFlagTests",
+    "rate.period": "one flag sets it with the permits",
     "force": "a manual run meets no rule that it could override",
   ]
 
@@ -34,6 +35,8 @@ enum EveryField {
     case .choices(let all): (FieldValue.word(all[2].name), .array([.string(all[2].name)]))
     case .list(SecretReference.typeName):
       ("a=file:B", .array([.object([.init("name", .string("a")), .init("file", .string("B"))])]))
+    case .list(PoolClaim.typeName):
+      ("a=7", .array([.object([.init("pool", .string("a")), .init("units", .number("7"))])]))
     case .list:
       ("a=/b", .array([.object([.init("key", .string("a")), .init("pointer", .string("/b"))])]))
     case .choice(let choices):

@@ -67,6 +67,13 @@ import Units
 
   @Test(arguments: [
     (["--concurrency", "0"], ["concurrency"], Queue(name: "q")),
+    (["--rate", ""], ["rate"], Queue(name: "q")),
+    (
+      ["--rate", "9/m", "--weight", "a=b=3"], ["rate.permits", "rate.period", "weights"],
+      Queue(
+        name: "q", rate: RateLimit(permits: 9, period: .minutes(1)),
+        weights: [.init(key: "a=b", weight: 3)])
+    ),
     (["--description", ""], ["description"], Queue(name: "q")),
     (
       ["--depth-limit", "9", "--concurrency", "2", "--description", "why", "--dry-run"],
@@ -83,7 +90,8 @@ import Units
 
   @Test func queueUpdateNeedsASetting() async throws {
     let command = try await QueueUpdate.asyncParse(["q", "--dry-run"])
-    #expect(#expect(throws: Problem.self) { try command.request() }?.status == .usage)
+    let problem = await #expect(throws: Problem.self) { try await command.request() }
+    #expect(problem?.status == .usage)
   }
 
   @Test func triggerOverridesOnlyWhatIsGiven() async throws {

@@ -15,9 +15,9 @@ import Units
     }
     let leaves = FieldTable.job.leaves
     #expect(Set(paths) == Set(leaves.map(\.path)))
-    // A manifest's jobs belong to its module, and the pointer has no effect.
+    // A manifest's jobs belong to its module.
     #expect(
-      leaves.filter { $0.manifest == nil }.map(\.path) == ["module", "concurrency.key_pointer"])
+      leaves.filter { $0.manifest == nil }.map(\.path) == ["module"])
   }
 
   @Test func everyFieldOfAScheduleHasARowAndAKey() throws {
@@ -38,7 +38,9 @@ import Units
     full.retry = RetryPolicy(
       retries: 1, backoff: .fixed, delay: .zero, maxDelay: .zero, jitterPercent: 1, onLost: .fail)
     full.timeouts = Timeouts(attempt: .zero, startWithin: .zero, withoutContact: .zero)
-    full.concurrency = Concurrency(limit: 1, keyPointer: "/")
+    full.concurrency = Concurrency(limit: 1, limitPerKey: 1, keyPointer: "/")
+    full.rate = RateLimit(permits: 1, period: .zero, burst: 1, keyPointer: "/")
+    (full.pools, full.fairnessPointer, full.fairnessWeight) = ([PoolClaim(pool: "p")], "/", 1)
     full.resources = ResourceLimits(
       memoryBytes: 1, cpuTime: .zero, processes: 1, openFiles: 1, fileBytes: 1, scratchBytes: 1,
       cpuPermille: 1, network: true, strict: true)

@@ -38,6 +38,8 @@ import Units
       (.retentionRule, "A rule: `completed`, `failed` or `cancelled` of `retention`"),
       (.resources, "Limits: `resources` of a job or a listener"),
       (.placement, "Hosts: `placement` of a job or a listener"),
+      (.rate, "Starts: `rate` of a job or a listener"),
+      (.claim, "A claim: an item of `pools`"),
       (.secret, "A secret: an item of `secrets`"),
       (.masking, "Masking: `masking` of a job or a listener"),
       (.notify, "Notices: `notify` of a job or a listener"),

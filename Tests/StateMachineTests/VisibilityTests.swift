@@ -55,6 +55,8 @@ import Units
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
     // `TroubleTests` has these.
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
+    // `PoolRequestTests` has these.
+    case .getPool, .listPools, .listHolds: []
     // `EventTypeTests` has these.
     case .getEventType, .listEventTypes: []
     // Only admins of the whole cluster may call these.

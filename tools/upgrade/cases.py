@@ -247,7 +247,7 @@ QUEUES: list[Case] = [
     ("QueueService.PauseQueue", "", {"queue": "new-~"}),
     ("QueueService.PauseQueue", "NAME_INVALID", {"queue": ""}),
     ("QueueService.PauseQueue", "FIELD_INVALID", {"queue": "q-~", "note": LONG}),
-    ("QueueService.PauseQueue", "UNIMPLEMENTED?", {"queue": "q-~", "until_time": NEVER}),
+    ("QueueService.PauseQueue", "FIELD_INVALID|UNIMPLEMENTED", {"queue": "q-~", "until_time": NEVER}),
     ("QueueService.ResumeQueue", "", {"queue": "q-~"}),
     ("QueueService.ResumeQueue", "NOT_FOUND", {"queue": "none-~"}),
     ("JobService.DeleteJob", "", {"job": "deep-~", "live_executions": "CANCEL"}),
@@ -361,7 +361,7 @@ WORK: list[Case] = [
     fail(retry_after="0.05s", error="soon"),
     lease(),
     fail("FIELD_INVALID", outcome="COMPLETED"),
-    fail("UNIMPLEMENTED?", hold={"scope": "JOB"}),
+    fail("FIELD_INVALID|UNIMPLEMENTED", hold={"scope": "JOB", "span": "90000s"}),
     fail(final=True, error="never", signal=9),
     ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"ids": ["$l.execution"]}, "validate_only": True}),
     ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"ids": ["$l.execution"]}}),
@@ -638,6 +638,28 @@ NOTICES: list[Case] = [
     ("NoticeService.DiscardNotices", "", {"recipient": "ops@example.org"}),
 ]
 
+POOL = {"name": "pool-~", "units": 3}
+CLAIMING = {"name": "claiming-~", "handler": "h", "pools": [{"pool": "pool-~", "units": 2}]}
+
+POOLS: list[Case] = [
+    ("QueueService.UpdatePool", "NOT_FOUND|UNIMPLEMENTED", {"pool": {**POOL, "name": "none-~"}}),
+    ("QueueService.DeletePool", "NOT_FOUND|UNIMPLEMENTED", {"pool": "none-~"}),
+    ("QueueService.ReleaseHold", "NOT_FOUND|UNIMPLEMENTED", {"hold": NO_ID}),
+    ("QueueService.PauseQueue", "|UNIMPLEMENTED", {"queue": "limited-~", "until_time": TOMORROW}),
+    ("QueueService.UpdateQueue", "|UNIMPLEMENTED", {"queue": {
+        "name": "limited-~", "rate": {"permits": 5, "burst": 2}, "weights": [{"key": "a", "weight": 2}],
+        "concurrency_per_key": 1, "depth_limit_per_key": 9}}),
+    ("QueueService.CreatePool", "|UNIMPLEMENTED", {"pool": POOL}, {"p": "id?"}),
+    ("QueueService.CreatePool", "ALREADY_EXISTS", {"pool": POOL}),
+    ("JobService.CreateJob", "NOT_FOUND", {"job": {**CLAIMING, "name": "none-~", "pools": [{"pool": "none-~"}]}}),
+    ("JobService.CreateJob", "", {"job": {**CLAIMING, "fairness_pointer": "/a", "concurrency": {"limit_per_key": 1}}}),
+    ("QueueService.UpdatePool", "FIELD_INVALID", {"pool": {**POOL, "units": 1}}),
+    ("QueueService.UpdatePool", "", {"pool": {**POOL, "units": 2}}),
+    ("QueueService.DeletePool", "FIELD_INVALID", {"pool": "$p"}),
+    ("JobService.DeleteJob", "", {"job": "claiming-~"}),
+    ("QueueService.DeletePool", "", {"pool": "$p"}),
+]
+
 SECRET = {"name": "db/secret-~", "value": Text("hunter2")}
 
 SECRETS: list[Case] = [
@@ -715,5 +737,5 @@ BLOCKS = {
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
     "notices": NOTICES,
-    "secrets": SECRETS,
+    "secrets": SECRETS, POOLS,
 }

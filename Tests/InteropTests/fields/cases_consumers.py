@@ -19,6 +19,7 @@ from .cases import (
     under,
     values,
 )
+from .limits import EVEN_RATE
 
 PAST = "2001-01-01T00:00:00Z"
 
@@ -378,6 +379,7 @@ method(
         ),
         "rate.permits": Acts(1, {"rate": {"permits": 10**8, "period": "3600s"}}, is_slow),
         "rate.period": Acts("86400s", then=is_slow),
+        **EVEN_RATE,
         "validate_only": Acts(True),
     },
     then=STATE,

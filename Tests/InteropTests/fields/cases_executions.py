@@ -18,6 +18,8 @@ from .cases import (
 )
 from .cases_jobs import CHILD_POLICY, PLACEMENT, TARGET
 from .cases_workers import logged
+from .limits import EXECUTION_LIMITS, QUEUE_LIMITS
+from .world import in_days
 
 
 def listed(w, _):
@@ -40,6 +42,7 @@ NEW = {
     **under("target", TARGET),
 }
 ENQUEUE = NEW | {
+    **EXECUTION_LIMITS,
     "dedup_key": Acts(taken),
     "not_before_time": Acts(FAR),
     "delay": Acts("3600s"),
@@ -200,13 +203,18 @@ method(
         "queue.concurrency": Acts(1, then=filled),
         "queue.depth_limit": Acts(1, then=filled),
         "queue.labels": LABELS,
+        **under("queue", QUEUE_LIMITS),
         "update_mask": Acts("labels"),
         "expected_version": STALE,
         "validate_only": Acts(True),
     },
     then=queue,
 )
-method("PauseQueue", lambda w: {"queue": w.job}, {"queue": Acts(), "note": Shown("why")})
+method(
+    "PauseQueue",
+    lambda w: {"queue": w.job},
+    {"queue": Acts(), "note": Shown("why"), "until_time": Shown(in_days(2))},
+)
 method("ResumeQueue", paused, {"queue": Acts()})
 IN_QUEUE = {"queue": Acts(), "filter": Acts("priority = 9"), "validate_only": Acts(True)}
 method("PurgeQueue", lambda w: w.waiting and {"queue": w.name}, IN_QUEUE, then=ended)

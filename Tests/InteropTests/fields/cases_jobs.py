@@ -21,6 +21,7 @@ from .cases import (
     under,
     values,
 )
+from .limits import EVEN_RATE, JOB_LIMITS
 from .world import YEARLY, in_days
 
 
@@ -148,7 +149,7 @@ JOB = {
     "timeouts.start_within": Acts("60s", then=runs),
     "timeouts.without_contact": Acts("3600s", then=leased),
     "concurrency.limit": Acts(1, then=runs),
-    "concurrency.key_pointer": Warns("/vm"),
+    **JOB_LIMITS,
     "schedule": Acts(YEARLY, then=due),
     "zone": Acts("Asia/Tokyo", given={"schedule": YEARLY}, then=due),
     "labels": LABELS,
@@ -403,6 +404,7 @@ method(
         **values("overlap", Guards(), "BUFFER_ONE CANCEL_OTHER TERMINATE_OTHER"),
         "rate.permits": SPACING,
         "rate.period": SPACING,
+        **EVEN_RATE,
         "validate_only": Acts(given={"overlap": "ALLOW"}),
     },
 )

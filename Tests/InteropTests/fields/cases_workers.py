@@ -19,6 +19,7 @@ from .cases import (
     under,
     values,
 )
+from .limits import HOLD
 from .world import in_days
 
 
@@ -180,6 +181,7 @@ FAIL = {
     "retry_after": Acts("0s"),
     "final": Acts(True),
     "snooze": Acts("60s"),
+    **HOLD,
     "content_type": Repeats("text/plain"),
     "reason": Acts("why"),
     **under("report", REPORT),
