@@ -11,6 +11,7 @@ struct SettingsService {
   func register(into router: inout Router) {
     typealias Method = Methods.SettingsService
     context.registerRead(&router, Method.getSettings, .getSettings)
+    context.registerRead(&router, Method.listSettingsHistory, .listSettingsHistory)
     context.registerWrite(&router, Method.updateSettings, .updateSettings) {
       (body: Bytes, version: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       guard let request = try? UpdateSettingsRequest(decoding: body) else { return nil }

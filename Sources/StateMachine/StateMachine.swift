@@ -81,6 +81,8 @@ public struct StateMachine: Sendable {
   var delays = TimerHeap()
   /// When attempts end, and when waiting executions reach their `startBy`.
   var deadlines = TimerHeap()
+  /// When executions are late, or their total time is over.
+  var timeLimits = TimerHeap()
 
   // MARK: The entry that is being applied
 

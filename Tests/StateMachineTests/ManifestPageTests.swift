@@ -65,6 +65,7 @@ import Units
     case .json(let most): "any JSON, up to \(ByteCount(UInt64(most)))"
     case .choice(let words): words.map { "`\($0)`" }.joined(separator: ", ")
     case .choices(let all): "a list of " + words(.choice(all))
+    case .numbers(let range): "a list of numbers from \(range.lowerBound) to \(range.upperBound)"
     case .texts: "a list of texts"
     case .time: "a time: `2027-03-01T08:00:00+01:00`"
     case .interval: "a number with `s`, `m`, `h`, `d`, `w`, `mo` or `y`"

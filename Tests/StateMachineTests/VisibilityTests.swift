@@ -68,7 +68,8 @@ import Units
     case .listJobs, .summarizeJobs, .listQueues, .listEvents, .listModules, .listWorkers,
       .getWorker, .eventRange,
       .storedEvents,
-      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .retention, .listTokens, .listBindings,
+      .keyedAnswer, .getBundle, .bundleChunk, .getSettings, .listSettingsHistory, .retention,
+      .listTokens, .listBindings,
       .listAudit, .listFreezes, .barrier:
       []
     }

@@ -42,7 +42,7 @@ extension Replica {
         effects.append(
           .cancelLease(
             session: session, execution: lease.execution, token: lease.token, reason: reason,
-            grace: killGrace))
+            grace: lease.grace))
       }
     }
     if state.isDraining { effects.append(.drain(session: session, deadline: nil)) }

@@ -9,6 +9,7 @@ enum OperationRequests {
   static func cancel(_ request: CancelExecutionsRequest) throws(Failure) -> Reading {
     var spec = try spec(.cancel, request.selection)
     spec.reason = request.reason
+    spec.grace = request.grace
     return (spec, request.validateOnly)
   }
 

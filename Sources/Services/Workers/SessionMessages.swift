@@ -49,7 +49,7 @@ extension Node {
     let ended = Set(held.filter(\.ended).map(\.token))
     return leases(of: session).compactMap { lease in
       guard let reason = lease.cancelling, !ended.contains(lease.token.rawValue) else { return nil }
-      return cancelMessage(lease.execution, lease.token, reason, grace: settings?.killGracePeriod)
+      return cancelMessage(lease.execution, lease.token, reason, grace: lease.grace)
     }
   }
 }

@@ -22,6 +22,7 @@ extension StateMachine {
       new.number += 1
       new.updated = time
       new.author = command.principal
+      keepEarlierSettings(&output)
       settings = new
       output.put(Keys.key(.setting), settings.encoded())
       output.notices.append(.settingsChanged)

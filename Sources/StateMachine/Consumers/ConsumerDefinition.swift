@@ -19,6 +19,9 @@ struct ConsumerDefinition: Sendable {
     backoff.initial = message.backoff?.delay ?? .zero
     backoff.cap = message.backoff?.maxDelay ?? .zero
     backoff.jitterPercent = .init(clamping: message.backoff?.jitterPercent ?? 0)
+    if let factor = message.backoff?.multiplierPermille, factor != 0 {
+      backoff.multiplierPermille = factor
+    }
     return backoff
   }
 
@@ -44,6 +47,9 @@ struct ConsumerDefinition: Sendable {
     ] {
       _ = try Bounds.check(span: span, "consumer.\(field)", ConsumerDefinition.maxSpan)
     }
+    try AttemptCheck.check(
+      given.backoff?.multiplierPermille ?? 0, in: AttemptCheck.multipliers,
+      "consumer.backoff.multiplier_permille")
     fillDefaults()
     try refuseIdleFields()
   }
@@ -67,7 +73,11 @@ struct ConsumerDefinition: Sendable {
 
   private func refuseIdleFields() throws(Refusal) {
     if message.backoff?.retries != nil {
-      throw .unsupportedHere("consumer.backoff.retries", instead: ["max_deliveries"])
+      throw .exclusive("consumer.backoff.retries", other: "max_deliveries")
+    }
+    if message.backoff?.lostLimit != 0 { throw .meaningless("consumer.backoff.lost_limit") }
+    if message.backoff?.finalExitCodes != [] {
+      throw .meaningless("consumer.backoff.final_exit_codes")
     }
     if message.backoff?.onLost != .unspecified { throw .meaningless("consumer.backoff.on_lost") }
     if message.coalesce, message.mode != .keyed {
@@ -111,6 +121,7 @@ struct ConsumerDefinition: Sendable {
       case "backoff.delay": backoff.delay = newBackoff.delay
       case "backoff.max_delay": backoff.maxDelay = newBackoff.maxDelay
       case "backoff.jitter_percent": backoff.jitterPercent = newBackoff.jitterPercent
+      case "backoff.multiplier_permille": backoff.multiplierPermille = newBackoff.multiplierPermille
       case "description": merged.description = new.description
       case "job": merged.job = new.job
       case "coalesce": merged.coalesce = new.coalesce

@@ -3,7 +3,7 @@ public import Units
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
-    notices, gates, queuePauses
+    notices, gates, queuePauses, timeLimits
 
   static let ordered = allCases
 }
@@ -44,6 +44,7 @@ extension StateMachine {
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
     case .notices: heldSince == nil ? soonestNoticeCheck : nil
     case .gates: gates.buckets.nextOpening
+    case .timeLimits: timeLimits.soonest
     case .queuePauses: queues.pauseEnds.first?.time
     }
   }
@@ -66,6 +67,7 @@ extension StateMachine {
       case .consumers: advanceConsumers(&output)
       case .notices: advanceWatches(&output)
       case .gates: advanceGates(&output)
+      case .timeLimits: enforceTimeLimits(&output)
       case .queuePauses: endQueuePauses(&output)
       }
     }
@@ -110,6 +112,7 @@ extension StateMachine {
   mutating func removeStaleTimers() {
     while let item = delays.first, !executions.isDelayed(item) { delays.removeFirst() }
     while let item = deadlines.first, !executions.isDue(item) { deadlines.removeFirst() }
+    removeStaleLimitTimers()
   }
 
   /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.

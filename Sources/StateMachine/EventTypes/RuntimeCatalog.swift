@@ -35,6 +35,7 @@ enum RuntimeCatalog {
     ("execution.completed", "An execution succeeded", execution),
     ("execution.expired", "An execution did not start in time", execution),
     ("execution.failed", "An execution failed and is not retried", execution),
+    ("execution.late", "An execution has not ended by its finish_by_time", execution),
     ("execution.timeout", "An execution timed out and is not retried", execution),
     ("freeze.ended", "A freeze ended", "\(freeze) left_out"),
     ("freeze.started", "A freeze began", freeze),

@@ -160,7 +160,8 @@ extension StateMachine {
 
   /// Publishes `execution.completed` or the event of another state.
   mutating func announce(
-    _ execution: LiveExecution, job: String, _ state: ExecutionState, _ output: inout ApplyOutput
+    _ execution: LiveExecution, job: String, _ state: ExecutionState, as name: String? = nil,
+    _ output: inout ApplyOutput
   ) {
     var text = JSONText()
     text.member("execution", execution.id)
@@ -169,7 +170,7 @@ extension StateMachine {
     text.member("attempt", UInt64(execution.attempt))
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
     var new = NewEvent()
-    new.name = state.eventName
+    new.name = name ?? state.eventName
     new.key = job
     new.payload = text.closed()
     publish(

@@ -13,6 +13,7 @@ struct AttemptDetails: Hashable, Sendable {
   var logBytes: UInt64 = 0
   var logDroppedBytes: UInt64 = 0
   var host = ""
+  var retryDelay = Timeout.zero
 
   /// A bit in the byte of an attempt's outcome: the details follow at the end of the attempt.
   static let mark: UInt8 = 0x80
@@ -21,6 +22,7 @@ struct AttemptDetails: Hashable, Sendable {
   static let maxUnenforced = 16
   /// A bit above the signal: the host follows the other fields.
   private static let hostMark: UInt64 = 1 << 32
+  private static let delayMark: UInt64 = 1 << 33
 
   init() {}
 
@@ -41,7 +43,8 @@ struct AttemptDetails: Hashable, Sendable {
   var isEmpty: Bool { self == AttemptDetails() }
 
   func write(to record: inout RecordWriter) {
-    record.number(UInt64(signal) | (host.isEmpty ? 0 : AttemptDetails.hostMark))
+    let delayMark = retryDelay == .zero ? 0 : AttemptDetails.delayMark
+    record.number(UInt64(signal) | delayMark | (host.isEmpty ? 0 : AttemptDetails.hostMark))
     record.text(reason)
     record.text(handlerVersion)
     record.span(duration)
@@ -51,6 +54,7 @@ struct AttemptDetails: Hashable, Sendable {
     record.number(logBytes)
     record.number(logDroppedBytes)
     if !host.isEmpty { record.text(host) }
+    if delayMark != 0 { record.span(retryDelay) }
   }
 
   init(from record: inout RecordReader) {
@@ -65,11 +69,13 @@ struct AttemptDetails: Hashable, Sendable {
     logBytes = record.number()
     logDroppedBytes = record.number()
     if first & AttemptDetails.hostMark != 0 { host = record.text() }
+    if first & AttemptDetails.delayMark != 0 { retryDelay = record.span() }
   }
 
   func fill(_ attempt: inout Attempt) {
     attempt.signal = signal
     attempt.host = host
+    attempt.retryDelay = retryDelay == .zero ? nil : retryDelay
     attempt.reason = reason
     attempt.handlerVersion = handlerVersion
     attempt.handlerDuration = duration == .zero ? nil : duration

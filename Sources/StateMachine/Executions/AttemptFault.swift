@@ -8,6 +8,7 @@ public enum AttemptFault: Hashable, Sendable {
   /// take.
   case endNotReported
   case resultTooLarge(bytes: UInt64, most: UInt64)
+  case logTooLarge(max: UInt64)
 
   /// A bit in the byte of an attempt's outcome: a fault follows instead of the worker's error.
   static let mark: UInt8 = 0x40
@@ -20,6 +21,9 @@ public enum AttemptFault: Hashable, Sendable {
       record.byte(3)
       record.number(bytes)
       record.number(most)
+    case .logTooLarge(let max):
+      record.byte(4)
+      record.number(max)
     }
   }
 
@@ -29,6 +33,7 @@ public enum AttemptFault: Hashable, Sendable {
     case 1: self = .timeout
     case 2: self = .endNotReported
     case 3: self = .resultTooLarge(bytes: record.number(), most: record.number())
+    case 4: self = .logTooLarge(max: record.number())
     default:
       record.fail()
       return nil

@@ -18,6 +18,8 @@ public struct AttemptRecord: Hashable, Sendable {
   public var logged: UInt64 = 0
   public var logDropped: UInt64 = 0
   var details = AttemptDetails()
+  /// What a failed attempt brought. It is not stored here, but with the execution if that ends.
+  var result: Boxed<FailureResult>?
 
   public init() {}
 

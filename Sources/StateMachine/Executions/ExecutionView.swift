@@ -15,7 +15,7 @@ extension Rendering {
       &execution, live, queue: machine.queues[live.queue].name,
       version: machine.jobs[version: live.version].number, at: machine.time)
     execution.job = job.name
-    execution.maxAttempts = definition.attempts
+    execution.maxAttempts = machine.rules(of: slot).attempts
     execution.handler = definition.handler
     execution.module = definition.module
     execution.bundle = definition.bundle == .zero ? "" : definition.bundle.description
@@ -139,6 +139,7 @@ extension Rendering {
     case nil: attempt.error
     case .timeout: "the attempt ran into its timeout"
     case .endNotReported: "the worker did not report the end in time"
+    case .logTooLarge(let max): "OUTPUT_LIMIT: its log may have \(max) bytes, and it wrote more"
     case .resultTooLarge(let bytes, let most):
       "RESULT_TOO_LARGE: the result has \(bytes) bytes, at most \(most) are kept"
     }

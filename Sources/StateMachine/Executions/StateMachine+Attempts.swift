@@ -21,18 +21,38 @@ extension StateMachine {
     guard executions[slot].cancelling == nil else { return }
     executions[slot].cancelling = reason
     noteSweep(of: jobs[job: executions[slot].job].id)
+    let grace = killGrace(of: slot)
     // While an execution runs, `notBefore` holds the time at which the cluster ends it without a
     // report: after the attempt's timeout, the time to kill it, and the span after which its
     // session must be lost.
     executions[slot].notBefore =
-      max(executions[slot].deadline, time) + settings.killGracePeriod + settings.ttl
+      max(executions[slot].deadline, time) + grace + settings.ttl
     setEndTimer(slot)
+    tellWorker(toEnd: slot, reason, grace: grace, &output)
+  }
+
+  /// Gives a running execution the grace that a client asks for. Once the worker has been told one, only
+  /// a shorter one counts.
+  mutating func setCancelGrace(_ grace: Timeout, of slot: Int32, _ output: inout ApplyOutput) {
+    let reason = executions[slot].cancelling
+    guard executions[slot].phase == .running, reason == nil || grace < killGrace(of: slot) else {
+      return
+    }
+    var own = executions[slot].options.attempts ?? AttemptOptions()
+    own.cancelGrace = grace
+    executions[slot].options.attempts = own
+    if let reason { tellWorker(toEnd: slot, reason, grace: grace, &output) }
+  }
+
+  private mutating func tellWorker(
+    toEnd slot: Int32, _ reason: CancelReason, grace: Timeout, _ output: inout ApplyOutput
+  ) {
     putLive(slot, &output)
     let execution = executions[slot]
     output.notices.append(
       .cancelRequested(
         session: execution.session, execution: execution.id, token: execution.token,
-        reason: reason, grace: settings.killGracePeriod))
+        reason: reason, grace: grace))
     output.notices.append(.changed(execution: execution.id))
   }
 
@@ -107,18 +127,23 @@ extension StateMachine {
       attempt.outcome = .timeout
       if attempt.error.isEmpty && attempt.fault == nil { attempt.fault = .timeout }
       guard executions[slot].cancelNote == nil else {
-        return finish(slot, .cancelled, last: attempt, &output)
+        return finish(slot, .cancelled, after: attempt, &output)
       }
       endAttempt(slot, attempt, retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
     } else {
       attempt.outcome = .cancelled
-      finish(slot, .cancelled, last: attempt, &output)
+      finish(slot, .cancelled, after: attempt, &output)
     }
   }
 
-  /// That of the definition which the execution runs.
-  func policy(of slot: Int32) -> JobPolicy {
-    jobs[version: executions[slot].version].definition.policy
+  private mutating func finish(
+    _ slot: Int32, _ state: ExecutionState, reason: String = "", after attempt: AttemptRecord,
+    _ output: inout ApplyOutput
+  ) {
+    let result = attempt.result?.value
+    finish(
+      slot, state, reason: reason, last: attempt, result: result?.bytes ?? [],
+      contentType: result?.contentType ?? "", &output)
   }
 
   /// Ends the execution if its job forbids to repeat an attempt that was cut off.
@@ -126,12 +151,12 @@ extension StateMachine {
   mutating func failIfNotRepeatable(
     _ slot: Int32, _ attempt: AttemptRecord, _ output: inout ApplyOutput
   ) -> Bool {
-    guard policy(of: slot).failsOnLost, !mutations.contains(.repeatsLost) else { return false }
-    finish(slot, .failed, reason: "ATTEMPT_LOST", last: attempt, &output)
+    guard rules(of: slot).failsOnLost, !mutations.contains(.repeatsLost) else { return false }
+    finish(slot, .failed, reason: "ATTEMPT_LOST", after: attempt, &output)
     return true
   }
 
-  /// LOST and MEMORY: the execution returns to the queue, but the third such end in a row fails it.
+  /// LOST and MEMORY: the execution returns to the queue, but too many such ends in a row fail it.
   /// If a worker reported the end, a random backoff separates it from attempts that it took down
   /// with it.
   mutating func endLost(
@@ -139,8 +164,8 @@ extension StateMachine {
   ) {
     if failIfNotRepeatable(slot, attempt, &output) { return }
     executions[slot].lost += 1
-    guard executions[slot].lost < 3 else {
-      finish(slot, .failed, reason: "POISONED", last: attempt, &output)
+    guard executions[slot].lost < rules(of: slot).policy.lostLimit else {
+      finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
     var wait = Timeout.zero
@@ -161,7 +186,7 @@ extension StateMachine {
     let hasStarted = attempt.details.reason != "NOT_STARTED"
     if hasStarted, failIfNotRepeatable(slot, attempt, &output) { return }
     guard attempt.number < StateMachine.mostAttempts else {
-      finish(slot, .failed, reason: "POISONED", last: attempt, &output)
+      finish(slot, .failed, reason: "POISONED", after: attempt, &output)
       return
     }
     let again = Int64(attempt.number) - StateMachine.handedBackAtOnce
@@ -181,18 +206,32 @@ extension StateMachine {
   ) {
     executions[slot].used &+= 1
     executions[slot].lost = 0
-    let definition = jobs[version: executions[slot].version].definition
+    let rules = rules(of: slot)
+    if attempt.outcome == .timeout, isOutOfTime(slot, at: time) {
+      return finish(
+        slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)
+    }
+    if attempt.outcome == .failed, rules.policy.finalExitCodes.contains(attempt.exitCode) {
+      return finish(slot, .failed, reason: "FINAL_EXIT_CODE", after: attempt, &output)
+    }
     let used = Int(executions[slot].used)
-    guard !isFinal, used < Int(definition.attempts),
+    guard !isFinal, used < Int(rules.attempts),
       jobs[job: executions[slot].job].deletion.allowsRetries
     else {
       finish(
         slot, attempt.outcome == .timeout ? .timeout : .failed,
-        reason: reason, last: attempt, &output)
+        reason: reason, after: attempt, &output)
       return
     }
     var generator = entry.generator()
-    let wait = retryAfter ?? definition.backoff.delay(afterAttempt: used, &generator)
+    let wait = retryAfter ?? rules.backoff.delay(afterAttempt: used, &generator)
+    // A retry that cannot start in time is not waited for.
+    if isOutOfTime(slot, at: time + wait) {
+      return finish(
+        slot, .timeout, reason: StateMachine.totalTimeoutReason, after: attempt, &output)
+    }
+    var attempt = attempt
+    if version >= .functions { attempt.details.retryDelay = wait }
     output.insert(Keys.attempt(executions[slot].id, attempt.number), attempt.encoded())
     let start = mutations.contains(.retriesAtOnce) ? time : time + max(wait, .zero)
     returnToQueue(slot, notBefore: start, &output)

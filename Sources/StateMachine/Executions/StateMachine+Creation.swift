@@ -92,6 +92,9 @@ extension StateMachine {
     if jobs[job: new.job].limits != nil {
       new.options.limits = limitOptions(new.options.limits, job: new.job, payload: new.payload)
     }
+    if !new.options.isEmpty || jobs[version: current].definition.policy.attempts != nil {
+      setTimeLimits(of: &live, &new)
+    }
     live.options = new.options
     live.blocks = new.blocks
     if !new.dedupKey.isEmpty {
@@ -195,6 +198,7 @@ extension StateMachine {
     let execution = executions[slot]
     jobs[job: execution.job].live += 1
     jobs[version: execution.version].live += 1
+    if !execution.options.isEmpty { setLimitTimer(slot) }
     if execution.root != execution.id {
       roots[execution.root, default: RootTable.Root()].live += 1
     }

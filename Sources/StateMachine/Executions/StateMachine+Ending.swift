@@ -103,7 +103,9 @@ extension StateMachine {
   }
 
   /// Cancels at a client's request. The first reason that is given stays.
-  mutating func cancel(_ slot: Int32, because note: String, _ output: inout ApplyOutput) {
+  mutating func cancel(
+    _ slot: Int32, because note: String, grace: Timeout? = nil, _ output: inout ApplyOutput
+  ) {
     let before = executions[slot]
     if version >= .functions, !note.isEmpty || before.cancelling == .timeout,
       before.cancelNote ?? "" == ""
@@ -111,6 +113,7 @@ extension StateMachine {
       executions[slot].cancelNote = note
       if before.cancelling != nil { putLive(slot, &output) }
     }
+    if let grace { setCancelGrace(grace, of: slot, &output) }
     cancel(slot, .requested, &output)
   }
 }

@@ -92,10 +92,11 @@ extension StateMachine {
     _ request: CancelExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.reason, "reason")
+    let grace = try Bounds.check(span: request.grace, "grace", AttemptCheck.maxGrace)
     let id = try id(request.execution, "execution")
     guard let slot = executions.slot(of: id) else { throw notLive(id, request.execution) }
     var answered = Rendering.live(self, id)
-    cancel(slot, because: request.reason, &output)
+    cancel(slot, because: request.reason, grace: grace, &output)
     if executions.slot(of: id) != nil {
       answered = Rendering.live(self, id)
     } else {

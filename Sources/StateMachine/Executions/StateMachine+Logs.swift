@@ -44,7 +44,8 @@ extension StateMachine {
   ) throws(Refusal) -> (next: UInt64, isFull: Bool)? {
     guard let slot = lease(report.execution, report.token, session) else { return nil }
     let logged = executions[slot].logged
-    let isFull = logged >= settings.logLimit
+    let maxBytes = logLimit(of: slot)
+    let isFull = logged >= maxBytes
     let (end, overflow) = report.offset.addingReportingOverflow(report.size)
     guard !overflow, report.size <= StateMachine.mostLogBytes else {
       throw .tooLarge(
@@ -55,7 +56,7 @@ extension StateMachine {
       throw .logGap(end: logged, offset: report.offset)
     }
     // The last chunk reports how much is missing, so it may exceed the limit a little.
-    let limit = settings.logLimit + (report.isLast ? StateMachine.lastLogBytes : 0)
+    let limit = maxBytes + (report.isLast ? StateMachine.lastLogBytes : 0)
     if logged + report.size > limit {
       executions[slot].logDropped += report.size + report.dropped
       putLive(slot, &output)

@@ -52,7 +52,9 @@ extension JobDefinition {
     job.retry = RetryPolicy(
       retries: attempts - 1, backoff: backoff.kind == .fixed ? .fixed : .exponential,
       delay: backoff.initial, maxDelay: job.retry?.maxDelay ?? Backoff().cap,
-      jitterPercent: backoff.jitterPercent, onLost: policy.failsOnLost ? .fail : .unspecified)
+      jitterPercent: backoff.jitterPercent, multiplierPermille: job.retry?.multiplierPermille ?? 0,
+      lostLimit: job.retry?.lostLimit ?? 0, finalExitCodes: job.retry?.finalExitCodes ?? [],
+      onLost: policy.failsOnLost ? .fail : .unspecified)
     job.timeouts.orEmpty.attempt = statedTimeout
     if job.resources == nil, limits != AttemptLimits() { job.resources = resourceLimits }
     return job

@@ -12,6 +12,10 @@ public struct Backoff: Hashable, Sendable {
   public var cap = Timeout.minutes(5)
   /// The random deviation of each wait, in percent: 20 means from 80 % to 120 %.
   public var jitterPercent: UInt32 = 20
+  /// Not in a definition's record: `AttemptRules` sets it.
+  var multiplierPermille = Backoff.usualMultiplierPermille
+
+  static let usualMultiplierPermille: UInt32 = 2_000
 
   public init() {}
 
@@ -19,13 +23,24 @@ public struct Backoff: Hashable, Sendable {
   /// the cap, then moved by the jitter. Integers only, so that every node computes the same.
   func delay(afterAttempt used: Int, _ generator: inout SeededGenerator) -> Timeout {
     var wait = initial
-    if kind == .exponential && used > 1 { wait = initial * (Int64(1) << Int64(min(used - 1, 40))) }
+    if kind == .exponential && used > 1 { wait = grown(times: used - 1) }
     wait = max(.zero, min(wait, cap))
     guard jitterPercent > 0, wait > .zero else { return wait }
     let span = min(wait, .hours(24 * 365)).microseconds / 100 * Int64(min(jitterPercent, 100))
     guard span > 0 else { return wait }
     let moved = Int64(generator.below(UInt64(2 * span + 1))) - span
     return wait + Timeout(microseconds: moved)
+  }
+
+  private func grown(times: Int) -> Timeout {
+    guard multiplierPermille != Backoff.usualMultiplierPermille else {
+      return initial * (Int64(1) << Int64(min(times, 40)))
+    }
+    var wait = initial
+    for _ in 0..<min(times, 1_000) where wait < cap {
+      wait = Timeout(microseconds: (wait * Int64(multiplierPermille)).microseconds / 1_000)
+    }
+    return wait
   }
 }
 

@@ -12,6 +12,7 @@ public struct JobPolicy: Hashable, Sendable {
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
+  var attempts: Boxed<AttemptPolicy>?
 
   init() {}
 
@@ -22,5 +23,6 @@ public struct JobPolicy: Hashable, Sendable {
     secrets = job.secrets
     notify = job.notify
     masking = job.masking
+    attempts = AttemptPolicy.of(job)
   }
 }

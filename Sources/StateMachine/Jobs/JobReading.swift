@@ -58,7 +58,7 @@ enum JobReading {
     return UInt8(value)
   }
 
-  private static func check(_ retry: RetryPolicy, _ path: String) throws(Refusal) {
+  static func check(_ retry: RetryPolicy, _ path: String) throws(Refusal) {
     if let retries = retry.retries, retries > 1_000 {
       throw .outOfRange("\(path).retries", value: Int64(retries), least: 0, most: 1_000)
     }
@@ -127,6 +127,7 @@ enum JobReading {
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
     if job.placement == Placement() { job.placement = nil }
     if job.masking == MaskingPolicy() { job.masking = nil }
+    if job.logs == LogPolicy() { job.logs = nil }
     if job.notify == NotifyPolicy() { job.notify = nil }
     if job.rate == RateLimit() { job.rate = nil }
     return job

@@ -63,6 +63,10 @@ extension Rendering {
     job.lastFailure = state.counts.figures.lastFailure.message
     job.disabled = state.disableRecord?.message
     job.warnings += machine.noticeWarnings(for: [machine.jobs[version: state.current].definition])
+    if let limit = job.logs?.limitBytes, limit > machine.settings.logLimit {
+      job.warnings.append(
+        "logs.limit_bytes has no effect: the setting log_bytes_per_attempt is lower")
+    }
     if let warning = placementWarning(ofJob: slot, in: machine) { job.warnings.append(warning) }
     if state.deletion == .moduleDisabled, state.live == 0 {
       job.warnings.append("its module is disabled: it runs again when that is enabled")

@@ -51,7 +51,7 @@ extension Manifest {
     // A listener is named after its handler's file, which a command lacks.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobReading.normalized(job, at: version)
-    for field in FieldTable.launch + FieldTable.startLimits {
+    for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules {
       guard let place = field.manifest else { continue }
       try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))
     }

@@ -17,6 +17,7 @@ public struct ManifestKey: Sendable {
     case choices([String])
     /// A list of texts.
     case texts
+    case numbers(ClosedRange<Int64>)
     /// RFC 3339.
     case time
     /// A number with a unit from seconds to years.
@@ -55,7 +56,7 @@ public struct ManifestKey: Sendable {
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
-  case placement, secret, masking, notify
+  case placement, secret, masking, notify, logs
   case rate, claim
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
@@ -101,6 +102,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .placement: FieldTable.job.manifestKeys(in: ["placement"]),
     .masking: FieldTable.job.manifestKeys(in: ["masking"]),
     .notify: FieldTable.job.manifestKeys(in: ["notify"]),
+    .logs: FieldTable.job.manifestKeys(in: ["logs"]),
     .secret: secretKeys,
     .rate: FieldTable.job.manifestKeys(in: ["rate"]),
     .claim: FieldTable.claimKeys,

@@ -139,6 +139,18 @@ struct ManifestObject {
     return number
   }
 
+  func numbers(_ name: String) throws(Refusal) -> [Int64]? {
+    guard case .numbers(let range) = part.value(of: name), let value = value(name) else {
+      return nil
+    }
+    guard case .array(let items) = value else { throw .wrongType(field(name), expected: .list) }
+    if let place = items.firstIndex(where: { $0.integer.map { range.contains($0) } != true }) {
+      throw .numberExpected(
+        "\(field(name))/\(place)", least: range.lowerBound, most: range.upperBound)
+    }
+    return items.compactMap(\.integer)
+  }
+
   /// A whole number of bytes, or a text with its unit: `100KiB`.
   func size(_ name: String) throws(Refusal) -> Int64? {
     guard let value = value(name) else { return nil }

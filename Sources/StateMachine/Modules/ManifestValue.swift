@@ -110,6 +110,14 @@ extension ManifestValue<[String]> {
   }
 }
 
+extension ManifestValue<[Int32]> {
+  static func numbers(_ range: ClosedRange<Int64>) -> Self {
+    Self(kind: .numbers(range)) { object, key throws(Refusal) in
+      try object.numbers(key)?.map { Int32($0) }
+    }
+  }
+}
+
 extension ManifestValue<[SecretReference]> {
   static var secrets: Self {
     Self(kind: .list(.secret)) { object, key throws(Refusal) in

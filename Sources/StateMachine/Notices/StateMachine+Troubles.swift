@@ -25,7 +25,8 @@ extension StateMachine {
       guard !isStopped(job, in: execution.queue) else { return }
       return raise(JobNotice(kind: .didNotStart, reason: "EXPIRED"), job, execution, &output)
     }
-    let over = endTroubles(of: job, policy, by: ended, &output)
+    let over = endTroubles(
+      of: job, policy, by: ended, wasLate: execution.options.attempts?.isLate == true, &output)
     guard ended.state != .completed || !over.isEmpty else { return }
     var notice = JobNotice(kind: .recovered, host: host(ofSession: ended.last.session))
     if notice.host.isEmpty { notice.host = ended.last.details.host }
@@ -38,19 +39,21 @@ extension StateMachine {
     notice.reason = isLost ? ended.reason : ended.state.name
     notice.error = ended.last.error.prefix(bytes: StateMachine.maxNoticeErrorBytes)
     if case .resultTooLarge? = ended.last.fault { notice.error = "RESULT_TOO_LARGE" }
+    if case .logTooLarge? = ended.last.fault { notice.error = "OUTPUT_LIMIT" }
     notice.exitCode = ended.last.exitCode
     raise(notice, job, execution, &output)
   }
 
   /// Returns those from which the job has recovered. To be quick again is not worth a message.
   private mutating func endTroubles(
-    of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, _ output: inout ApplyOutput
+    of job: Int32, _ policy: NotifyPolicy, by ended: FinishedExecution, wasLate: Bool,
+    _ output: inout ApplyOutput
   ) -> [NotifyPolicy.Kind] {
     var watch = noticeState.watches[ended.job]
     guard !watch.troubles.isEmpty else { return [] }
     let over = watch.troubles.filter { kind in
       switch kind {
-      case .ranTooLong: policy.longerThan.map { time - ended.last.started < $0 } ?? true
+      case .ranTooLong: !wasLate && policy.longerThan.map { time - ended.last.started < $0 } ?? true
       // A backlog that is worked off late is one trouble, not one for each execution.
       case .didNotStart: longestWait(of: job).map { time - $0.since < policy.startLimit } ?? true
       default: ended.state == .completed

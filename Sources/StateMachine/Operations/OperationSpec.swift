@@ -41,6 +41,8 @@ public struct OperationSpec: Hashable, Sendable {
   public var subject = ""
   /// Why, in the caller's words.
   public var reason = ""
+  /// Of a cancel: between SIGTERM and SIGKILL.
+  public var grace: Timeout?
   public var priority: UInt8 = 0
   public var failedOnly = false
   public var keepsDefinition = false
@@ -99,7 +101,8 @@ public struct OperationSpec: Hashable, Sendable {
     record.text(subject)
     record.text(reason)
     record.byte(priority)
-    record.flag(failedOnly)
+    record.byte((failedOnly ? 1 : 0) | (grace == nil ? 0 : 2))
+    if let grace { record.span(grace) }
     record.flag(keepsDefinition)
     record.id(backfill.schedule)
     record.time(backfill.start)
@@ -116,7 +119,9 @@ public struct OperationSpec: Hashable, Sendable {
     subject = record.text()
     reason = record.text()
     priority = record.byte()
-    failedOnly = record.flag()
+    let marks = record.byte()
+    failedOnly = marks & 1 != 0
+    if marks & 2 != 0 { grace = record.span() }
     keepsDefinition = record.flag()
     backfill.schedule = record.id()
     backfill.start = record.time()

@@ -40,6 +40,7 @@ extension StateMachine {
   /// Refuses what an operation names wrongly. A dry run asks this too.
   func check(_ spec: OperationSpec) throws(Refusal) {
     try Bounds.check(text: spec.reason, "reason")
+    _ = try Bounds.check(span: spec.grace, "grace", AttemptCheck.maxGrace)
     if let selection = spec.events { try check(selection, named: spec.subject) }
     guard spec.ids.count <= OperationSpec.mostIDs else {
       throw .tooMany("selection.ids", count: spec.ids.count, most: OperationSpec.mostIDs)

@@ -91,7 +91,7 @@ extension StateMachine {
     if operation.spec.kind == .reprioritize {
       setPriority(slot, operation.spec.priority, &output)
     } else {
-      cancel(slot, because: operation.spec.reason, &output)
+      cancel(slot, because: operation.spec.reason, grace: operation.spec.grace, &output)
     }
     operation.done += 1
     return nil

@@ -59,7 +59,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// Body: bundle hash (32 bytes) and number (big-endian u32) of a chunk, as in `Keys.bundleChunk`
   /// but without the kind; answers the chunk's bytes.
   case bundleChunk
-  case getSettings
+  case getSettings, listSettingsHistory
   case listTokens, listBindings, listAudit
   /// Answers nothing. A linearizable one waits until this node has applied all that is committed.
   case barrier

@@ -136,6 +136,8 @@ extension StateMachine {
       }
       return .answer(Rendering.bundle(modules.bundles[place]).encoded())
     case .bundleChunk: return try bundleChunk(query.body)
+    case .listSettingsHistory:
+      return try listSettingsHistory(ListSettingsHistoryRequest(decoding: query.body))
     case .getSettings: return .answer(Rendering.settings(settings, at: version).encoded())
     case .retention:
       var reader = ByteReader(query.body[...])

@@ -77,6 +77,7 @@ public import Units
 /// C0 index place              AuditRecord
 /// C1 hour job minute          OutcomeMinute
 /// C8 job day%64               JobDay
+/// C9 version                  MachineSettings that were replaced
 /// ```
 public enum Keys {
   public enum Kind: UInt8, Sendable, CaseIterable {
@@ -153,6 +154,7 @@ public enum Keys {
     case audit = 0xC0
     case outcomes = 0xC1
     case jobDay = 0xC8
+    case earlierSettings = 0xC9
   }
 
   /// Keys from `lower` up to but without `upper`.

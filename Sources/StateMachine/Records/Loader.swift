@@ -175,7 +175,8 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes, .jobDay, .ledgerEntry, .ledgerNote, .eventByType, .skip,
+        .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .eventByType,
+        .skip,
         .eventOffset:
         return false
       }

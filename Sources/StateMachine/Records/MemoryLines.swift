@@ -95,6 +95,7 @@ extension StateMachine {
     }
     lines.append("delays \(timers(delays) { executions.isDelayed($0) })")
     lines.append("deadlines \(timers(deadlines) { executions.isDue($0) })")
+    lines += timers(timeLimits) { isPending(limit: $0) }.map { "time limit \($0)" }
     lines.append("wake \(soonestWakeUp.map { "\($0)" } ?? "never")")
     for sweep in sweeps {
       let left = sweep.left.filter {

@@ -40,22 +40,23 @@ extension Rendering {
     lease.config = grant.config
     lease.requeuedFrom = text(grant.requeuedFrom)
     lease.handlerPath = grant.module.isEmpty ? "" : grant.handler
-    lease.killGrace = grant.killGrace
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if let job = try? Job(decoding: grant.resource) { lease.describeProcess(of: job) }
     lease.masking = grant.masking
+    lease.killGrace = grant.killGrace
     if let last {
       lease.lastOutcome = outcome(last.outcome)
       lease.lastError = error(of: last)
     }
-    if grant.logLimit > 0 { lease.logs = LogPolicy(limitBytes: grant.logLimit) }
+    if grant.logLimit > 0 { lease.logs.orEmpty.limitBytes = grant.logLimit }
     var due = DueTime(dueTime: grant.due, fireTime: grant.created)
     if let creation {
       lease.payload = creation.payload ?? separate ?? []
       lease.contentType = creation.contentType
       lease.queue = creation.queue
       lease.labels = creation.labels
+      if let own = creation.options.attempts?.timeouts?.progress { lease.progressTimeout = own }
       lease.origin = origin(creation.origin)
       lease.correlation = creation.root == grant.execution ? "" : creation.root.text
       if !creation.trace.isEmpty { lease.trace = TraceContext(traceparent: creation.trace) }
@@ -81,6 +82,8 @@ extension Rendering {
 extension Lease {
   mutating func describeProcess(of job: Job) {
     resources = job.resources ?? resources
+    killGrace = job.timeouts?.killGrace ?? killGrace
+    (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
     (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
   }
 }

@@ -26,7 +26,7 @@ extension StateMachine {
   private func find(_ pair: GrantCommand.Pair) -> (slot: Int32, place: Int)? {
     guard let slot = executions.slot(of: pair.execution),
       let place = sessions.place(of: pair.session),
-      Admission.allows(slot, at: place, in: self)
+      !isOutOfTime(slot, at: time), Admission.allows(slot, at: place, in: self)
     else { return nil }
     return (slot, place)
   }
@@ -35,7 +35,9 @@ extension StateMachine {
     let before = executions[slot]
     let version = jobs.startingVersion(of: before.version)
     let token = entry.nextID()
-    let timeout = jobs[version: version].definition.timeout
+    let timeout =
+      before.options.isEmpty
+      ? jobs[version: version].definition.timeout : attemptTimeout(of: slot, version: version)
     if !mutations.contains(.reusesAttempts) || executions[slot].attempt == 0 {
       executions[slot].attempt &+= 1
     }
@@ -83,6 +85,12 @@ extension StateMachine {
     grant.masking = settings.masking(with: definition.policy.masking)
     grant.withoutContact = definition.policy.withoutContact
     if settings.logLimit != MachineSettings().logLimit { grant.logLimit = settings.logLimit }
+    if !execution.options.isEmpty || definition.policy.attempts != nil {
+      let rules = rules(of: slot)
+      (grant.attempts, grant.withoutContact) = (Int(rules.attempts), rules.withoutContact)
+      grant.killGrace = rules.policy.killGrace ?? grant.killGrace
+      if rules.policy.logs.limitBytes > 0 { grant.logLimit = logLimit(of: slot) }
+    }
     return grant
   }
 

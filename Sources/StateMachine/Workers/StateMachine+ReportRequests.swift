@@ -110,6 +110,8 @@ extension StateMachine {
       report.outcome = .snoozed
     }
     let session = try sessionID(command, request.session)
+    report.result = try failureResult(of: message)
+    let emitted = try failureEvents(of: message, lease, session)
     if case .hold(let asked) = message.next,
       let slot = self.lease(lease.execution, lease.token, session)
     {
@@ -120,6 +122,7 @@ extension StateMachine {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
     }
+    for (event, origin) in emitted { publish(event, origin, &output) }
     return answer(output) {
       FailExecutionResponse(state: Rendering.state(result.state), nextAttemptTime: result.next)
         .encoded()

@@ -25,6 +25,12 @@ extension StateMachine {
         isFinal: true, reason: "RESULT_TOO_LARGE", &output)
       return result(of: report.execution)
     }
+    if let fault = logFault(of: slot) {
+      endAttempt(
+        slot, record(of: slot, .failed, by: .complete, fault: fault, details: report.details),
+        retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
+      return result(of: report.execution)
+    }
     try checkEmitted(report.events, by: execution, in: session)
     var created: [RecordID] = []
     let origin = EventOrigin(
@@ -87,9 +93,10 @@ extension StateMachine {
     _ report: FailureReport, session: RecordID, _ output: inout ApplyOutput
   ) -> ReportResult? {
     guard let slot = lease(report.execution, report.token, session) else { return nil }
-    let attempt = record(
+    var attempt = record(
       of: slot, report.outcome, by: .fail, error: report.error, exitCode: report.exitCode,
       details: report.details)
+    attempt.result = report.result
     if executions[slot].cancelling != nil {
       endCancelled(slot, attempt, &output)
       return result(of: report.execution)
@@ -135,7 +142,8 @@ extension StateMachine {
     _ lease: LeaseID, by span: Timeout, session: RecordID, _ output: inout ApplyOutput
   ) -> Instant? {
     guard let slot = self.lease(lease.execution, lease.token, session) else { return nil }
-    let wanted = time + min(max(span, .zero), StateMachine.mostExtension)
+    let asked = time + min(max(span, .zero), StateMachine.mostExtension)
+    let wanted = min(asked, totalEnd(of: slot) ?? asked)
     if executions[slot].cancelling == nil && wanted > executions[slot].deadline {
       executions[slot].deadline = wanted
       setEndTimer(slot)

@@ -58,7 +58,7 @@ extension StateMachine {
         return
       }
       guard let slot = executions.slot(of: id), executions[slot].phase == .running else { continue }
-      if let overdue, policy(of: slot).withoutContact > overdue {
+      if let overdue, rules(of: slot).withoutContact > overdue {
         isKept = true
         continue
       }

@@ -31,10 +31,16 @@ struct FailureReport: Sendable {
   var retryAfter: Timeout?
   /// Not to be retried.
   var isFinal = false
+  var result: Boxed<FailureResult>?
   var details = AttemptDetails()
 
   /// Longer errors are truncated to this many bytes.
   static let mostError = 8_192
+}
+
+struct FailureResult: Sendable, Hashable {
+  var bytes: Bytes
+  var contentType: String
 }
 
 extension FailureReport {

@@ -14,6 +14,8 @@ public struct LeaseState: Hashable, Sendable {
   public var cancelling: CancelReason?
   /// How much longer than its session it lasts without a renewal.
   public var withoutContact = Timeout.zero
+  /// Between SIGTERM and SIGKILL, if the worker was asked to end it.
+  public var grace = Timeout.zero
 
   public var name: LeaseID { LeaseID(execution: execution, token: token) }
 }
@@ -36,7 +38,8 @@ extension StateMachine {
         return LeaseState(
           execution: id, token: execution.token, granted: execution.granted,
           deadline: execution.deadline, cancelling: execution.cancelling,
-          withoutContact: policy(of: slot).withoutContact)
+          withoutContact: rules(of: slot).withoutContact,
+          grace: execution.cancelling == nil ? .zero : killGrace(of: slot))
       }
     }
   }

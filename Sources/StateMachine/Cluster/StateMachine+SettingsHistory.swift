@@ -1,0 +1,42 @@
+import Messages
+import Units
+
+/// The versions of the settings that were replaced.
+extension StateMachine {
+  static let maxEarlierSettings: UInt64 = 100
+
+  /// Call it before `settings` is replaced.
+  func keepEarlierSettings(_ output: inout ApplyOutput) {
+    guard version >= .functions else { return }
+    output.put(Keys.key(.earlierSettings, settings.number), settings.encoded())
+    guard settings.number > StateMachine.maxEarlierSettings else { return }
+    output.delete(Keys.key(.earlierSettings, settings.number - StateMachine.maxEarlierSettings))
+  }
+
+  func listSettingsHistory(_ request: ListSettingsHistoryRequest) throws(Failure) -> QueryStep {
+    let page = try Page(of: "settings", request.pageSize, request.pageToken, "", "", fields: [])
+    let (current, version) = (settings, version)
+    let oldest = current.number - min(current.number, StateMachine.maxEarlierSettings)
+    // One more than the page holds tells whether another follows.
+    let numbers = (oldest..<current.number).reversed().filter(page.followsPreviousPage).prefix(
+      page.size + 1)
+    let run = QueryRun { found throws(Failure) in
+      let earlier = found.joined().compactMap { MachineSettings($0.value) }
+      var response = ListSettingsHistoryResponse()
+      var bytes = 0
+      for one in [current] + earlier where page.followsPreviousPage(one.number) {
+        if let last = response.settings.last,
+          response.settings.count == page.size || bytes > Page.mostBytes
+        {
+          response.nextPageToken = page.token(last.version)
+          break
+        }
+        response.settings.append(Rendering.settings(one, at: version))
+        bytes += one.encoded().count
+      }
+      return .answer(response.encoded())
+    }
+    guard !numbers.isEmpty else { return run.resume([]) }
+    return .read(numbers.map { .get(Keys.key(.earlierSettings, $0)) }, run)
+  }
+}

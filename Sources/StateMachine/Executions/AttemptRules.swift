@@ -1,0 +1,95 @@
+import Messages
+import Units
+
+/// The rules for attempts that few jobs set. A span of zero is no limit.
+struct AttemptPolicy: Hashable, Sendable {
+  var multiplierPermille = Backoff.usualMultiplierPermille
+  var lostLimit: UInt32 = 3
+  var finalExitCodes: [Int32] = []
+  var total = Timeout.zero
+  var finishWithin = Timeout.zero
+  var killGrace: Timeout?
+  var logs = LogPolicy()
+
+  /// Nil if the job sets none of them.
+  static func of(_ job: Job) -> Boxed<AttemptPolicy>? {
+    var policy = AttemptPolicy(logs: job.logs.orEmpty)
+    policy.override(job.retry.orEmpty, job.timeouts.orEmpty)
+    return policy == AttemptPolicy() ? nil : Boxed(policy)
+  }
+
+  mutating func override(_ retry: RetryPolicy, _ timeouts: Timeouts) {
+    if retry.multiplierPermille != 0 { multiplierPermille = retry.multiplierPermille }
+    if retry.lostLimit != 0 { lostLimit = retry.lostLimit }
+    if !retry.finalExitCodes.isEmpty { finalExitCodes = retry.finalExitCodes }
+    total = timeouts.total ?? total
+    finishWithin = timeouts.finishWithin ?? finishWithin
+    killGrace = timeouts.killGrace ?? killGrace
+  }
+}
+
+/// What holds for the attempts of one execution: its own values, and else its job's.
+struct AttemptRules {
+  var attempts: UInt32
+  var backoff: Backoff
+  var timeout: Timeout
+  var failsOnLost: Bool
+  var withoutContact: Timeout
+  var policy: AttemptPolicy
+
+  init(_ definition: JobDefinition, _ own: AttemptOptions?) {
+    (attempts, backoff, timeout) = (definition.attempts, definition.backoff, definition.timeout)
+    failsOnLost = definition.policy.failsOnLost
+    withoutContact = definition.policy.withoutContact
+    policy = definition.policy.attempts?.value ?? AttemptPolicy()
+    if let own { override(own.retry.orEmpty, own.timeouts.orEmpty) }
+    backoff.multiplierPermille = policy.multiplierPermille
+  }
+
+  private mutating func override(_ retry: RetryPolicy, _ timeouts: Timeouts) {
+    policy.override(retry, timeouts)
+    if let retries = retry.retries { attempts = retries + 1 }
+    if retry.backoff != .unspecified {
+      backoff.kind = retry.backoff == .fixed ? .fixed : .exponential
+    }
+    backoff.initial = retry.delay ?? backoff.initial
+    backoff.cap = retry.maxDelay ?? max(backoff.cap, backoff.initial)
+    if retry.jitterPercent != 0 { backoff.jitterPercent = retry.jitterPercent }
+    if retry.onLost != .unspecified { failsOnLost = retry.onLost == .fail }
+    if let attempt = timeouts.attempt, attempt > .zero { timeout = attempt }
+    withoutContact = timeouts.withoutContact ?? withoutContact
+  }
+}
+
+extension StateMachine {
+  func rules(of slot: Int32) -> AttemptRules {
+    AttemptRules(
+      jobs[version: executions[slot].version].definition, executions[slot].options.attempts)
+  }
+
+  /// The time between SIGTERM and SIGKILL.
+  func killGrace(of slot: Int32) -> Timeout {
+    executions[slot].options.attempts?.cancelGrace ?? rules(of: slot).policy.killGrace
+      ?? settings.killGracePeriod
+  }
+
+  /// A job can only lower the cluster's limit, which protects the nodes' disks.
+  func logLimit(of slot: Int32) -> UInt64 {
+    let own = logPolicy(of: slot)?.limitBytes ?? 0
+    return own == 0 ? settings.logLimit : min(own, settings.logLimit)
+  }
+
+  /// Why the attempt may not complete. Not every worker ends a handler whose log is too long.
+  func logFault(of slot: Int32) -> AttemptFault? {
+    guard executions[slot].logDropped > 0, logPolicy(of: slot)?.overflow == .fail else {
+      return nil
+    }
+    let limit = logLimit(of: slot)
+    return executions[slot].logged + executions[slot].logDropped > limit
+      ? .logTooLarge(max: limit) : nil
+  }
+
+  private func logPolicy(of slot: Int32) -> LogPolicy? {
+    jobs[version: executions[slot].version].definition.policy.attempts?.value.logs
+  }
+}

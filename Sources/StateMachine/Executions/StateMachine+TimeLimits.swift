@@ -1,0 +1,92 @@
+import Messages
+import Units
+
+/// The limits on an execution's whole life. It has one timer, whether it waits, is blocked or runs.
+extension StateMachine {
+  static let totalTimeoutReason = "TOTAL_TIMEOUT"
+
+  /// Fixes the times of a new execution. They count from when it can first start, so that a due time
+  /// that is made up for days later has its whole time.
+  func setTimeLimits(of live: inout LiveExecution, _ new: inout NewExecution) {
+    let given = new.options.attempts
+    var own = AttemptOptions()
+    (own.retry, own.timeouts) = (given?.retry, given?.timeouts)
+    // The parent of a run on one host has the times for all hosts.
+    if !new.options.isHostRun {
+      let policy = AttemptRules(jobs[version: live.version].definition, own).policy
+      if policy.total > .zero { own.endBy = live.notBefore + policy.total }
+      if policy.finishWithin > .zero { own.finishBy = live.notBefore + policy.finishWithin }
+      if let asked = given?.finishBy, asked != .epoch, new.requeuedFrom == .none {
+        own.finishBy = asked
+      }
+      if let span = own.timeouts?.startWithin, new.startBy == .epoch {
+        live.startBy = span > .zero ? live.due + span : .epoch
+      }
+    }
+    if own != given ?? AttemptOptions() {
+      new.options.attempts = own == AttemptOptions() ? nil : own
+    }
+  }
+
+  /// How long an attempt that starts in this entry may run.
+  func attemptTimeout(of slot: Int32, version: Int32) -> Timeout {
+    let own = executions[slot].options.attempts
+    let timeout = AttemptRules(jobs[version: version].definition, own).timeout
+    return totalEnd(of: slot).map { min(timeout, $0 - time) } ?? timeout
+  }
+
+  func totalEnd(of slot: Int32) -> Instant? {
+    executions[slot].options.attempts.flatMap { Rendering.time($0.endBy) }
+  }
+
+  func isOutOfTime(_ slot: Int32, at when: Instant) -> Bool {
+    !executions[slot].options.isEmpty && totalEnd(of: slot).map { $0 <= when } == true
+  }
+
+  mutating func setLimitTimer(_ slot: Int32) {
+    guard let when = executions[slot].options.attempts?.nextLimit else { return }
+    timeLimits.insert(when, executions[slot].id, slot)
+    guard timeLimits.needsRebuild(live: executions.count) else { return }
+    var timers = timeLimits
+    timers.rebuild { isPending(limit: $0) }
+    timeLimits = timers
+  }
+
+  func isPending(limit item: TimerHeap.Item) -> Bool {
+    executions.slot(of: item.id) == item.slot
+      && executions[item.slot].options.attempts?.nextLimit == item.when
+  }
+
+  mutating func removeStaleLimitTimers() {
+    while let item = timeLimits.first, !isPending(limit: item) { timeLimits.removeFirst() }
+  }
+
+  mutating func enforceTimeLimits(_ output: inout ApplyOutput) {
+    for _ in 0..<StateMachine.endsPerEntry {
+      // Stale timers must not count, because a node that has restarted lacks them.
+      removeStaleLimitTimers()
+      guard let item = timeLimits.first, item.when <= time, entry.room > 1_024 else { return }
+      timeLimits.removeFirst()
+      let slot = item.slot
+      executions[slot].options.attempts?.handled = item.when
+      putLive(slot, &output)
+      setLimitTimer(slot)
+      if totalEnd(of: slot) != item.when {
+        reportLate(executions[slot], &output)
+      } else if executions[slot].phase == .running {
+        requestEnd(slot, .timeout, &output)
+      } else {
+        finish(slot, .timeout, reason: StateMachine.totalTimeoutReason, &output)
+      }
+    }
+  }
+
+  private mutating func reportLate(
+    _ execution: LiveExecution, _ output: inout ApplyOutput
+  ) {
+    raise(JobNotice(kind: .ranTooLong, reason: "LATE"), execution.job, execution, &output)
+    announce(
+      execution, job: jobs[job: execution.job].name, execution.state(at: time),
+      as: "execution.late", &output)
+  }
+}

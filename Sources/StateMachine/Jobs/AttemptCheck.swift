@@ -1,0 +1,45 @@
+import Messages
+import Units
+
+/// The bounds of retries, timeouts and logs, which jobs and single executions share.
+enum AttemptCheck {
+  static let maxTotal = Timeout.hours(24 * 366)
+  static let maxGrace = Timeout.hours(1)
+  static let multipliers: ClosedRange<Int64> = 1_000...100_000
+  static let lostLimits: ClosedRange<Int64> = 1...100
+  static let exitCodes: ClosedRange<Int64> = 1...255
+  static let logBytes: ClosedRange<Int64> = 1_024...(1 << 30)
+
+  /// - Parameter path: empty, or with a dot at its end.
+  static func check(_ retry: RetryPolicy?, _ timeouts: Timeouts?, _ path: String) throws(Refusal) {
+    try JobReading.check(retry.orEmpty, "\(path)retry")
+    _ = try Bounds.check(
+      span: timeouts?.attempt, "\(path)timeouts.attempt", FieldTable<Job>.maxSpan)
+    _ = try Bounds.check(span: timeouts?.startWithin, "\(path)timeouts.start_within", maxTotal)
+    let job = Job(retry: retry, timeouts: timeouts)
+    for field in sharedFields { try field.check(job, path + field.path) }
+  }
+
+  private static let sharedFields = FieldTable.job.fields.filter {
+    $0.path.hasPrefix("retry.") || $0.path.hasPrefix("timeouts.")
+  }
+
+  /// Zero stands for the default.
+  static func check(_ value: some BinaryInteger, in range: ClosedRange<Int64>, _ field: String)
+    throws(Refusal)
+  {
+    let value = Int64(clamping: value)
+    guard value != 0, !range.contains(value) else { return }
+    throw .outOfRange(field, value: value, least: range.lowerBound, most: range.upperBound)
+  }
+
+  static func check(exitCodes codes: [Int32], _ field: String) throws(Refusal) {
+    guard codes.count <= exitCodes.count else {
+      throw .tooMany(field, count: codes.count, most: exitCodes.count)
+    }
+    for code in codes where !exitCodes.contains(Int64(code)) {
+      throw .outOfRange(
+        field, value: Int64(code), least: exitCodes.lowerBound, most: exitCodes.upperBound)
+    }
+  }
+}
