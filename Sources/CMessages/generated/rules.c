@@ -100,10 +100,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 7, 3, 32, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 0, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 32, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -633,17 +633,17 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 23, 4, 1, 0},
-  {65535, 0, 0, 1, 0},
+  {9, 23, 4, 33, 0},
+  {9, 0, 0, 33, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 1, 32, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -704,7 +704,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 0, 32, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -743,7 +743,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 18, 3, 0, 0},
   {6, 9, 4, 0, 0},
   {6, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 96, 4, 0, 0},
@@ -778,13 +778,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 117, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 1, 0},
-  {65535, 23, 4, 1, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 1, 8, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 23, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -793,13 +793,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 17, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 8, 0},
+  {9, 0, 0, 17, 0},
+  {9, 0, 2, 8, 0},
+  {9, 0, 0, 9, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 120, 4, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 120, 4, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -811,14 +812,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 120, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 120, 4, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 120, 4, 0, 0},
+  {9, 0, 0, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 2, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1185,6 +1186,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 180, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
+  {9, 5, 4, 8, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 1, 32, 0},
@@ -1300,22 +1302,23 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {7, 25, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {7, 0, 2, 0, 0},
   {7, 0, 0, 0, 0},
   {7, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {7, 0, 2, 0, 0},
   {7, 25, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 0, 0},
   {7, 98, 4, 0, 0},
   {7, 0, 0, 0, 0},
   {7, 0, 2, 0, 0},
   {7, 0, 1, 0, 0},
   {7, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {7, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1459,15 +1462,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 31, 3, 0, 0},
+  {9, 0, 1, 32, 0},
+  {9, 31, 3, 32, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 0, 0, 0},
-  {65535, 0, 0, 1, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 5, 4, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 1, 0, 0},
+  {9, 5, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -3235,6 +3238,7 @@ const char *const carillon_field_names[] = {
   "update_time",
   "labels",
   "creator",
+  "schedules",
   NULL,
   "calendar",
   "validate_only",
@@ -3623,6 +3627,7 @@ const char *const carillon_field_names[] = {
   "depths",
   "oldest_pending_time",
   "workers",
+  "next_window",
   NULL,
   "key",
   "weight",
@@ -3751,6 +3756,7 @@ const char *const carillon_field_names[] = {
   "ended_by",
   "left_out",
   "touches",
+  "made_up",
   NULL,
   "freeze",
   "make_up",
@@ -4901,7 +4907,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {85, 3, 9, 0, 0}, /* carillon.v1.MaskingPolicy */
   {88, 6, 9, 0, 0}, /* carillon.v1.NotifyPolicy */
   {94, 3, 9, 0, 0}, /* carillon.v1.LogPolicy */
-  {97, 5, 65535, 0, 0}, /* carillon.v1.ExclusionWindow */
+  {97, 5, 9, 0, 0}, /* carillon.v1.ExclusionWindow */
   {102, 3, 65535, 0, 0}, /* carillon.v1.TraceContext */
   {105, 10, 9, 0, 0}, /* carillon.v1.EventDraft */
   {115, 6, 65535, 0, 0}, /* carillon.v1.ItemError */
@@ -4983,7 +4989,7 @@ const carillon_message_rule carillon_message_rules[] = {
   {685, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
   {690, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
   {695, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {699, 4, 65535, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {699, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
   {703, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
   {705, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
   {710, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
@@ -4991,276 +4997,276 @@ const carillon_message_rule carillon_message_rules[] = {
   {719, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
   {724, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
   {727, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {735, 7, 65535, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {735, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
   {742, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
   {747, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
   {752, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
   {757, 9, 65535, 0, 0}, /* carillon.v1.Skip */
   {766, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
   {772, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {775, 20, 65535, 0, 0}, /* carillon.v1.Calendar */
-  {795, 3, 65535, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {798, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {800, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {805, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {808, 5, 65535, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {813, 4, 65535, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {817, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {821, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {826, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {843, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {849, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {859, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {872, 47, 65535, 0, 0}, /* carillon.v1.Lease */
-  {919, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
-  {929, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {934, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {937, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {945, 16, 9, 0, 0}, /* carillon.v1.Fail */
-  {961, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {965, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {972, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {982, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {984, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {988, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {993, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {1006, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1008, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1010, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1013, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1021, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1027, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1032, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1034, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1037, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1040, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1044, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1046, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1048, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1052, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1056, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1062, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1066, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1070, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1072, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1076, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1079, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1083, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1086, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1090, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1093, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1097, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1099, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1104, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1129, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1134, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1139, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1141, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1146, 37, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1183, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1186, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1190, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1192, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1197, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1202, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1207, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1211, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1213, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1217, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1222, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1256, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1259, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1261, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1266, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1269, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1274, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1278, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1287, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1291, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1294, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1296, 6, 65535, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1302, 9, 65535, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1311, 3, 65535, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1314, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1318, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1321, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1368, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1373, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1375, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1404, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1404, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1408, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1417, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1421, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1426, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1434, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1438, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1440, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1444, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1446, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1450, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1456, 4, 65535, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1460, 6, 65535, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1466, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1470, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1473, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1477, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1477, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1483, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1505, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1508, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1510, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1515, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1517, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1519, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1525, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1534, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1542, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1548, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1552, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1557, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1560, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1564, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1567, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1574, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1579, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1587, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1596, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1634, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1637, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1639, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1644, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1647, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1652, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1656, 43, 9, 0, 0}, /* carillon.v1.Consumer */
-  {1699, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1702, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1704, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1709, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1712, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1717, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1721, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1725, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1727, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1732, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1737, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1741, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1744, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1747, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1753, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1755, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1757, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1759, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1764, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1769, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1773, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1777, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1780, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1786, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1788, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1793, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1799, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1802, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1806, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1810, 62, 65535, 0, 0}, /* carillon.v1.Job */
-  {1872, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1877, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1880, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1883, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1886, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1888, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1894, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1899, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1907, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {1912, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {1935, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {1940, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {1943, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {1946, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {1954, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1959, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1964, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1967, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1971, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1983, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1988, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1990, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1996, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2001, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2004, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2008, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2022, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2027, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2029, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2036, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2040, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2042, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2045, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2051, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2057, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2059, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2061, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2064, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2069, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2092, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2100, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2107, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2111, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2121, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2126, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2134, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2136, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2140, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2149, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2151, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2156, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2160, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2163, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2167, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2172, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2176, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2179, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2182, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2189, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2195, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2210, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2231, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2259, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2259, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2264, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2267, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2269, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2275, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2280, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2284, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2290, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2293, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2295, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2297, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2299, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2301, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2322, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2325, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2327, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2332, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2335, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2340, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2344, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2346, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2348, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2352, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2356, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2361, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2364, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2368, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2373, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2375, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2379, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2424, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2424, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2429, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2432, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {775, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {796, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {799, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {801, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {806, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {809, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {814, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {818, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {822, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {827, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {844, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {850, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {860, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {873, 47, 65535, 0, 0}, /* carillon.v1.Lease */
+  {920, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
+  {930, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {935, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {938, 8, 65535, 0, 0}, /* carillon.v1.Complete */
+  {946, 16, 9, 0, 0}, /* carillon.v1.Fail */
+  {962, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {966, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {973, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {983, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {985, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {989, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {994, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
+  {1007, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1009, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1011, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1014, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1022, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1028, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1033, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1035, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1038, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1041, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1045, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1047, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1049, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1053, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1057, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1063, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1067, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1071, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1073, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1077, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1080, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1084, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1087, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1091, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1094, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1098, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1100, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1105, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1130, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1135, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1140, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1142, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1147, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1185, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1188, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1192, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1194, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1199, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1204, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1209, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1213, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1215, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1219, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1224, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1258, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1261, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1263, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1268, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1271, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1276, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1280, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1289, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1293, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1296, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1298, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1304, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1314, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1317, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1321, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1324, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1371, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1376, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1378, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1407, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1407, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1411, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1420, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1424, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1429, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1437, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1441, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1443, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1447, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1449, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1453, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1459, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1463, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1469, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1473, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1476, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1480, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1480, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1486, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1508, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1511, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1513, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1518, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1520, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1522, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1528, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1537, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1545, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1551, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1555, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1560, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1563, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1567, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1570, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1577, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1582, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1590, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1599, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1637, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1640, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1642, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1647, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1650, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1655, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1659, 43, 9, 0, 0}, /* carillon.v1.Consumer */
+  {1702, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1705, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1707, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1712, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1715, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1720, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1724, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1728, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1730, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1735, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1740, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1744, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1747, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1750, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1756, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1758, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1760, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1762, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1767, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1772, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1776, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1780, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1783, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1789, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1791, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1796, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1802, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1805, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1809, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1813, 62, 65535, 0, 0}, /* carillon.v1.Job */
+  {1875, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1880, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1883, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1886, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1889, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1891, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1897, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1902, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1910, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {1915, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {1938, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {1943, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {1946, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {1949, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {1957, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1962, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1967, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1970, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1974, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1986, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {1991, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {1993, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {1999, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2004, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2007, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2011, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2025, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2030, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2032, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2039, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2043, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2045, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2048, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2054, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2060, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2062, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2064, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2067, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2072, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2095, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2103, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2110, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2114, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2124, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2129, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2137, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2139, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2143, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2152, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2154, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2159, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2163, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2166, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2170, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2175, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2179, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2182, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2185, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2192, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2198, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2213, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2234, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2262, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2262, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2267, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2270, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2275, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2278, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2283, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2287, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2293, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2296, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2298, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2300, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2302, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2304, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2325, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2328, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2330, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2335, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2338, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2343, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2347, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2349, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2351, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2355, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2359, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2364, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2367, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2371, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2376, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2378, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2382, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2427, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2427, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2432, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2435, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5352,7 +5358,7 @@ const uint16_t carillon_value_rules[] = {
   9,
   9,
   9,
-  65535,
+  9,
   1,
   1,
   1,
@@ -5435,7 +5441,7 @@ const uint16_t carillon_value_rules[] = {
   0,
   7,
   7,
-  65535,
+  9,
   7,
   0,
   65535,
@@ -5464,9 +5470,9 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
-  65535,
-  65535,
-  65535,
+  9,
+  9,
+  9,
   0,
   9,
   9,
@@ -5792,42 +5798,52 @@ const char *const carillon_field_deprecations[] = {
   [369] = "Masking leaves a marker in the text itself.",
   [390] = "It would be a guess: use `behind` and `until_time`.",
   [403] = "The log of each attempt begins at 0.",
+  [417] = "Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.",
+  [423] = "ListSkips has the range, with this execution in `made_up_by`.",
+  [424] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [425] = "Every run is a little late. Compare `fire_time` with `due_time`.",
   [430] = "Use `Timeouts.progress` to end an attempt that shows none.",
   [505] = "Executions have no versions, and their ids are never used again: leave it out.",
   [508] = "Executions have no versions, and their ids are never used again: leave it out.",
-  [866] = "Send unanswered changes again: none is applied twice.",
-  [869] = "Pace logs by the results of their chunks.",
-  [902] = "Use the member `event` of a listener's payload.",
-  [1020] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1115] = "A session belongs to no node.",
-  [1119] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1121] = "Use `create_time` and the events `worker.*`.",
-  [1124] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1148] = "A queue is known by its `name`.",
-  [1158] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1165] = "A queue begins with its first use. ListAudit says who changed it.",
-  [2082] = "Use `Job.isolation`.",
-  [2087] = "Use `Job.labels`.",
-  [2095] = "Use `Job.description`.",
-  [2386] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2387] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2388] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2389] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2403] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2408] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2409] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2410] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2412] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2413] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2414] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2415] = "Use `retention`.",
-  [2416] = "Use `retention`.",
-  [2435] = NULL,
+  [652] = "It would cost a write at the end of every run. Get `last_execution`.",
+  [659] = "PreviewSchedule has the expression in plain words.",
+  [661] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [867] = "Send unanswered changes again: none is applied twice.",
+  [870] = "Pace logs by the results of their chunks.",
+  [903] = "Use the member `event` of a listener's payload.",
+  [1021] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1116] = "A session belongs to no node.",
+  [1120] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1122] = "Use `create_time` and the events `worker.*`.",
+  [1125] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1149] = "A queue is known by its `name`.",
+  [1159] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1166] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1484] = "The event `zones.updated` has the time.",
+  [2085] = "Use `Job.isolation`.",
+  [2090] = "Use `Job.labels`.",
+  [2098] = "Use `Job.description`.",
+  [2389] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2390] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2391] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2392] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2406] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2411] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2412] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2413] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2415] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2416] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2417] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2418] = "Use `retention`.",
+  [2419] = "Use `retention`.",
+  [2423] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2438] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
   [44] = "Retention works all the time, and is no operation.",
   [45] = "A deletion is no operation: it goes on by itself and cannot be stopped.",
+  [46] = "Making up is no operation: see `FreezeRecord.made_up`.",
   [75] = "A replayed event has the origin EVENT, and `replayed` in its payload.",
   [161] = "Send NONE; gRPC's gzip compresses whole messages.",
   [166] = "The cluster does not judge workers: use DrainWorker.",

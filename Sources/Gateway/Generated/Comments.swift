@@ -67,7 +67,9 @@ enum Comments {
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
     carillon.v1.LogPolicy.limit_bytes Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
-    carillon.v1.ExclusionWindow.cron When it opens.
+    carillon.v1.ExclusionWindow.cron When it begins.
+    carillon.v1.ExclusionWindow.span How long it lasts, in elapsed time: 1 s to 366 days.
+    carillon.v1.ExclusionWindow.zone Empty is the zone of its calendar or schedule, and UTC for a queue.
     carillon.v1.TraceContext W3C trace context.
     carillon.v1.TraceContext.tracestate Only `traceparent` is carried.
     carillon.v1.EventDraft One event to publish.
@@ -177,7 +179,11 @@ enum Comments {
     carillon.v1.Attempt.log_bytes The log's size and what it lacks, as the worker counted them.
     carillon.v1.Attempt.host The label `host` of its worker, if the execution was placed or ran a command.
     carillon.v1.DueTime The due time of a schedule that an execution stands for.
+    carillon.v1.DueTime.schedule_version Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.
     carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
+    carillon.v1.DueTime.range ListSkips has the range, with this execution in `made_up_by`.
+    carillon.v1.DueTime.previous_success_time It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
+    carillon.v1.DueTime.late Every run is a little late. Compare `fire_time` with `due_time`.
     carillon.v1.ExecutionProgress.percent 0 to 100.
     carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to end an attempt that shows none.
     carillon.v1.EnqueueRequest.job Name or id.
@@ -231,21 +237,29 @@ enum Comments {
     carillon.v1.Schedule.zone IANA name; empty is UTC.
     carillon.v1.Schedule.enabled Absent is true.
     carillon.v1.Schedule.max_runs The most runs; 0 means no limit.
+    carillon.v1.Schedule.exclusions Due times inside these windows are left out. At most 16.
+    carillon.v1.Schedule.calendars Due times on the days and in the windows of these are left out. At most 8 names.
     carillon.v1.Schedule.jitter Drawn anew for each firing.
     carillon.v1.Schedule.spread Each due time is later by less than this. The id decides by how much, so it never changes.
     carillon.v1.Schedule.buffer_limit Of BUFFER_ALL; 0 is 1,000.
     carillon.v1.Schedule.catch_up_window Due times older than this are never made up; 24 h where it is absent.
     carillon.v1.Schedule.catch_up_limit Of EACH; 0 is 100.
     carillon.v1.Schedule.lateness A due time decided within this is late, not missed; 60 s where it is absent.
+    carillon.v1.Schedule.pause_on_failure Pauses it when a run ends FAILED, TIMEOUT or EXPIRED.
+    carillon.v1.Schedule.queue Empty is the job's.
+    carillon.v1.Schedule.priority 1 to 9; 0 is the job's.
     carillon.v1.Schedule.pause Output only.
+    carillon.v1.Schedule.last_state It would cost a write at the end of every run. Get `last_execution`.
     carillon.v1.Schedule.skipped_times Due times that will be left out.
-    carillon.v1.Schedule.words The expression in plain words.
+    carillon.v1.Schedule.words PreviewSchedule has the expression in plain words.
     carillon.v1.Schedule.to_be_computed Without a next due time until the leader has computed it.
+    carillon.v1.Schedule.last_success_time It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
     carillon.v1.Schedule.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Interval.anchor_time Where it is anchored; the schedule's start or creation where it is absent.
     carillon.v1.Pause Why something stands still, who said so and until when.
     carillon.v1.Pause.until_time Only a freeze and a consumer's pause have an end.
     carillon.v1.GetScheduleRequest.schedule Id, or `name` where it is unique, or `job/name`.
+    carillon.v1.PauseScheduleRequest.until_time It resumes by itself then, at most 366 days from now.
     carillon.v1.TriggerScheduleRequest.overlap Instead of the schedule's own.
     carillon.v1.TriggerScheduleResponse.execution Empty where the overlap policy left it out.
     carillon.v1.SkipDueTimesRequest.count The next so many.
@@ -259,7 +273,7 @@ enum Comments {
     carillon.v1.ForecastResponse.Item.zone The schedule's zone.
     carillon.v1.BackfillScheduleRequest.overlap BUFFER_ALL, the default, runs one after the other; ALLOW does not wait; SKIP leaves out what is due while an execution of the schedule is live.
     carillon.v1.BackfillScheduleRequest.rate At most `permits` due times in each `period`.
-    carillon.v1.BackfillScheduleRequest.skip A recorded skip to make up, instead of a range.
+    carillon.v1.BackfillScheduleRequest.skip The id of a recorded skip to make up, instead of a range.
     carillon.v1.PreviewScheduleRequest.schedule A stored schedule, or `definition`.
     carillon.v1.PreviewScheduleRequest.count 0 is 10; at most 1,000.
     carillon.v1.PreviewScheduleResponse.words In plain words.
@@ -270,7 +284,9 @@ enum Comments {
     carillon.v1.Skip.on What stood in the way.
     carillon.v1.Skip.made_up_by The execution that stands for it, or the backfill that made it up.
     carillon.v1.Calendar Days on which schedules that name it do not fire.
-    carillon.v1.Calendar.days `2027-12-24`, or `12-24` for every year.
+    carillon.v1.Calendar.zone IANA name; empty is the zone of each schedule.
+    carillon.v1.Calendar.days `2027-12-24`, `12-24` for every year, or a range of either: `12-24..01-02`. A space and a name may follow. At most 2,000.
+    carillon.v1.Calendar.schedules The first 100 that name it, as `job/name`. Only in GetCalendar.
     carillon.v1.WorkerService.LeaseExecutions Long poll: answers when there is a lease, or at the deadline without one.
     carillon.v1.WorkerService.ListChildResults The results that a lease had no room for. Only its holder gets them.
     carillon.v1.HeldLease A lease by its execution and fencing token.
@@ -358,6 +374,7 @@ enum Comments {
     carillon.v1.Queue.concurrency_per_key Running at once of one fairness key; 0 is without limit.
     carillon.v1.Queue.creator A queue begins with its first use. ListAudit says who changed it.
     carillon.v1.Queue.pending Output only.
+    carillon.v1.Queue.next_window Of its `windows`, the present one or else the next.
     carillon.v1.Queue.Depth What waits, by reason. Only in reads.
     carillon.v1.PauseQueueRequest.until_time Absent: until ResumeQueue.
     carillon.v1.Pool Named units that executions share, whatever their job.
@@ -369,14 +386,15 @@ enum Comments {
     carillon.v1.HoldRecord.name Of the key, job, queue or pool.
     carillon.v1.HoldRecord.execution The execution whose handler asked for it, with its job and queue.
     carillon.v1.ListHoldsRequest.filter Over scope, name, job and queue.
-    carillon.v1.FreezeRequest.filter Over names and labels of the scope.
+    carillon.v1.FreezeRequest.filter Which schedules, queues or modules; with EVERYTHING, which jobs. Empty is all.
     carillon.v1.FreezeRequest.until_time Absent: until Unfreeze.
     carillon.v1.FreezeRecord A freeze in force or gone; what it left out is a range with its id.
     carillon.v1.FreezeRecord.end_time Absent while it is in force.
     carillon.v1.FreezeRecord.ended_by Empty if it ended by itself.
     carillon.v1.FreezeRecord.left_out Due times.
-    carillon.v1.FreezeRecord.touches How many schedules and queues it stopped when it began.
-    carillon.v1.UnfreezeRequest.make_up Make up what it left out.
+    carillon.v1.FreezeRecord.touches How many schedules, and queues or jobs, it stopped when it began.
+    carillon.v1.FreezeRecord.made_up Runs that `make_up` has started or buffered so far.
+    carillon.v1.UnfreezeRequest.make_up Each schedule makes up what the freeze left out, as its `catch_up` says. Also after its end.
     carillon.v1.ClusterService.AddMember Announces a node: its name and its address are kept for it, and it is let in when it asks.
     carillon.v1.ClusterService.ReplaceMember Another node for one of the voters: a learner first, then in its place by one joint change. The answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
     carillon.v1.ClusterService.Release After a restore.
@@ -414,9 +432,14 @@ enum Comments {
     carillon.v1.CheckConsistencyResponse.NodeDigest.note Why there is no digest.
     carillon.v1.CheckConsistencyResponse.NodeDigest.contents Of everything that the store holds, where `full` was asked.
     carillon.v1.ReleaseRequest.validate_only Only list what would happen.
+    carillon.v1.ReleaseRequest.make_up For the due times since the backup, instead of each schedule's `catch_up`.
     carillon.v1.ReleaseRequest.rerun_running Must be true: what ran at the time of the backup becomes LOST and is retried by the rules of its job.
+    carillon.v1.ReleaseResponse.running The first 1,000 executions that ran at the time of the backup.
+    carillon.v1.ReleaseResponse.due_times How many due times wait for a decision, without those that are excluded.
+    carillon.v1.ReleaseResponse.range From the backup until this call.
     carillon.v1.UpdateZonesRequest.bundle A bundle; empty is the leader's system's.
     carillon.v1.ZoneData.release `2026a`.
+    carillon.v1.ZoneData.apply_time The event `zones.updated` has the time.
     carillon.v1.EventService.PublishEvents 1 to 1,000, all or nothing.
     carillon.v1.EventService.CancelEvent Removes a delayed event that still waits for its time.
     carillon.v1.EventService.Subscribe From now, an offset or a time, then the live tail, without a gap between.
@@ -698,6 +721,7 @@ enum Comments {
     carillon.v1.Settings.history_age Use `retention`.
     carillon.v1.Settings.history_count Use `retention`.
     carillon.v1.Settings.redaction_rules Regular expressions for what workers mask in the logs of all jobs.
+    carillon.v1.Settings.follow_system_zones Due times would depend on which node leads. Call UpdateZones.
     carillon.v1.Settings.warnings About the request that this answers.
     carillon.v1.Settings.no_default_masking Workers mask the default patterns only for jobs that set `masking.defaults`.
     carillon.v1.Settings.confine_roles Keeps narrowed roles from the events and queues of others.

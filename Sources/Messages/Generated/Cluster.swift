@@ -666,6 +666,7 @@ public struct ReleaseRequest: WireMessage {
 
   /// Only list what would happen.
   public var validateOnly: Bool = false
+  /// For the due times since the backup, instead of each schedule's `catch_up`.
   public var makeUp: ReleaseRequest.MakeUp = .unspecified
   /// Must be true: what ran at the time of the backup becomes LOST and is retried by the rules of its
   /// job.
@@ -683,8 +684,11 @@ public struct ReleaseRequest: WireMessage {
 public struct ReleaseResponse: WireMessage {
   public var held: Bool = false
   public var snapshotTime: Instant?
+  /// The first 1,000 executions that ran at the time of the backup.
   public var running: [String] = []
+  /// How many due times wait for a decision, without those that are excluded.
   public var dueTimes: UInt64 = 0
+  /// From the backup until this call.
   public var range: TimeRange?
 
   public init(held: Bool = false, snapshotTime: Instant? = nil, running: [String] = [], dueTimes: UInt64 = 0, range: TimeRange? = nil) {
@@ -749,6 +753,7 @@ public struct ZoneData: WireMessage {
   /// `2026a`.
   public var release: String = ""
   public var zones: UInt32 = 0
+  /// The event `zones.updated` has the time.
   public var applyTime: Instant?
   public var names: [String] = []
 

@@ -622,6 +622,7 @@ public struct Attempt: WireMessage {
 /// The due time of a schedule that an execution stands for.
 public struct DueTime: WireMessage {
   public var schedule: String = ""
+  /// Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.
   public var scheduleVersion: UInt64 = 0
   public var dueTime: Instant?
   public var jitteredTime: Instant?
@@ -629,8 +630,11 @@ public struct DueTime: WireMessage {
   public var grantTime: Instant?
   /// How many missed due times it stands for, and which.
   public var standsFor: UInt64 = 0
+  /// ListSkips has the range, with this execution in `made_up_by`.
   public var range: TimeRange?
+  /// It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
   public var previousSuccessTime: Instant?
+  /// Every run is a little late. Compare `fire_time` with `due_time`.
   public var late: Bool = false
   public var backfill: String = ""
 

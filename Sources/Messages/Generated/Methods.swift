@@ -322,7 +322,7 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/CreateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.post, "/api/v1/calendars", body: "calendar")],
-      since: nil, requestRules: MessageRules(121), responseRules: MessageRules(120))
+      since: 9, requestRules: MessageRules(121), responseRules: MessageRules(120))
     public static let getCalendar = Method(
       path: "/carillon.v1.ScheduleService/GetCalendar", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
@@ -337,12 +337,12 @@ public enum Methods {
       path: "/carillon.v1.ScheduleService/UpdateCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateCalendarRequest", response: "carillon.v1.Calendar", routes: [HTTPRoute(.put, "/api/v1/calendars/{calendar.name}", body: "calendar")],
-      since: nil, requestRules: MessageRules(125), responseRules: MessageRules(120))
+      since: 9, requestRules: MessageRules(125), responseRules: MessageRules(120))
     public static let deleteCalendar = Method(
       path: "/carillon.v1.ScheduleService/DeleteCalendar", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteCalendarRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/calendars/{calendar}", body: "")],
-      since: nil, requestRules: MessageRules(126), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(126), responseRules: MessageRules(0))
 
     public static let all: [Method] = [createSchedule, getSchedule, listSchedules, updateSchedule, deleteSchedule, pauseSchedule, resumeSchedule, triggerSchedule, skipDueTimes, forecast, backfillSchedule, previewSchedule, listSkips, createCalendar, getCalendar, listCalendars, updateCalendar, deleteCalendar]
   }

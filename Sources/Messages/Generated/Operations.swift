@@ -18,6 +18,7 @@ public struct Operation: WireMessage {
     case retention
     /// A deletion is no operation: it goes on by itself and cannot be stopped.
     case delete
+    /// Making up is no operation: see `FreezeRecord.made_up`.
     case makeUp
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)

@@ -64,8 +64,10 @@ public struct Queue: WireMessage {
   public var depths: [Queue.Depth] = []
   public var oldestPendingTime: Instant?
   public var workers: UInt32 = 0
+  /// Of its `windows`, the present one or else the next.
+  public var nextWindow: TimeRange?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: Timeout? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0) {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", concurrency: UInt32 = 0, rate: RateLimit? = nil, pause: Pause? = nil, weights: [Queue.FairnessWeight] = [], windows: [ExclusionWindow] = [], depthLimit: UInt64 = 0, depthLimitPerKey: UInt64 = 0, aging: Timeout? = nil, concurrencyPerKey: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", pending: UInt64 = 0, running: UInt64 = 0, delayed: UInt64 = 0, blocked: UInt64 = 0, depths: [Queue.Depth] = [], oldestPendingTime: Instant? = nil, workers: UInt32 = 0, nextWindow: TimeRange? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -90,6 +92,7 @@ public struct Queue: WireMessage {
     self.depths = depths
     self.oldestPendingTime = oldestPendingTime
     self.workers = workers
+    self.nextWindow = nextWindow
   }
 
   public init() {}
@@ -398,6 +401,7 @@ public struct FreezeRequest: WireMessage {
     case schedules
     /// Executions wait.
     case queues
+    /// The jobs of modules: their due times are left out, and their executions wait.
     case modules
     /// Both; the default.
     case everything
@@ -441,7 +445,7 @@ public struct FreezeRequest: WireMessage {
   }
 
   public var scope: FreezeRequest.Scope = .unspecified
-  /// Over names and labels of the scope.
+  /// Which schedules, queues or modules; with EVERYTHING, which jobs. Empty is all.
   public var filter: String = ""
   public var note: String = ""
   /// Absent: until Unfreeze.
@@ -471,10 +475,12 @@ public struct FreezeRecord: WireMessage {
   public var endedBy: String = ""
   /// Due times.
   public var leftOut: UInt64 = 0
-  /// How many schedules and queues it stopped when it began.
+  /// How many schedules, and queues or jobs, it stopped when it began.
   public var touches: UInt64 = 0
+  /// Runs that `make_up` has started or buffered so far.
+  public var madeUp: UInt64 = 0
 
-  public init(id: String = "", scope: FreezeRequest.Scope = .unspecified, filter: String = "", pause: Pause? = nil, endTime: Instant? = nil, endedBy: String = "", leftOut: UInt64 = 0, touches: UInt64 = 0) {
+  public init(id: String = "", scope: FreezeRequest.Scope = .unspecified, filter: String = "", pause: Pause? = nil, endTime: Instant? = nil, endedBy: String = "", leftOut: UInt64 = 0, touches: UInt64 = 0, madeUp: UInt64 = 0) {
     self.id = id
     self.scope = scope
     self.filter = filter
@@ -483,6 +489,7 @@ public struct FreezeRecord: WireMessage {
     self.endedBy = endedBy
     self.leftOut = leftOut
     self.touches = touches
+    self.madeUp = madeUp
   }
 
   public init() {}
@@ -490,7 +497,7 @@ public struct FreezeRecord: WireMessage {
 
 public struct UnfreezeRequest: WireMessage {
   public var freeze: String = ""
-  /// Make up what it left out.
+  /// Each schedule makes up what the freeze left out, as its `catch_up` says. Also after its end.
   public var makeUp: Bool = false
 
   public init(freeze: String = "", makeUp: Bool = false) {
@@ -585,6 +592,9 @@ extension Queue: @unsafe Carried {
     }
     if unsafe c.pointee.oldest_pending_time != nil { self.oldestPendingTime = try unsafe Reading.instant(c.pointee.oldest_pending_time, "oldest_pending_time") }
     self.workers = unsafe c.pointee.workers
+    if unsafe c.pointee.next_window != nil {
+      self.nextWindow = try unsafe Reading.message(c.pointee.next_window, "next_window")
+    }
   }
 
   @inline(never)
@@ -650,6 +660,9 @@ extension Queue: @unsafe Carried {
       unsafe c.pointee.oldest_pending_time = Writing.instant(oldestPendingTime)
     }
     unsafe c.pointee.workers = workers
+    if let nextWindow {
+      unsafe c.pointee.next_window = Writing.message(nextWindow)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -678,6 +691,7 @@ extension Queue: @unsafe Carried {
     writer.field("depths", depths)
     writer.field("oldestPendingTime", oldestPendingTime)
     writer.field("workers", workers)
+    writer.field("nextWindow", nextWindow)
     writer.endObject()
   }
 }
@@ -1830,6 +1844,7 @@ extension FreezeRecord: @unsafe Carried {
     if unsafe c.pointee.ended_by.len > 0 { self.endedBy = try unsafe Reading.text(c.pointee.ended_by, "ended_by") }
     self.leftOut = unsafe c.pointee.left_out
     self.touches = unsafe c.pointee.touches
+    self.madeUp = unsafe c.pointee.made_up
   }
 
   @inline(never)
@@ -1853,6 +1868,7 @@ extension FreezeRecord: @unsafe Carried {
     }
     unsafe c.pointee.left_out = leftOut
     unsafe c.pointee.touches = touches
+    unsafe c.pointee.made_up = madeUp
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1865,6 +1881,7 @@ extension FreezeRecord: @unsafe Carried {
     writer.field("endedBy", endedBy)
     writer.field("leftOut", leftOut)
     writer.field("touches", touches)
+    writer.field("madeUp", madeUp)
     writer.endObject()
   }
 }

@@ -131,7 +131,9 @@ public struct Schedule: WireMessage {
   public var endTime: Instant?
   /// The most runs; 0 means no limit.
   public var maxRuns: UInt64 = 0
+  /// Due times inside these windows are left out. At most 16.
   public var exclusions: [ExclusionWindow] = []
+  /// Due times on the days and in the windows of these are left out. At most 8 names.
   public var calendars: [String] = []
   /// Drawn anew for each firing.
   public var jitter: Timeout?
@@ -145,8 +147,11 @@ public struct Schedule: WireMessage {
   public var catchUpLimit: UInt32 = 0
   /// A due time decided within this is late, not missed; 60 s where it is absent.
   public var lateness: Timeout?
+  /// Pauses it when a run ends FAILED, TIMEOUT or EXPIRED.
   public var pauseOnFailure: Bool = false
+  /// Empty is the job's.
   public var queue: String = ""
+  /// 1 to 9; 0 is the job's.
   public var priority: UInt32 = 0
   /// Output only.
   public var pause: Pause? {
@@ -157,6 +162,7 @@ public struct Schedule: WireMessage {
   public var nextRunTime: Instant?
   public var lastRunTime: Instant?
   public var lastExecution: String = ""
+  /// It would cost a write at the end of every run. Get `last_execution`.
   public var lastState: Execution.State = .unspecified
   public var runs: UInt64 = 0
   public var skips: UInt64 = 0
@@ -165,10 +171,11 @@ public struct Schedule: WireMessage {
   /// Due times that will be left out.
   public var skippedTimes: [Instant] = []
   public var skipNext: UInt32 = 0
-  /// The expression in plain words.
+  /// PreviewSchedule has the expression in plain words.
   public var words: String = ""
   /// Without a next due time until the leader has computed it.
   public var toBeComputed: Bool = false
+  /// It would cost a write at the end of every run. List the COMPLETED executions of the schedule.
   public var lastSuccessTime: Instant?
   public var warnings: [String] = []
   public var liveExecutions: UInt32 = 0
@@ -408,6 +415,7 @@ public struct DeleteScheduleRequest: WireMessage {
 public struct PauseScheduleRequest: WireMessage {
   public var schedule: String = ""
   public var note: String = ""
+  /// It resumes by itself then, at most 366 days from now.
   public var untilTime: Instant?
 
   public init(schedule: String = "", note: String = "", untilTime: Instant? = nil) {
@@ -545,7 +553,7 @@ public struct BackfillScheduleRequest: WireMessage {
   /// At most `permits` due times in each `period`.
   public var rate: RateLimit?
   public var validateOnly: Bool = false
-  /// A recorded skip to make up, instead of a range.
+  /// The id of a recorded skip to make up, instead of a range.
   public var skip: String = ""
 
   public init(schedule: String = "", range: TimeRange? = nil, overlap: Schedule.Overlap = .unspecified, rate: RateLimit? = nil, validateOnly: Bool = false, skip: String = "") {
@@ -746,16 +754,20 @@ public struct Calendar: WireMessage {
   public var id: String = ""
   public var version: UInt64 = 0
   public var description: String = ""
+  /// IANA name; empty is the zone of each schedule.
   public var zone: String = ""
-  /// `2027-12-24`, or `12-24` for every year.
+  /// `2027-12-24`, `12-24` for every year, or a range of either: `12-24..01-02`. A space and a name may
+  /// follow. At most 2,000.
   public var days: [String] = []
   public var windows: [ExclusionWindow] = []
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
   public var creator: String = ""
+  /// The first 100 that name it, as `job/name`. Only in GetCalendar.
+  public var schedules: [String] = []
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", zone: String = "", days: [String] = [], windows: [ExclusionWindow] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, description: String = "", zone: String = "", days: [String] = [], windows: [ExclusionWindow] = [], createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", schedules: [String] = []) {
     self.name = name
     self.id = id
     self.version = version
@@ -767,6 +779,7 @@ public struct Calendar: WireMessage {
     self.updateTime = updateTime
     self.labels = labels
     self.creator = creator
+    self.schedules = schedules
   }
 
   public init() {}
@@ -2387,6 +2400,9 @@ extension Calendar: @unsafe Carried {
       self.labels = try unsafe Reading.labels(c.pointee.n_labels, "labels") { place in unsafe (c.pointee.labels[place]?.pointee.key, c.pointee.labels[place]?.pointee.value) }
     }
     if unsafe c.pointee.creator.len > 0 { self.creator = try unsafe Reading.text(c.pointee.creator, "creator") }
+    if unsafe c.pointee.n_schedules > 0 {
+      self.schedules = try unsafe Reading.texts(c.pointee.n_schedules, c.pointee.schedules, "schedules")
+    }
   }
 
   @inline(never)
@@ -2430,6 +2446,10 @@ extension Calendar: @unsafe Carried {
     if !creator.isEmpty {
       unsafe c.pointee.creator = Writing.bytes(creator)
     }
+    if !schedules.isEmpty {
+      unsafe c.pointee.n_schedules = schedules.count
+      unsafe c.pointee.schedules = Writing.all(schedules)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2445,6 +2465,7 @@ extension Calendar: @unsafe Carried {
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
     writer.field("creator", creator)
+    writer.field("schedules", schedules)
     writer.endObject()
   }
 }

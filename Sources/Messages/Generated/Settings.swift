@@ -64,6 +64,7 @@ public struct Settings: WireMessage {
   /// Regular expressions for what workers mask in the logs of all jobs.
   public var redactionRules: [String] = []
   public var eventsMustBeDeclared: Bool = false
+  /// Due times would depend on which node leads. Call UpdateZones.
   public var followSystemZones: Bool = false
   /// About the request that this answers.
   public var warnings: [String] = []

@@ -689,9 +689,11 @@ public struct LogPolicy: WireMessage {
 
 /// A wall-clock window, in a zone, when nothing starts.
 public struct ExclusionWindow: WireMessage {
-  /// When it opens.
+  /// When it begins.
   public var cron: String = ""
+  /// How long it lasts, in elapsed time: 1 s to 366 days.
   public var span: Timeout?
+  /// Empty is the zone of its calendar or schedule, and UTC for a queue.
   public var zone: String = ""
   public var note: String = ""
 

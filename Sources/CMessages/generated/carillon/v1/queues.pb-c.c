@@ -347,7 +347,7 @@ const ProtobufCMessageDescriptor carillon__v1__queue__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__queue__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[24] =
+static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[25] =
 {
   {
     "name",
@@ -637,6 +637,18 @@ static const ProtobufCFieldDescriptor carillon__v1__queue__field_descriptors[24]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "next_window",
+    37,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Queue, next_window),
+    &carillon__v1__time_range__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__queue__field_indices_by_name[] = {
   11,   /* field[11] = aging */
@@ -653,6 +665,7 @@ static const unsigned carillon__v1__queue__field_indices_by_name[] = {
   1,   /* field[1] = id */
   15,   /* field[15] = labels */
   0,   /* field[0] = name */
+  24,   /* field[24] = next_window */
   22,   /* field[22] = oldest_pending_time */
   6,   /* field[6] = pause */
   17,   /* field[17] = pending */
@@ -669,7 +682,7 @@ static const ProtobufCIntRange carillon__v1__queue__number_ranges[3 + 1] =
   { 1, 0 },
   { 16, 13 },
   { 30, 17 },
-  { 0, 24 }
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor carillon__v1__queue__descriptor =
 {
@@ -679,7 +692,7 @@ const ProtobufCMessageDescriptor carillon__v1__queue__descriptor =
   "Carillon__V1__Queue",
   "carillon.v1",
   sizeof(Carillon__V1__Queue),
-  24,
+  25,
   carillon__v1__queue__field_descriptors,
   carillon__v1__queue__field_indices_by_name,
   3,  carillon__v1__queue__number_ranges,
@@ -2209,7 +2222,7 @@ const ProtobufCMessageDescriptor carillon__v1__freeze_request__descriptor =
   (ProtobufCMessageInit) carillon__v1__freeze_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__freeze_record__field_descriptors[8] =
+static const ProtobufCFieldDescriptor carillon__v1__freeze_record__field_descriptors[9] =
 {
   {
     "id",
@@ -2307,6 +2320,18 @@ static const ProtobufCFieldDescriptor carillon__v1__freeze_record__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "made_up",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__FreezeRecord, made_up),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__freeze_record__field_indices_by_name[] = {
   4,   /* field[4] = end_time */
@@ -2314,6 +2339,7 @@ static const unsigned carillon__v1__freeze_record__field_indices_by_name[] = {
   2,   /* field[2] = filter */
   0,   /* field[0] = id */
   6,   /* field[6] = left_out */
+  8,   /* field[8] = made_up */
   3,   /* field[3] = pause */
   1,   /* field[1] = scope */
   7,   /* field[7] = touches */
@@ -2321,7 +2347,7 @@ static const unsigned carillon__v1__freeze_record__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__freeze_record__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 8 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__freeze_record__descriptor =
 {
@@ -2331,7 +2357,7 @@ const ProtobufCMessageDescriptor carillon__v1__freeze_record__descriptor =
   "Carillon__V1__FreezeRecord",
   "carillon.v1",
   sizeof(Carillon__V1__FreezeRecord),
-  8,
+  9,
   carillon__v1__freeze_record__field_descriptors,
   carillon__v1__freeze_record__field_indices_by_name,
   1,  carillon__v1__freeze_record__number_ranges,

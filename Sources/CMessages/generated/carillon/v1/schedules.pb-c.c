@@ -2833,7 +2833,7 @@ const ProtobufCMessageDescriptor carillon__v1__calendar__labels_entry__descripto
   (ProtobufCMessageInit) carillon__v1__calendar__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__calendar__field_descriptors[11] =
+static const ProtobufCFieldDescriptor carillon__v1__calendar__field_descriptors[12] =
 {
   {
     "name",
@@ -2967,6 +2967,18 @@ static const ProtobufCFieldDescriptor carillon__v1__calendar__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "schedules",
+    20,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__Calendar, n_schedules),
+    offsetof(Carillon__V1__Calendar, schedules),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__calendar__field_indices_by_name[] = {
   7,   /* field[7] = create_time */
@@ -2976,6 +2988,7 @@ static const unsigned carillon__v1__calendar__field_indices_by_name[] = {
   1,   /* field[1] = id */
   9,   /* field[9] = labels */
   0,   /* field[0] = name */
+  11,   /* field[11] = schedules */
   8,   /* field[8] = update_time */
   2,   /* field[2] = version */
   6,   /* field[6] = windows */
@@ -2985,7 +2998,7 @@ static const ProtobufCIntRange carillon__v1__calendar__number_ranges[2 + 1] =
 {
   { 1, 0 },
   { 16, 7 },
-  { 0, 11 }
+  { 0, 12 }
 };
 const ProtobufCMessageDescriptor carillon__v1__calendar__descriptor =
 {
@@ -2995,7 +3008,7 @@ const ProtobufCMessageDescriptor carillon__v1__calendar__descriptor =
   "Carillon__V1__Calendar",
   "carillon.v1",
   sizeof(Carillon__V1__Calendar),
-  11,
+  12,
   carillon__v1__calendar__field_descriptors,
   carillon__v1__calendar__field_indices_by_name,
   2,  carillon__v1__calendar__number_ranges,

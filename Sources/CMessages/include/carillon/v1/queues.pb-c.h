@@ -133,10 +133,11 @@ struct  Carillon__V1__Queue
   Carillon__V1__Queue__Depth **depths;
   Google__Protobuf__Timestamp *oldest_pending_time;
   uint32_t workers;
+  Carillon__V1__TimeRange *next_window;
 };
 #define CARILLON__V1__QUEUE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__queue__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, NULL, 0 }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, 0, NULL, NULL, 0,NULL, 0,NULL, 0, 0, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0,NULL, NULL, 0, NULL }
 
 
 struct  Carillon__V1__GetQueueRequest
@@ -419,10 +420,11 @@ struct  Carillon__V1__FreezeRecord
   ProtobufCBinaryData ended_by;
   uint64_t left_out;
   uint64_t touches;
+  uint64_t made_up;
 };
 #define CARILLON__V1__FREEZE_RECORD__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__freeze_record__descriptor) \
-    , {0,NULL}, CARILLON__V1__FREEZE_REQUEST__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, NULL, NULL, {0,NULL}, 0, 0 }
+    , {0,NULL}, CARILLON__V1__FREEZE_REQUEST__SCOPE__SCOPE_UNSPECIFIED, {0,NULL}, NULL, NULL, {0,NULL}, 0, 0, 0 }
 
 
 struct  Carillon__V1__UnfreezeRequest

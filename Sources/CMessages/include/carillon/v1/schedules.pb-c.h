@@ -528,10 +528,12 @@ struct  Carillon__V1__Calendar
   size_t n_labels;
   Carillon__V1__Calendar__LabelsEntry **labels;
   ProtobufCBinaryData creator;
+  size_t n_schedules;
+  ProtobufCBinaryData *schedules;
 };
 #define CARILLON__V1__CALENDAR__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__calendar__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, 0,NULL, 0,NULL, NULL, NULL, 0,NULL, {0,NULL}, 0,NULL }
 
 
 struct  Carillon__V1__CreateCalendarRequest
