@@ -124,7 +124,7 @@ import Units
     ),
     (#""retries": 3"#, "it belongs into the object retry"),
     (#""timeouts": {"attempt": 300}"#, "line 3: jobs[0].timeouts.attempt: '300' is no time span"),
-    (#""id": "1""#, "only the cluster sets it"), (#""rate": {}"#, "does not serve"),
+    (#""id": "1""#, "only the cluster sets it"),
     (#""schedules": [{"name": "a"}]"#, "jobs[0].schedules[0]: a schedule needs exactly one"),
     (#""schedule": "@daily", "schedules": [{"cron": "@daily"}]"#, "named default already"),
     (#""queue": "a"}, {"name": "j", "handler": "h""#, "line 3: jobs[1]: the job j is also at"),

@@ -737,5 +737,5 @@ BLOCKS = {
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
     "notices": NOTICES,
-    "secrets": SECRETS, POOLS,
+    "secrets": SECRETS, "pools": POOLS,
 }

@@ -13,14 +13,14 @@ from pathlib import Path
 
 from rest.nodes import BIN, eventually
 
-from . import (
+from . import (  # noqa: F401, they add their cases
     cases_consumers,
     cases_events,
     cases_executions,
     cases_notices,
     cases_pools,
     cases_secrets,
-)  # noqa: F401, they add their cases
+)
 from .api import METHODS, Refused, leaves
 from .cases import CASES, SCENES, Repeats, Sent, Tested, Warns
 from .node import node

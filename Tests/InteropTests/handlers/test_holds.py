@@ -30,9 +30,13 @@ class Holds(NodeCase):
         return read()
 
     def test_a_hold_reaches_the_cluster_and_a_refused_one_delays_its_own_execution(self):
-        keys = {"concurrencyPerKey": 1, "concurrencyPointer": "/host"}
-        jobs = {name: {"handler": name.replace(".py", ".py#run")} | keys for name in FILES}
-        self.ctl("module", "apply", write(self.folder / "m", FILES | manifest(jobs)))
+        keys = {"retries": 1, "concurrencyPerKey": 1, "concurrencyPointer": "/host"}
+        jobs = {name: name.replace(".py", ".py#run") for name in FILES}
+        self.ctl(
+            "module",
+            "apply",
+            write(self.folder / "m", FILES | {"manifest.json": manifest(jobs, **keys)}),
+        )
         self.worker("w")
         ran = {name: self.first_attempt(name) for name in FILES}
         outcomes = [one["attempts"][0]["outcome"] for one in ran.values()]
