@@ -15,6 +15,7 @@ struct DiskMaintenance {
   var gauge = DiskGauge()
   var merging: MergeState?
   var reclaiming = Reclaiming()
+  var compactionWaiters: [(_ isStopped: Bool) -> Void] = []
   var scrub = Scrub()
   var memory = FreedMemory()
 }
@@ -105,6 +106,11 @@ extension Node {
       return pool.submit { _ in state.stopReclaiming() }
     }
     guard disk.hasDeletedRows, turn.now >= maintenance.reclaiming.nextStart else { return }
+    startReclaiming()
+  }
+
+  func startReclaiming() {
+    guard let disk, let state = disk.state else { return }
     maintenance.reclaiming.begin(maintenance.gauge)
     disk.hasDeletedRows = false
     let inbox = disk.inbox
@@ -124,6 +130,9 @@ extension Node {
     case .failure(let error): return stopOnDiskError(error)
     }
     if maintenance.reclaiming.isStopped { disk?.hasDeletedRows = true }
+    for waiter in exchange(&maintenance.compactionWaiters, with: []) {
+      waiter(maintenance.reclaiming.isStopped)
+    }
     maintenance.reclaiming.end(at: turn.now)
   }
 

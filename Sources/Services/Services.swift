@@ -28,28 +28,6 @@ public enum Services {
     AccessService(context: context).register(into: &router)
     HealthService(context: context).register(into: &router)
     ReflectionService(context: context).register(into: &router)
-    refuseOthers(on: node, &router)
-  }
-
-  /// Registers the methods of the API that this version does not serve. They fail with a sentence
-  /// that says so: a bare "unknown method" would suggest to a client that it talks to another
-  /// system.
-  private static func refuseOthers(on node: Node, _ router: inout Router) {
-    let served = Set(router.paths)
-    // Only methods of Carillon's own API have a role.
-    for method in Methods.all where method.role != .unspecified && !served.contains(method.path) {
-      let failure = Services.notServed(method)
-      node.serve(into: &router, method, .local) { call in call.fail(failure) }
-    }
-  }
-
-  static func notServed(_ method: Messages.Method) -> Failure {
-    let name = method.path.split(separator: "/").last.map { String($0) } ?? method.path
-    var failure = Failure(
-      .unimplemented, .unimplemented,
-      "\(name) is part of the API and not of this version of clusterd")
-    failure.metadata = [Failure.Entry("method", method.path)]
-    return failure
   }
 
   /// The services that reflection and health report, sorted by name.

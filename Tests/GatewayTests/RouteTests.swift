@@ -60,8 +60,12 @@ import Units
       #expect(target != nil && target != .null, "\(pointer)")
     }
     #expect(document.value(at: "/components/schemas/TokenInput/required/0")?.text == "principal")
-    let job = document.value(at: "/components/schemas/JobInput/properties")
-    #expect(job?["approval"]?["x-not-served"] != nil && job?["retry"]?["x-not-served"] == nil)
+    for name in ["Settings", "SettingsInput"] {
+      let fields = document.value(at: "/components/schemas/\(name)/properties")
+      #expect(fields?["historyAge"]?["deprecated"] == .bool(true))
+      #expect(fields?["historyAge"]?["description"]?.text == "Use `retention`.")
+      #expect(fields?["retention"]?["deprecated"] == nil)
+    }
   }
 
   @Test func dateHasTheFormOfHTTP() {

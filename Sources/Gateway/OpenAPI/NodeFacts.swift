@@ -3,13 +3,6 @@ import Messages
 /// What the node does and `proto/` does not say. Tests/InteropTests/rest/test_document.py compares it
 /// with a running node.
 enum NodeFacts {
-  /// The methods that the API declares and that this release answers with 501.
-  private static let notServed: Set<Substring> = [
-    "CreateCalendar", "ListCalendars", "GetCalendar", "UpdateCalendar", "DeleteCalendar",
-    "GetFlow", "ApproveExecution", "RefuseExecution",
-    "ListSettingsHistory", "Compact",
-  ]
-
   /// By message, the fields without which every request is refused. The path gives further ones.
   private static let required: [String: [String]] = [
     "CheckAccessRequest": ["method"], "SignInRequest": ["secret_hash"],
@@ -37,7 +30,7 @@ enum NodeFacts {
   ]
 
   static func isServed(_ route: Route) -> Bool {
-    route.transfer != .unavailable && !notServed.contains(route.method.name)
+    route.transfer != .unavailable
   }
 
   static func requiredFields(of type: MessageType) -> [Field] {

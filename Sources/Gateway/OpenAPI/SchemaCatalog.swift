@@ -31,17 +31,14 @@ struct SchemaCatalog {
 
   /// The description of a field in a request, and a mark if the node refuses the field.
   func describe(_ value: JSON, as field: Field, of type: MessageType, _ text: JSON?) -> JSON {
-    guard written.contains(type.name) else { return value.adding(["description": text]) }
-    guard field.options.hasSince else {
-      return value.adding([
-        "description": .string("Not served by this release: a value is refused with 501."),
-        "x-not-served": .bool(true),
-      ])
+    if field.options.isDeprecated {
+      return value.adding(["description": text, "deprecated": .bool(true)])
     }
+    guard written.contains(type.name) else { return value.adding(["description": text]) }
     guard case .enumeration(let index) = field.kind,
       case let names = schema.enums[index].valuesWithoutSince, !names.isEmpty
     else { return value.adding(["description": text]) }
-    let note = "Not served by this release: \(names.joined(separator: ", "))."
+    let note = "Refused: \(names.joined(separator: ", "))."
     return value.adding([
       "description": .string([text?.text, note].compactMap { $0 }.joined(separator: " "))
     ])
@@ -125,6 +122,7 @@ struct SchemaCatalog {
   ) -> JSON {
     var (value, description) = (value(of: spelling, use), description)
     let field = spelling.field
+    if field.options.isDeprecated { return describe(value, as: field, of: type, description) }
     guard use == .body else { return value.adding(["description": description]) }
     let isRequired = NodeFacts.requiredFields(of: type).contains { $0 === field }
     let alias = type.aliases.first { $0.parents.first ?? $0.field === field }
@@ -171,7 +169,11 @@ struct SchemaCatalog {
     case .enumeration(let place):
       let type = schema.enums[place]
       let name = Schema.shortName(type.name)
-      made[name] = string.adding(["enum": .strings(type.values.map(\.name))])
+      let note = "Deprecated: \(type.deprecatedValues.joined(separator: ", "))."
+      made[name] = string.adding([
+        "enum": .strings(type.values.map(\.name)),
+        "description": type.deprecatedValues.isEmpty ? nil : .string(note),
+      ])
       return .reference("schemas", name)
     case .message(let place): return reference(to: schema.messages[place], use)
     }

@@ -39,6 +39,7 @@ final class Field: Sendable {
     var sendsDefault = false
     /// Whether it has the option `since`, without which no write acts on it.
     var hasSince = false
+    var isDeprecated = false
   }
 
   let name: String
@@ -134,4 +135,5 @@ struct EnumType: Sendable {
   var values: [(name: String, number: Int32)]
   /// The values besides the default that lack the option `value_since`.
   var valuesWithoutSince: [String]
+  var deprecatedValues: [String]
 }

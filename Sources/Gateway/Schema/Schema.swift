@@ -48,6 +48,8 @@ private struct Declarations {
   /// The numbers of the options in `options.proto`.
   private static let (sealed, json, outputOnly) = (50_001, 50_002, 50_008)
   private static let (since, valueSince) = (50_004, 50_006)
+  /// In `descriptor.proto`.
+  private static let (deprecatedField, deprecatedValue) = (3, 1)
   /// Without a payload these keep an existing one, which a client that writes null for what it has not
   /// set must not lose.
   private static let keepingPayloads = ["TriggerScheduleRequest", "RequeueExecutionsRequest"]
@@ -74,8 +76,13 @@ private struct Declarations {
       let withoutSince = descriptor.messages(2).filter {
         $0.number(2) != 0 && $0.messages(3).first?.last(Declarations.valueSince) == nil
       }
+      let deprecated = withoutSince.filter {
+        $0.messages(3).first?.number(Declarations.deprecatedValue) == 1
+      }
       enums.append(
-        EnumType(name: name, values: values, valuesWithoutSince: withoutSince.map { $0.text(1) }))
+        EnumType(
+          name: name, values: values, valuesWithoutSince: withoutSince.map { $0.text(1) },
+          deprecatedValues: deprecated.map { $0.text(1) }))
     }
     for descriptor in new {
       let name = "\(scope).\(descriptor.text(1))"
@@ -112,6 +119,7 @@ private struct Declarations {
         options.holdsNull = !Declarations.keepingPayloads.contains(message.text(1))
       }
       options.sendsDefault = name == "network" && message.text(1) == "ResourceLimits"
+      options.isDeprecated = declared.number(Declarations.deprecatedField) != 0
       options.hasSince = declared.last(Declarations.since) != nil
       return Field(
         name: name, jsonName: descriptor.text(10), number: Int(descriptor.number(3)),

@@ -14,6 +14,13 @@ extension Checks {
     }
   }
 
+  static func fail(_ report: Fail) throws(Failure) {
+    try json(report.result, report.contentType, at: "fail.result")
+    for (place, event) in report.events.enumerated() {
+      try json(event.payload, event.contentType, at: "fail.events[\(place)].payload")
+    }
+  }
+
   /// Checks that the lines can be stored and read again. Measures a chunk that does not state its
   /// length.
   static func log(_ chunk: LogChunk, at path: String) throws(Failure) -> LogChunk {

@@ -10,7 +10,10 @@ enum VersionCheck {
   static func refusal(
     of request: Bytes, _ method: Messages.Method, at version: UInt32
   ) -> Failure? {
-    guard let since = method.since else { return Services.notServed(method) }
+    guard let since = method.since else {
+      return Failure(
+        .internal, .internalError, "\(method.name) changes no state, so it is no command")
+    }
     guard since <= version else {
       var failure = Failure(
         .unimplemented, .unimplemented, "\(method.name) \(newer(since, version))")

@@ -17,14 +17,8 @@ struct Diagnosis {
   static let relayPatience = HostProbe.patience + .seconds(2)
 
   func start(_ request: DiagnoseRequest, _ call: NodeCall) throws(Failure) {
-    if request.node.isEmpty || request.node == node.options.name { return diagnose(call) }
-    let members = node.status().members
-    guard let id = node.member(named: request.node), members.contains(where: { $0.id == id }) else {
-      var failure = Failure.notFound("member", request.node.prefix(bytes: 128))
-      failure.message += "; the members are \(Findings.list(members.map { node.name(of: $0.id) }))"
-      throw failure
-    }
-    if id == node.id { diagnose(call) } else { relay(to: id, call) }
+    guard let other = try node.otherMember(named: request.node) else { return diagnose(call) }
+    relay(to: other, call)
   }
 
   private func diagnose(_ call: NodeCall) {
@@ -175,5 +169,19 @@ extension Findings {
     }
     return Finding.warning("its release cannot check its own machine", "upgrade it").of(
       name, "doctor")
+  }
+}
+
+extension Node {
+  /// Nil if the name is empty or this node's.
+  func otherMember(named text: String) throws(Failure) -> NodeID? {
+    if text.isEmpty || text == options.name { return nil }
+    let members = status().members
+    guard let found = member(named: text), members.contains(where: { $0.id == found }) else {
+      var failure = Failure.notFound("member", text.prefix(bytes: 128))
+      failure.message += "; the members are \(Findings.list(members.map { name(of: $0.id) }))"
+      throw failure
+    }
+    return found == id ? nil : found
   }
 }

@@ -56,6 +56,7 @@ extension JobNotice {
     case (.failed, "ATTEMPT_LOST"): return "its attempt was cut off and is not repeated\(reported)"
     case (.failed, "POISONED"): return "its attempts were cut off too often\(reported)"
     case (.failed, _): return error.isEmpty ? "exit code \(exitCode)" : error
+    case (.ranTooLong, "LATE"): return "it had not ended by the time when it should have"
     case (.ranTooLong, _): return "it was still running after \(span)"
     case (.didNotStart, "EXPIRED"): return "it expired before it could start"
     case (.didNotStart, "MISSED"):

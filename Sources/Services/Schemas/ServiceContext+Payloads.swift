@@ -44,6 +44,13 @@ extension Payloads {
       events: report.events, eventPath: "complete.events")
   }
 
+  /// Nil if it has no events.
+  init?(of failure: Fail) {
+    guard !failure.events.isEmpty else { return nil }
+    self.init(events: failure.events, at: "fail.events")
+    report = Complete(execution: failure.execution, token: failure.token)
+  }
+
   /// The payloads that have a schema, each with it.
   fileprivate func paired(
     _ byJob: [JobReference: PayloadSchema], _ byEvent: [String: PayloadSchema]

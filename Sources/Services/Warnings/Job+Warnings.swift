@@ -13,6 +13,10 @@ extension Job {
       ("input", !isCommand && !input.isEmpty, "the job has no command"),
       ("writable_paths", isOutside && !writablePaths.isEmpty, outside),
       ("resources.network", isOutside && deniesNetwork, outside),
+      (
+        "retry.multiplier_permille", retry?.backoff == .fixed && retry?.multiplierPermille != 0,
+        "the backoff is fixed"
+      ),
     ] where isIdle {
       warnings.append("\(path) has no effect: \(why)")
     }

@@ -121,9 +121,13 @@ final class WorkStream {
       submit(
         .complete, CompleteExecutionRequest(complete: complete).encoded(), request.sequence,
         session,
+        creates: !complete.events.isEmpty || !complete.enqueues.isEmpty,
         after: Payloads(of: complete).flatMap { context.stateCheck(of: $0) })
     case .fail(let fail):
-      submit(.fail, FailExecutionRequest(fail: fail).encoded(), request.sequence, session)
+      try Checks.fail(fail)
+      submit(
+        .fail, FailExecutionRequest(fail: fail).encoded(), request.sequence, session,
+        after: Payloads(of: fail).flatMap { context.stateCheck(of: $0) })
     case .log(let chunk):
       let body = AppendLogsRequest(chunk: try Checks.log(chunk, at: "log")).encoded()
       submit(.appendLogs, body, request.sequence, session)
@@ -158,7 +162,7 @@ final class WorkStream {
 
   private func submit(
     _ kind: CommandKind, _ body: Bytes, _ sequence: UInt64, _ session: RecordID,
-    after check: ServiceContext.StateCheck? = nil
+    creates: Bool = false, after check: ServiceContext.StateCheck? = nil
   ) {
     unanswered += 1
     if unanswered >= WorkStream.unansweredLimit { call.pause() }
@@ -173,6 +177,9 @@ final class WorkStream {
         // there.
         if failure.code == .unavailable { return finish(failure) }
         result.error = ItemError(failure)
+      }
+      if creates, case .success(let bytes) = answer.result {
+        result.created = (try? CompleteExecutionResponse(decoding: bytes))?.created ?? []
       }
       result.index = answer.position.index.rawValue
       results.append(result)

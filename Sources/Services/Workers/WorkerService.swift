@@ -34,7 +34,12 @@ struct WorkerService {
       return ServiceContext.ConvertedRequest(
         kind: .complete, body: body, payloads: Payloads(of: complete))
     }
-    context.registerWrite(&router, Method.failExecution, .fail)
+    context.registerWrite(&router, Method.failExecution, .fail) {
+      (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
+      guard let fail = (try? FailExecutionRequest(decoding: body))?.fail else { return nil }
+      try Checks.fail(fail)
+      return ServiceContext.ConvertedRequest(kind: .fail, body: body, payloads: Payloads(of: fail))
+    }
     context.registerWrite(&router, Method.appendLogs) { (call) throws(Failure) in
       var request = try AppendLogsRequest(decoding: call.request)
       if let chunk = request.chunk { request.chunk = try Checks.log(chunk, at: "chunk") }

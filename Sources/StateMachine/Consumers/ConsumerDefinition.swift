@@ -73,7 +73,7 @@ struct ConsumerDefinition: Sendable {
 
   private func refuseIdleFields() throws(Refusal) {
     if message.backoff?.retries != nil {
-      throw .exclusive("consumer.backoff.retries", other: "max_deliveries")
+      throw .meaningless("consumer.backoff.retries")
     }
     if message.backoff?.lostLimit != 0 { throw .meaningless("consumer.backoff.lost_limit") }
     if message.backoff?.finalExitCodes != [] {

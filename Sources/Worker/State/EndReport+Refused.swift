@@ -11,6 +11,10 @@ extension EndReport {
       next.failure = Failure(outcome: .failed, error: describe(refusal), reason: refusal.reason)
       return next
     }
+    if !result.isEmpty, refusal.field == "fail.result" {
+      next.failure = failure
+      return next
+    }
     if case .hold(let hold) = failure.retryRequest {
       // This execution at least leaves alone what the handler wanted to spare.
       next = self
