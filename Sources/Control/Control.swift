@@ -25,7 +25,7 @@ struct Clusterctl: AsyncParsableCommand {
       AccessCommand.self, LoginCommand.self, LogoutCommand.self, AuditCommand.self,
       SecretCommand.self,
       SnapshotCommand.self, ReleaseCommand.self, RecoverCommand.self,
-      DoctorCommand.self, LogLevelCommand.self, ZonesCommand.self,
+      DoctorCommand.self, LogLevelCommand.self, CompactCommand.self, ZonesCommand.self,
       VersionCommand.self, CompletionCommand.self, ReferenceCommand.self,
     ])
 

@@ -31,6 +31,7 @@ enum EveryField {
     case .time: ("2033-05-18T03:33:20Z", .string("2033-05-18T03:33:20Z"))
     case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
     case .labels: ("a=b", .object([.init("a", .string("b"))]))
+    case .numbers: ("7", .array([.number("7")]))
     case .texts: ("seven", .array([.string("seven")]))
     case .choices(let all): (FieldValue.word(all[2].name), .array([.string(all[2].name)]))
     case .list(SecretReference.typeName):

@@ -27,7 +27,7 @@ import Units
         switch leaf.field.kind {
         case .json: .bytes(Bytes("{ \"a\": [1.50, \"é\\n\", {}] }".utf8))
         case .labels: .labels([Label("a", "\"b\"")])
-        case .texts, .choices: .texts([text])
+        case .texts, .choices, .numbers: .texts([text])
         case .list(SecretReference.typeName):
           .list([["name": .text("a"), "descriptor": .number(5)]])
         case .list: .list([["key": .text("a"), "pointer": .text("/b")]])

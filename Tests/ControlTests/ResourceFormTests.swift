@@ -64,7 +64,10 @@ import Units
   @Test func everyFieldOfAConsumer() async throws {
     try await checkEveryField(
       of: Consumer(name: "r", job: "j"),
-      except: ["name", "start_offset", "start_time", "backoff.retries", "backoff.on_lost"])
+      except: [
+        "name", "start_offset", "start_time", "backoff.retries", "backoff.on_lost",
+        "backoff.lost_limit", "backoff.final_exit_codes",
+      ])
   }
 
   @Test(arguments: [["start_offset": "0"], ["start_time": "2033-05-18T03:33:20"]])

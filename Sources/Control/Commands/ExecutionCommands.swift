@@ -57,10 +57,13 @@ enum ExecutionText {
       ("pools", execution.pools.map(\.text).joined(separator: " ")),
       ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
+      ("finish by", execution.finishByTime.map(TimeText.utc) ?? ""),
       ("dedup key", execution.dedupKey), ("causation", execution.causation),
       ("correlation", execution.correlation), ("content type", isJSON ? "" : execution.contentType),
     ]
-    return all.filter { !$1.isEmpty }.map { "\($0) \($1)" }
+    let own = FieldValues(of: Job(retry: execution.retry, timeouts: execution.timeouts))
+    let lines: [String] = all.filter { !$1.isEmpty }.map { "\($0) \($1)" }
+    return lines + own.lines(of: StatedJob.type, except: [])
   }
 
   static func table(_ executions: [Execution], wide: Bool) -> Table {

@@ -28,7 +28,7 @@ enum ExecutionOptions: FlagTable {
       ),
       FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
       FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    ] + PlacementFlags.rows + LimitFlags.ofExecution
+    ] + PlacementFlags.rows + LimitFlags.ofExecution + AttemptFlags.ofExecution
 }
 
 struct ExecutionRun: ClusterCommand {

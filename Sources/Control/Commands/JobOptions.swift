@@ -7,7 +7,8 @@ enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
   static let rows = [
-    general, process, PlacementFlags.rows, LimitFlags.ofJob, notices, attempts, protection, limits,
+    general, process, PlacementFlags.rows, LimitFlags.ofJob, notices, AttemptFlags.ofJob,
+    protection, limits,
     retention,
   ].flatMap { $0 }
 
@@ -42,29 +43,6 @@ enum JobOptions: FlagTable {
       "A label that lists find by an index, also taken from the payload; up to four times.",
       valueName: "key[=/pointer]", clearFlag: "no-index-labels"
     ) { ["indexed_labels": .list(try $0.map { FieldValues(of: try indexedLabel($0)) })] },
-  ]
-
-  private static let attempts: [FlagRow] = [
-    FlagRow(
-      "timeouts.attempt", "attempt-timeout",
-      "The longest time for one attempt (default: 5m; a command: none)."),
-    FlagRow(
-      "timeouts.start_within", "start-within",
-      "An execution expires if it has not started this long after it was due."),
-    FlagRow(
-      "timeouts.without_contact", "without-contact",
-      "How long an attempt goes on while its worker has no contact with the cluster."),
-    FlagRow(
-      "retry.retries", "retries",
-      "The most attempts after the first one (default: 3; a command: 0)."),
-    FlagRow("retry.backoff", "backoff", "Whether the wait doubles (the default) or stays."),
-    FlagRow("retry.delay", "retry-delay", "The wait before the first retry (default: 1s)."),
-    FlagRow("retry.max_delay", "retry-max-delay", "The longest wait (default: 5m)."),
-    FlagRow(
-      "retry.jitter_percent", "retry-jitter", "By how much a wait varies, 0 to 100 (default: 20).",
-      valueName: "percent"),
-    FlagRow(
-      "retry.on_lost", "on-lost", "What follows an attempt that was cut off (default: repeat)."),
   ]
 
   private static let limits: [FlagRow] = [

@@ -28,7 +28,7 @@ struct StatusCommand: ClusterCommand {
 
 enum StatusText {
   static func lines(_ status: ClusterStatus) -> [String] {
-    let name = status.clusterName.isEmpty ? String(status.cluster.prefix(13)) : status.clusterName
+    let name = String(status.cluster.prefix(13))
     var leader = "none"
     if !status.leader.isEmpty {
       leader = "\(status.leader) (term \(status.term)"

@@ -109,7 +109,7 @@ struct GivenFields: Sendable {
       }
       switch kind {
       case .time: values[row.path] = .time(try await time(text, flag))
-      case .texts, .choices:
+      case .texts, .choices, .numbers:
         values[row.path] = try FieldValue(ChoiceText.split(texts), as: kind, for: flag)
       case .labels: values[row.path] = .labels(try texts.map { try Label(flag: $0, of: flag) })
       case .json:
@@ -173,7 +173,7 @@ extension FlagRow {
 
   fileprivate func isRepeated(in type: MessageType) -> Bool {
     switch kind(in: type) {
-    case .texts, .choices, .labels, .list: true
+    case .texts, .choices, .numbers, .labels, .list: true
     default: repeats
     }
   }
@@ -209,7 +209,7 @@ extension FlagRow {
 
   private static func valueName(of kind: MessageType.Field.Kind) -> String {
     switch kind {
-    case .number: "n"
+    case .number, .numbers: "n"
     case .size: "size"
     case .span: "span"
     case .time: "time"

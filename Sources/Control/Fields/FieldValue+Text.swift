@@ -40,13 +40,21 @@ extension FieldValue {
       }
       self = .number(choices[index].number)
     case .text: self = .text(text)
-    case .json, .texts, .choices, .labels, .list, .message, .other:
+    case .json, .texts, .choices, .numbers, .labels, .list, .message, .other:
       throw Problem("\(name) takes no single value", status: .usage)
     }
   }
 
   /// The value of a field that takes a list of texts or of choices.
   init(_ texts: [String], as kind: Kind, for name: String) throws(Problem) {
+    if kind == .numbers {
+      let one = Kind.number(max: UInt64(Int32.max))
+      self = .texts(
+        try texts.map { text throws(Problem) in
+          try FieldValue(text, as: one, for: name).text(as: one)
+        })
+      return
+    }
     guard case .choices(let all) = kind else {
       self = .texts(texts)
       return

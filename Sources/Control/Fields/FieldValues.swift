@@ -53,6 +53,7 @@ extension FieldValues {
         value = wire.packedNumbers(field.number).map { numbers in
           .texts(numbers.map { FieldValue.number($0).text(as: .choice(all)) })
         }
+      case .numbers: value = wire.packedNumbers(field.number).map { .texts($0.map { String($0) }) }
       case .json: value = wire.bytes(field.number).map { .bytes($0) }
       case .span: value = inner.last.map { .span(.microseconds(Self.microseconds($0))) }
       case .time: value = inner.last.map { .time(Instant(microseconds: Self.microseconds($0))) }
@@ -85,6 +86,10 @@ extension FieldValues {
       case (.texts(let words)?, .choices(let all)):
         return words.compactMap { word in all.first { FieldValue.word($0.name) == word } }
           .flatMap { WireFields.encode(field.number, number: $0.number) }
+      case (.texts(let texts)?, .numbers):
+        return texts.compactMap { UInt64($0) }.flatMap {
+          WireFields.encode(field.number, number: $0)
+        }
       case (.texts(let texts)?, _): return texts.flatMap { encode(Bytes($0.utf8)) }
       case (.bytes(let bytes)?, _): return encode(bytes)
       case (.span(let span)?, _):
@@ -121,7 +126,7 @@ extension MessageType.Field.Kind {
   fileprivate var holdsMessages: Bool {
     switch self {
     case .span, .time, .labels, .list, .message: true
-    case .bool, .number, .size, .choice, .choices, .text, .texts, .json, .other: false
+    case .bool, .number, .size, .choice, .choices, .numbers, .text, .texts, .json, .other: false
     }
   }
 }

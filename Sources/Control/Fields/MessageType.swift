@@ -13,6 +13,8 @@ struct MessageType: Sendable {
       case choice([Choice])
       /// Several of them. Its value is `texts`, with their words.
       case choices([Choice])
+      /// Several small numbers. Its value is `texts`, with their digits.
+      case numbers
       case message(String)
       case list(of: String)
       /// A type that no field with a flag has.
@@ -127,6 +129,7 @@ struct MessageType: Sendable {
     }
     if field.number(4) == 3 {
       if field.number(5) == 9 { return .texts }
+      if field.number(5) == 5 { return .numbers }
       guard let element = messages[type] else { return .other }
       return element.messages(7).first?.number(7) == 1 ? .labels : .list(of: type)
     }

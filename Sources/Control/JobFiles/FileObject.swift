@@ -94,7 +94,7 @@ struct FileObject {
       var labels: [Label] = []
       for member in try members() { labels.append(Label(member.key, try member.scalar())) }
       return .labels(labels)
-    case .texts, .choices:
+    case .texts, .choices, .numbers:
       var texts: [String] = []
       for element in try elements() { texts.append(try element.scalar()) }
       do throws(Problem) {
@@ -139,7 +139,7 @@ struct FileObject {
       return isOutputOnly
         ? problem(
           "only the cluster sets it", hint: "'clusterctl job export' leaves such fields out")
-        : problem("this release does not serve the field", hint: "remove it")
+        : problem("the field is deprecated", hint: "remove it")
     }
     let names = type.fields.map(\.jsonName) + others
     let nested = type.leaves.filter { $0.path.contains(".") }.first {

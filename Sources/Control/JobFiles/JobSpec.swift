@@ -91,6 +91,7 @@ struct JobSpec: Hashable {
           writer.endObject()
         }
         writer.endArray()
+      case (.texts(let texts)?, .numbers): JSON.array(texts.map { .number($0) }).write(to: &writer)
       case (.texts(let texts)?, _): JSON.array(texts.map { .string($0) }).write(to: &writer)
       case (.labels(let labels)?, _):
         JSON.object(labels.map { JSON.Member($0.key, .string($0.value)) }).write(to: &writer)

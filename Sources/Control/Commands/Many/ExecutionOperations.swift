@@ -38,25 +38,31 @@ struct ExecutionCancel: ClusterCommand {
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
   @Option(help: "Why; it stays with the execution.") var reason = ""
+  @Option(
+    help: ArgumentHelp(
+      "Between SIGTERM and SIGKILL, instead of the job's; 0s kills at once.", valueName: "span"))
+  var grace: String?
 
   func run(on cluster: Cluster) async throws {
+    let grace = try grace.map { try SpanText.read($0, "--grace") }
     let selection = try await targets.selection(on: cluster)
     if selection.ids.count == 1 && !options.dryRun {
-      return try await cancel(selection.ids[0], on: cluster)
+      return try await cancel(selection.ids[0], grace: grace, on: cluster)
     }
     try await options.perform(on: cluster, selection) {
       "cancel \($0)"
     } start: { selection, validateOnly in
       try await cluster.write(
         Methods.ExecutionService.cancelExecutions,
-        CancelExecutionsRequest(selection: selection, reason: reason, validateOnly: validateOnly))
+        CancelExecutionsRequest(
+          selection: selection, reason: reason, grace: grace, validateOnly: validateOnly))
     }
   }
 
-  private func cancel(_ id: String, on cluster: Cluster) async throws {
+  private func cancel(_ id: String, grace: Timeout?, on cluster: Cluster) async throws {
     let state: Execution = try await cluster.write(
       Methods.ExecutionService.cancelExecution,
-      CancelExecutionRequest(execution: id, reason: reason))
+      CancelExecutionRequest(execution: id, reason: reason, grace: grace))
     Printer(format: cluster.output).object(state, name: state.id) {
       state.cancelling
         ? ["execution \(state.id) is being cancelled by \(state.worker)"]

@@ -5,7 +5,10 @@ internal import Units
 struct SettingsCommand: AsyncParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "settings", abstract: "Show and change the cluster's limits and retention.",
-    subcommands: [SettingsList.self, SettingsGet.self, SettingsSet.self, SettingsReset.self],
+    subcommands: [
+      SettingsList.self, SettingsGet.self, SettingsSet.self, SettingsReset.self,
+      SettingsHistory.self,
+    ],
     defaultSubcommand: SettingsList.self, aliases: ["setting"])
 
   static var completion: CompletionKind { .list(Setting.all.map(\.name)) }
