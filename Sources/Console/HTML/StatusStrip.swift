@@ -27,7 +27,7 @@ enum StatusStrip {
       .map { member -> HTML in
         #"<data value="\#(member.consoleUrl)" hidden>\#(member.name)</data>"#
       }
-    let name = HTML.line(.text(status.clusterName), "this is \(status.node)")
+    let name: HTML = "this is \(status.node)"
     return """
       <div id="strip"><div class="health"><span>\(health(status))</span>\
       <span class="muted">\(name)</span></div>\(alarms)\(others)</div>

@@ -54,7 +54,7 @@ enum ClusterPage {
         .section(
           "Details",
           .facts([
-            ("Cluster", .line(.text(status.clusterName), .code(status.cluster))),
+            ("Cluster", .code(status.cluster)),
             ("Term", .text(status.term.grouped)),
             ("Leader since", .time(status.leaderSinceTime)),
             ("Committed entries", .text(status.committed.grouped)),

@@ -26,7 +26,28 @@ enum SettingsPages {
     }
     let author = HTML.author(of: Pause(author: stored.author, startTime: stored.updateTime))
     let about: HTML = author.isEmpty ? "" : "The settings were last changed \(author)."
-    return Page("Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections)
+    let changes = try await changes(visit)
+    return Page(
+      "Settings", refresh: 5, [ClusterPage.heading(about: about, visit)] + sections + [changes])
+  }
+
+  private static func changes(_ visit: Visit) async throws -> HTML {
+    let history: ListSettingsHistoryResponse = try await visit.read(
+      Methods.SettingsService.listSettingsHistory, ListSettingsHistoryRequest(pageSize: 21))
+    guard history.settings.count > 1 else { return "" }
+    var table = Table("settings-changes", ["When", .init("By", .minor), "Setting", "From", "To"])
+    for (later, earlier) in zip(history.settings, history.settings.dropFirst()) {
+      for (new, old) in rows.map({ ($0.field(later), $0.field(earlier)) })
+      where new.initial != old.initial {
+        table.add(
+          "\(later.version)-\(new.name)",
+          [
+            .time(later.updateTime), .excerpt(later.author), .text(new.label), value(old),
+            value(new),
+          ])
+      }
+    }
+    return .section("Recent changes", table.html)
   }
 
   static func edit(_ visit: Visit) async throws -> Form {

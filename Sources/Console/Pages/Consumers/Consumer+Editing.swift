@@ -78,6 +78,9 @@ extension Consumer: EditableResource {
       "backoff.max_delay", \.backoff.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
       hint: "Empty is 5m."),
     .number(
+      "backoff.multiplier_permille", \.backoff.orEmpty.multiplierPermille, "retry-multiplier",
+      "Factor in thousandths", hint: "Empty is 2000: each wait is twice the last."),
+    .number(
       "backoff.jitter_percent", \.backoff.orEmpty.jitterPercent, "retry-jitter", "Jitter in percent"
     ),
     .flag("coalesce", \.coalesce, "coalesce", "Deliver only the newest waiting event of a key"),

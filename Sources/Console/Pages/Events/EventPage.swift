@@ -18,7 +18,6 @@ enum EventPage {
         .heading(
           .title(event.name, all.with("name", event.name), id: event.id),
           about: .line(.exactTime(event.time), isWaiting ? nil : "offset \(event.offset.grouped)")),
-        .warnings(event.stoppedListeners),
         isWaiting
           ? delay
           : .section("Caused by, and what followed", try await Trace.html(of: event.id, visit)),

@@ -46,6 +46,9 @@ extension Execution {
       switch endReason {
       // The number of attempts says that.
       case "OUT_OF_RETRIES": ""
+      case "TOTAL_TIMEOUT":
+        "<code>TOTAL_TIMEOUT</code> its time, with waits and retries, did not suffice"
+      case "FINAL_EXIT_CODE": "<code>FINAL_EXIT_CODE</code> no retry follows its exit code"
       case "POISONED":
         "<code>POISONED</code> too many attempts lost their worker or ran out of memory"
       case "ATTEMPT_LOST":
@@ -53,6 +56,12 @@ extension Execution {
       default: .code(endReason)
       }
     return .line(conclusion, .excerpt(error, bytes: most))
+  }
+
+  /// The retries and timeouts that its request has set.
+  var ownRules: HTML {
+    let facts = JobRow.facts(of: Job(retry: retry, timeouts: timeouts), JobRow.all)
+    return HTML(facts.map { label, value -> HTML in "\(label): \(value ?? "")" }, separator: "<br>")
   }
 
   /// What brought it about.

@@ -43,18 +43,22 @@ enum ExecutionForms {
 
   static func cancel(_ visit: Visit) async throws -> Form {
     let execution = try await visit.execution()
+    let grace = Field(
+      "grace", "Between SIGTERM and SIGKILL", .text, "",
+      hint: "Empty is as its job says; 0s kills at once.")
     var form = Form(
-      "Cancel \(execution.job)", [], visit, back: .execution(execution.id))
+      "Cancel \(execution.job)", execution.state == .running ? [grace] : [], visit,
+      back: .execution(execution.id))
     form.about = """
       \(HTML.execution(execution.id)) is \(execution.badge). A running handler gets SIGTERM, and SIGKILL \
       if it does not end.
       """
     form.destroys = true
-    form.command = Command("execution cancel", execution.id)
-    return form.submits("Cancel the execution", done: "It is being cancelled.") { _ in
+    form.command = Command("execution cancel", execution.id).option("grace", form["grace"])
+    return form.submits("Cancel the execution", done: "It is being cancelled.") { values in
       try await visit.perform(
         Methods.ExecutionService.cancelExecution,
-        CancelExecutionRequest(execution: execution.id))
+        CancelExecutionRequest(execution: execution.id, grace: try values.span("grace")))
     }
   }
 

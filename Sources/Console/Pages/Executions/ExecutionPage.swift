@@ -126,6 +126,7 @@ enum ExecutionPage {
         "Attempts",
         "\(execution.attempt)\(if: execution.maxAttempts > 0, " of \(execution.maxAttempts)")"
       ),
+      ("Unlike its job", execution.ownRules), ("Late from", .exactTime(execution.finishByTime)),
       ("Error", .excerpt(execution.error, bytes: 16 << 10)),
       ("Cancelled because", .excerpt(execution.cancelReason, bytes: 4 << 10)),
       ("Exit code", last?.exitCode.map { "\($0)" }),

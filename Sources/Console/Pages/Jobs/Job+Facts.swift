@@ -14,6 +14,13 @@ extension Job {
       ("Without contact", Job.exact(timeouts?.withoutContact).map { "it goes on for \($0)" }),
       ("Retries", "\(retry?.retries ?? 0)"), ("Waits between attempts", waits),
       ("If an attempt is cut off", retry?.onLost == .fail ? "the execution fails" : nil),
+      (
+        "Most cut off in a row",
+        retry.flatMap { $0.lostLimit == 0 ? nil : .text("\($0.lostLimit)") }
+      ),
+    ]
+    facts += JobRow.facts(of: self, JobRow.givingUp)
+    facts += [
       ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Limits", limits),
       ("Labels", .labels(labels)),
       ("Indexed labels", .labels(indexedLabels.map { Label($0.key, $0.pointer) })),
@@ -26,7 +33,10 @@ extension Job {
 
   private var waits: HTML? {
     guard let retry, setsWaits || retry.retries ?? 0 > 0 else { return nil }
-    let growth = retry.backoff == .fixed ? "" : ", doubling up to \(retry.maxDelay?.exact ?? "5m")"
+    let factor =
+      retry.multiplierPermille == 0
+      ? "doubling" : "times \(Double(retry.multiplierPermille) / 1_000)"
+    let growth = retry.backoff == .fixed ? "" : ", \(factor) up to \(retry.maxDelay?.exact ?? "5m")"
     let jitter = setsWaits ? retry.jitterPercent : JobEditor.defaultJitter
     return "\(retry.delay?.exact ?? "1s")\(growth)\(if: jitter > 0, ", with \(jitter) % jitter")"
   }

@@ -13,7 +13,9 @@ extension FormRow<Job> {
     start.under("When and where it starts"), notices.under("Which notices"),
     startLimits.under("Rate, pools and keys"),
     process.under("User and environment"), protection.under("Isolation and masking"),
-    attempts.under("Waits and lost attempts"), limits.under("Limits of an attempt"),
+    attempts.under("Waits and lost attempts"),
+    givingUp.under("Further timeouts, exit codes and log"),
+    limits.under("Limits of an attempt"),
     retention.under("Retention"), data.under("Labels, configuration and schema"),
   ].flatMap { $0 }
 
@@ -65,6 +67,9 @@ extension FormRow<Job> {
       "retry.backoff", \.retry.orEmpty.backoff, "backoff", "Waits between attempts",
       [.exponential: "Double each time", .fixed: "Stay the same"], usual: .exponential),
     span("retry.delay", \.retry.orEmpty.delay, "retry-delay", "First wait", hint: "Empty is 1s."),
+    number(
+      "retry.multiplier_permille", \.retry.orEmpty.multiplierPermille, "retry-multiplier",
+      "Factor in thousandths", hint: "Empty is 2000: each wait is twice the last."),
     span(
       "retry.max_delay", \.retry.orEmpty.maxDelay, "retry-max-delay", "Longest wait",
       hint: "Empty is 5m."),
@@ -74,6 +79,9 @@ extension FormRow<Job> {
     choice(
       "retry.on_lost", \.retry.orEmpty.onLost, "on-lost", "If an attempt is cut off",
       [.repeat: "Start another", .fail: "Fail the execution"], usual: .repeat),
+    number(
+      "retry.lost_limit", \.retry.orEmpty.lostLimit, "lost-limit", "Most cut off in a row",
+      hint: "Empty is 3."),
     span(
       "timeouts.without_contact", \.timeouts.orEmpty.withoutContact, "without-contact",
       "Go on without contact for", hint: "While its worker cannot reach the cluster, as in 6h."),

@@ -95,7 +95,8 @@ struct PortableJob: Sendable {
 extension JSON {
   private static let spanKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
-    "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "period",
+    "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
+    "finishWithin", "killGrace", "period",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",
