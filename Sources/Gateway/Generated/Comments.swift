@@ -215,6 +215,7 @@ enum Comments {
     carillon.v1.LogLine.dropped_bytes Bytes left out right before this line.
     carillon.v1.ListLogsRequest.attempt 0 is the newest.
     carillon.v1.ListLogsRequest.tail From the end backwards.
+    carillon.v1.ListLogsResponse.previous_page_token With `tail`, `next_page_token` leads backwards.
     carillon.v1.ListLogsResponse.open More may come: the attempt is open.
     carillon.v1.ListLogsResponse.follow_position With `tail`, on the first page: the `position` at which FollowExecution goes on after the last line.
     carillon.v1.FollowExecutionRequest.position Of the last item seen; empty is from the beginning.
@@ -399,10 +400,16 @@ enum Comments {
     carillon.v1.ClusterService.ReplaceMember Another node for one of the voters: a learner first, then in its place by one joint change. The answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
     carillon.v1.ClusterService.Release After a restore.
     carillon.v1.ClusterMember.name `n1`.
-    carillon.v1.ClusterMember.client_address Where clients find it.
+    carillon.v1.ClusterMember.client_address Clients use `address` too.
     carillon.v1.ClusterMember.lag Entries behind the leader's last.
     carillon.v1.ClusterMember.snapshot_percent Under way: a snapshot to it, by percent.
     carillon.v1.ClusterMember.replaces The voter that it shall replace.
+    carillon.v1.ClusterMember.snapshot_index Use `log_bytes` for the length of the log.
+    carillon.v1.ClusterMember.clock_offset Diagnose compares the clocks.
+    carillon.v1.ClusterMember.sync_p99 Use the node's metrics.
+    carillon.v1.ClusterMember.memory_bytes Use the node's metrics.
+    carillon.v1.ClusterMember.connections Use the node's metrics.
+    carillon.v1.ClusterMember.first_index Use `log_bytes` for the length of the log.
     carillon.v1.ClusterMember.match As the leader knows it: every entry up to here is on its disk.
     carillon.v1.ClusterMember.agreed_index The newest index at which its state was compared and found to equal a majority's.
     carillon.v1.ClusterMember.since_time Since when it is known to the cluster.
@@ -413,6 +420,7 @@ enum Comments {
     carillon.v1.ClusterMember.certificates The certificates that it serves or trusts, the one that ends first at the front.
     carillon.v1.CertificateTerm When a certificate is valid.
     carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
+    carillon.v1.ClusterStatus.cluster_name A cluster is known by its id in `cluster`.
     carillon.v1.ClusterStatus.leader Empty where none is known.
     carillon.v1.ClusterStatus.tolerates Voters that may still be lost.
     carillon.v1.ClusterStatus.late_p99 Due to granted.
@@ -449,7 +457,7 @@ enum Comments {
     carillon.v1.Event.system The runtime's own.
     carillon.v1.Event.replayed In a delivery that a replay has asked for.
     carillon.v1.Event.executions Executions that listeners made of it.
-    carillon.v1.Event.stopped_listeners Listeners that were stopped from answering it, and why.
+    carillon.v1.Event.stopped_listeners Each stop is an event `listener.stopped`.
     carillon.v1.Event.not_before_time Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.
     carillon.v1.PublishEventsResponse.Item.offset 0 where it is not visible yet.
     carillon.v1.PublishEventsResponse.Item.duplicate The route took the call for a repeat, and this is the event of the first.

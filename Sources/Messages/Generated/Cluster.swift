@@ -11,7 +11,7 @@ public struct ClusterMember: WireMessage {
     case follower
     case candidate
     case learner
-    /// Out of the configuration, or unknown to it.
+    /// A node outside the configuration is not listed.
     case outside
     /// A voter on its way out, while the change is under way.
     case leaving
@@ -158,7 +158,7 @@ public struct ClusterMember: WireMessage {
   public var role: ClusterMember.Role = .unspecified
   public var voter: Bool = false
   public var address: String = ""
-  /// Where clients find it.
+  /// Clients use `address` too.
   public var clientAddress: String = ""
   public var up: Bool = false
   public var seenTime: Instant?
@@ -179,12 +179,18 @@ public struct ClusterMember: WireMessage {
   public var promotes: Bool = false
   /// The voter that it shall replace.
   public var replaces: UInt64 = 0
+  /// Use `log_bytes` for the length of the log.
   public var snapshotIndex: UInt64 = 0
+  /// Diagnose compares the clocks.
   public var clockOffset: Timeout?
   public var roundTrip: Timeout?
+  /// Use the node's metrics.
   public var syncP99: Timeout?
+  /// Use the node's metrics.
   public var memoryBytes: UInt64 = 0
+  /// Use the node's metrics.
   public var connections: UInt32 = 0
+  /// Use `log_bytes` for the length of the log.
   public var firstIndex: UInt64 = 0
   public var term: UInt64 = 0
   public var draining: Bool = false
@@ -335,6 +341,7 @@ public struct GetStatusRequest: WireMessage {
 
 public struct ClusterStatus: WireMessage {
   public var cluster: String = ""
+  /// A cluster is known by its id in `cluster`.
   public var clusterName: String = ""
   /// Empty where none is known.
   public var leader: String = ""

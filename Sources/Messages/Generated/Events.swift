@@ -25,7 +25,7 @@ public struct Event: WireMessage {
   /// Executions that listeners made of it.
   public var executions: [String] = []
   public var trace: TraceContext?
-  /// Listeners that were stopped from answering it, and why.
+  /// Each stop is an event `listener.stopped`.
   public var stoppedListeners: [String] = []
   public var redacted: [String] = []
   /// Of a delayed event. While it waits, `offset` is 0 and `time` is when it was accepted.

@@ -1194,6 +1194,7 @@ public struct ListLogsRequest: WireMessage {
 public struct ListLogsResponse: WireMessage {
   public var lines: [LogLine] = []
   public var nextPageToken: String = ""
+  /// With `tail`, `next_page_token` leads backwards.
   public var previousPageToken: String = ""
   public var truncated: Bool = false
   public var droppedBytes: UInt64 = 0
