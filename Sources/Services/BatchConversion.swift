@@ -25,9 +25,15 @@ enum BatchConversion {
     var jobs: Set<String> = []
     var lastJob = ""
     for (place, bytes) in items.enumerated() {
-      guard let request = try? decoder.decode(bytes) else { throw fault(of: body) }
+      guard var request = try? decoder.decode(bytes) else { throw fault(of: body) }
       try check(request, place)
       warnings.add(request, at: place)
+      // Earlier machine versions ignore these, and their builds cannot read a command that has them.
+      if version < .functions { (request.target, request.childPolicy) = (nil, .unspecified) }
+      if !request.children.isEmpty {
+        try Checks.children(of: request, at: "requests[\(place)].")
+        jobs.formUnion(request.withDescendants.map(\.job))
+      }
       if request.job != lastJob {
         lastJob = request.job
         jobs.insert(request.job)

@@ -18,6 +18,7 @@ struct ExecutionService {
     ExecutionRead(context: context).register(&router, Method.getExecution)
     list(&router, Method.listExecutions)
     context.registerRead(&router, Method.listLogs, .listLogs)
+    context.registerRead(&router, Method.getFlow, .getFlow)
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
     context.registerWrite(&router, Method.cancelExecution, .cancelExecution)
     delete(&router, Method.deleteExecution)
@@ -73,9 +74,9 @@ struct ExecutionService {
       (body, _: UInt32) throws(Failure) -> ServiceContext.ConvertedRequest? in
       let request = try EnqueueRequest(decoding: body)
       try Checks.json(request.payload, request.contentType, at: "payload")
-      let payload = Payload(bytes: request.payload, contentType: request.contentType)
+      if !request.children.isEmpty { try Checks.children(of: request, at: "") }
       return ServiceContext.ConvertedRequest(
-        kind: .enqueue, body: body, payloads: Payloads(payload, for: [.nameOrID(request.job)]),
+        kind: .enqueue, body: body, payloads: Payloads(request, size: body.count),
         warnings: AnswerWarnings(request.warnings, in: \EnqueueResponse.warnings))
     }
   }
@@ -189,6 +190,7 @@ struct ExecutionService {
         finding.source.labels =
           context.node.readMachine { $0.ownLabels(of: source) } ?? source.labels
         finding.source.payload = request.payload
+        finding.source.restartsFlow = request.payload != source.payload
         finding.source.contentType = request.contentType
       }
       gather(ids.dropFirst(), found + [finding], request, header, call)

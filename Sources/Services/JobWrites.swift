@@ -140,7 +140,7 @@ struct JobWrites {
         aboutSecrets: job.secrets.map(\.name), module: job.module, isJob: true)
     }
     var places: [ContentHash: [Int]] = [:]
-    for case let (place, job?) in jobs.enumerated() where !job.isCommand {
+    for case let (place, job?) in jobs.enumerated() where !job.handler.isEmpty {
       if let bundle = context.node.readMachine({ $0.bundle(ofModule: job.module) }) {
         places[bundle, default: []].append(place)
       } else if let hint = HandlerText.hint(job.handler) {

@@ -35,6 +35,7 @@ public struct StateMachine: Sendable {
   var queues = QueueTable()
   var schedules = ScheduleTable()
   var freezes = FreezeTable()
+  var flows = FlowTable()
   var gates = GateTable()
   var sessions = SessionTable()
   /// By the hash of their names.

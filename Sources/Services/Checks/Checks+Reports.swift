@@ -11,6 +11,14 @@ extension Checks {
     }
     for (place, request) in report.enqueues.enumerated() {
       try json(request.payload, request.contentType, at: "\(path).enqueues[\(place)].payload")
+      try children(of: request, at: "\(path).enqueues[\(place)].")
+    }
+  }
+
+  static func children(of request: EnqueueRequest, at path: String) throws(Failure) {
+    for (place, child) in request.children.enumerated() {
+      try json(child.payload, child.contentType, at: "\(path)children[\(place)].payload")
+      try children(of: child, at: "\(path)children[\(place)].")
     }
   }
 

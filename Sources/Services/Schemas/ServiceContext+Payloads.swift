@@ -24,6 +24,14 @@ extension Payloads {
     self.init(jobs: jobs, size: payload.bytes.count, list: { jobs.map { ($0, payload) } })
   }
 
+  init(_ request: EnqueueRequest, size: Int) {
+    let payload = Payload(bytes: request.payload, contentType: request.contentType)
+    self.init(payload, for: [.nameOrID(request.job)])
+    guard !request.children.isEmpty else { return }
+    let items = list() + Payloads.items(request.children, at: "children")
+    self = Payloads(jobs: items.map(\.job), size: size, list: { items })
+  }
+
   init(events: [EventDraft], at path: String? = "events") {
     self.init(jobs: [], size: 0, list: { [] }, events: events, eventPath: path)
   }
@@ -38,8 +46,8 @@ extension Payloads {
   init?(of report: Complete) {
     guard !report.enqueues.isEmpty || !report.events.isEmpty else { return nil }
     self.init(
-      jobs: report.enqueues.map { .nameOrID($0.job) },
-      size: report.enqueues.reduce(0) { $0 + 64 + $1.payload.count },
+      jobs: report.enqueues.flatMap(\.withDescendants).map { .nameOrID($0.job) },
+      size: report.enqueues.flatMap(\.withDescendants).reduce(0) { $0 + 64 + $1.payload.count },
       list: { Payloads.items(report.enqueues, at: "complete.enqueues") }, report: report,
       events: report.events, eventPath: "complete.events")
   }
@@ -67,10 +75,11 @@ extension Payloads {
 
   /// - Parameter path: of the list of requests.
   static func items(_ requests: [EnqueueRequest], at path: String) -> [Item] {
-    requests.enumerated().map { place, request in
+    requests.enumerated().flatMap { place, request -> [Item] in
       let payload = Payload(
         bytes: request.payload, contentType: request.contentType, path: "\(path)[\(place)].")
-      return (.nameOrID(request.job), payload)
+      return [(.nameOrID(request.job), payload)]
+        + items(request.children, at: "\(path)[\(place)].children")
     }
   }
 }

@@ -19,8 +19,9 @@ final class ExecutionFollower {
   private var hasChanges = true
   private var isOver = false
   private var progress: ExecutionProgress?
-  /// They go with the first message.
-  private var warnings: [String]
+  private var children = FlowChanges()
+  /// Whether the pass over the children began after the execution had ended.
+  private var isLastPass = false
 
   /// Chunks of one page.
   static let pageSize: UInt32 = 100
@@ -44,7 +45,6 @@ final class ExecutionFollower {
     self.call = call
     self.node = node
     self.position = position
-    warnings = request.idleFieldWarnings()
   }
 
   private func begin() {
@@ -77,7 +77,7 @@ final class ExecutionFollower {
   }
 
   /// Identifies a state of the execution. A state is sent when this differs from the last one sent.
-  private static func key(of state: Execution) -> String {
+  static func key(of state: Execution) -> String {
     "\(state.state.rawValue)-\(state.attempt)-\(state.cancelling ? 1 : 0)"
   }
 
@@ -159,6 +159,24 @@ final class ExecutionFollower {
   }
 
   private func finishRead(_ state: Execution) {
+    guard request.children, state.children > 0 else { return endRead(state) }
+    if children.pageToken.isEmpty { isLastPass = state.hasEnded }
+    let get = GetFlowRequest(execution: request.execution, pageToken: children.pageToken)
+    node.query(Query(.getFlow, get.encoded()), .stale, for: call) { [self] answer in
+      guard !isOver else { return }
+      do throws(Failure) {
+        let page = try GetFlowResponse(decoding: answer.result.get())
+        for child in children.changed(in: page) { send(.state(child), of: child.id) }
+      } catch {
+        return fail(error, answer.position)
+      }
+      if children.pageToken.isEmpty, isLastPass || !state.hasEnded { return endRead(state) }
+      (isReading, hasChanges) = (false, true)
+      readChanges()
+    }
+  }
+
+  private func endRead(_ state: Execution) {
     isReading = false
     if state.hasEnded {
       position.lastState = ExecutionFollower.key(of: state)
@@ -169,13 +187,12 @@ final class ExecutionFollower {
     readChanges()
   }
 
-  private func send(_ item: FollowExecutionResponse.Item) {
+  private func send(_ item: FollowExecutionResponse.Item, of child: String? = nil) {
     call.send(
       FollowExecutionResponse(
-        position: position.text, item: item, execution: request.execution, warnings: warnings
+        position: position.text, item: item, execution: child ?? request.execution
       )
       .encoded())
-    warnings = []
   }
 
   private func fail(_ failure: Failure, _ position: LogPosition) {

@@ -40,42 +40,36 @@ extension HasIdleFields {
   }
 }
 
-private let noFlows = "executions have no children yet"
-
 extension IdleField {
+  /// A request's target without a mode changes that of its job.
   fileprivate static func ofTarget(_ target: @escaping @Sendable (Message) -> Target?) -> [Self] {
-    let why = "an execution runs once, on one worker"
-    return [
-      Self("target.count", why) { target($0)?.count ?? 0 > 1 },
-      Self("target.wave", why) { target($0)?.wave ?? 0 != 0 },
-      Self("target.wave_pause", why) { target($0)?.wavePause != nil },
-      Self("target.stop_after", why) { target($0)?.stopAfter ?? 0 != 0 },
+    [
+      Self("target", "with the mode ONE an execution runs once, on one worker") {
+        target($0).map { $0.mode == .one && $0.concernsSeveralHosts } ?? false
+      }
     ]
   }
 }
 
 extension Job: HasIdleFields {
-  static let idleFields: [IdleField<Job>] =
-    IdleField.ofTarget { $0.target } + [
-      IdleField("concurrency.key_pointer", "the job has no concurrency.limit_per_key") {
-        $0.concurrency?.keyPointer.isEmpty == false && $0.concurrency?.limitPerKey == 0
-      },
-      IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
-      IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
-        guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
-        // Answers show the default maximum, and clients send it back; a fixed wait needs none.
-        return delay > most && !($0.retry?.backoff == .fixed && most == .seconds(300))
-      },
-    ]
+  static let idleFields: [IdleField<Job>] = [
+    IdleField("concurrency.key_pointer", "the job has no concurrency.limit_per_key") {
+      $0.concurrency?.keyPointer.isEmpty == false && $0.concurrency?.limitPerKey == 0
+    },
+    IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
+      guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
+      // Answers show the default maximum, and clients send it back; a fixed wait needs none.
+      return delay > most && !($0.retry?.backoff == .fixed && most == .seconds(300))
+    },
+  ]
 }
 
 extension EnqueueRequest: HasIdleFields {
   static let idleFields: [IdleField<EnqueueRequest>] =
     IdleField.ofTarget { $0.target } + [
-      IdleField("child_policy", noFlows) { $0.childPolicy != .unspecified },
       IdleField("deduplication.conflict", "the request has no dedup_key") {
         $0.dedupKey.isEmpty && $0.deduplication?.conflict ?? .unspecified != .unspecified
-      },
+      }
     ]
 }
 
@@ -97,10 +91,6 @@ extension ExecuteJobRequest: HasIdleFields {
       },
       IdleField("wait", "validate_only starts nothing") { $0.wait && $0.validateOnly },
     ]
-}
-
-extension FollowExecutionRequest: HasIdleFields {
-  static let idleFields = [IdleField<FollowExecutionRequest>("children", noFlows) { $0.children }]
 }
 
 extension RequeueExecutionsRequest: HasIdleFields {

@@ -1,4 +1,5 @@
 internal import Messages
+internal import StateMachine
 
 extension Job {
   /// About fields whose effect depends on others, so an update asks the job that it has produced.
@@ -20,9 +21,28 @@ extension Job {
     ] where isIdle {
       warnings.append("\(path) has no effect: \(why)")
     }
+    warnings += flowWarnings
     if command.contains("\r\n") {
       warnings.append("the command has Windows line ends, which a shell does not know")
     }
     return warnings
+  }
+
+  private var flowWarnings: [String] {
+    if let target, !target.isSpread, target.concernsSeveralHosts {
+      return [
+        "target has no effect: without the mode ALL or COUNT an execution runs once, on one worker"
+      ]
+    }
+    guard !steps.isEmpty else { return [] }
+    let fields: [(path: String, isSet: Bool)] = [
+      ("config", !config.isEmpty), ("placement", placement != nil), ("resources", resources != nil),
+      ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
+      ("pools", !pools.isEmpty), ("rate", rate != nil),
+      ("concurrency.limit_per_key", concurrency?.limitPerKey ?? 0 > 0),
+    ]
+    return fields.filter(\.isSet).map {
+      "\($0.path) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
+    }
   }
 }

@@ -12,6 +12,7 @@ extension Refusal {
     switch self {
     // Access control.
     case .denied(let denial): denial.sentence
+    case .flow(let refusal): refusal.sentence
     case .secret(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
     case .foreignSession: "this session belongs to another principal: open one of your own"

@@ -21,6 +21,7 @@ struct WorkerService {
     LeasePoll.register(context, &router, Method.leaseExecutions)
     WorkerList(context: context).register(&router)
     context.registerRead(&router, Method.getWorker, .getWorker)
+    context.registerRead(&router, Method.listChildResults, .listChildResults)
     context.registerWrite(&router, Method.drainWorker, .drainWorker)
   }
 

@@ -39,7 +39,10 @@ extension StateMachine {
     guard isOpen || rights.has(method.role) else {
       throw .denied(Denial(principal, rights, method: method.name, needs: method.role))
     }
-    let scope = try scope(of: command)
+    var scope = try scope(of: command)
+    if version >= .functions, !rights.hasEverywhere(method.role) {
+      scope = scope.adding(try flowScope(of: command, beside: scope).items)
+    }
     try check(scope, for: principal, method)
     if confinesRoles { try check(confinement(of: command, within: scope), for: principal, method) }
     guard let subject = scope.subject else { return nil }

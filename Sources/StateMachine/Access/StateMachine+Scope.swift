@@ -202,7 +202,7 @@ extension StateMachine {
     Item(kind: .job, name: text, target: target(ofJob: text))
   }
 
-  private func running(_ job: String, in queue: String) -> [Item] {
+  func running(_ job: String, in queue: String) -> [CommandScope.Item] {
     let own = item(job: job)
     guard !queue.isEmpty, queue != own.target.queue else { return [own] }
     var moved = Item(kind: .queue, name: queue, target: own.target, isLookedUp: false)

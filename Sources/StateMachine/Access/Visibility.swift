@@ -31,6 +31,9 @@ public struct Visibility: Sendable {
 
   /// Schedules, executions and logs are seen with their job.
   func shows(job: RecordID) -> Bool { shows(jobs.target(of: job)) }
+  func shows(jobNamed name: String, in record: RecordID) -> Bool {
+    shows(jobs.target(named: name, in: record))
+  }
   func shows(module: String) -> Bool { shows(AccessTarget(module: module)) }
   public func shows(queue: String) -> Bool { shows(AccessTarget(queue: queue)) }
   /// Consumers and event types are seen by their names.

@@ -7,7 +7,7 @@ extension Rendering {
     let live = machine.executions[slot]
     if live.blocks.contains(.approval) { return waitingForApproval(machine, slot) }
     if live.blocks.contains(.predecessor) { return waitingForPredecessor(machine, slot) }
-    if !live.blocks.isEmpty { return waitingInFlow(machine, slot) }
+    if !live.blocks.isEmpty, let waiting = waitingInFlow(machine, slot) { return waiting }
     let job = machine.jobs[job: live.job]
     let queue = machine.queues[live.queue]
     var workers = Admission.Workers()

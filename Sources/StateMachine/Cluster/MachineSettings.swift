@@ -50,6 +50,9 @@ public struct MachineSettings: Hashable, Sendable {
   var redactionRules: [String] = []
   /// 1 if narrowed roles are kept from the events and queues of others.
   var confineRoles: UInt64 = 0
+  /// The most levels of children, and the most members of one parent.
+  var flowDepth: UInt64 = 8
+  var flowWidth = UInt64(FlowCheck.maxWidth)
 
   /// Grows with every change.
   public var number: UInt64 = 1
@@ -104,6 +107,8 @@ public struct MachineSettings: Hashable, Sendable {
       ("events_must_be_declared", \.eventsMustBeDeclared, 0...1),
       ("no_default_masking", \.noDefaultMasking, 0...1),
       ("confine_roles", \.confineRoles, 0...1),
+      ("flow_depth", \.flowDepth, 1...UInt64(FlowCheck.maxDepth)),
+      ("flow_width", \.flowWidth, 1...UInt64(FlowCheck.maxWidth)),
     ]
 
   /// Names and values, in the order of the record.

@@ -84,6 +84,8 @@ enum SettingsReading {
     if version >= .functions {
       wanted += [
         ("consumers", "consumers", UInt64(message.consumers)),
+        ("flow_depth", "flow_depth", UInt64(message.flowDepth)),
+        ("flow_width", "flow_width", UInt64(message.flowWidth)),
         ("no_default_masking", "no_default_masking", message.noDefaultMasking ? 1 : 0),
         ("confine_roles", "confine_roles", message.confineRoles ? 1 : 0),
         (

@@ -69,7 +69,11 @@ extension Rendering {
     settings.eventRetention = rule(own.keepEvents, own.eventBound)
     // A client that sends back what it has read must not be refused.
     if version >= .access { settings.auditAge = span(own.keepAudit) }
-    if version >= .functions { settings.consumers = UInt32(clamping: own.consumers) }
+    if version >= .functions {
+      settings.consumers = UInt32(clamping: own.consumers)
+      settings.flowDepth = UInt32(clamping: own.flowDepth)
+      settings.flowWidth = UInt32(clamping: own.flowWidth)
+    }
     settings.eventsMustBeDeclared = own.eventsMustBeDeclared != 0
     settings.redactionRules = own.redactionRules
     settings.noDefaultMasking = own.noDefaultMasking != 0

@@ -8,7 +8,7 @@ extension FieldTable<Job> {
   /// comparisons, manifests, deploys and the manual's table of keys.
   static let job = FieldTable(
     [
-      general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch,
+      general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch, flows,
       startLimits, attemptRules,
     ].flatMap { $0 })
 

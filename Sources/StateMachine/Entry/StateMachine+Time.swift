@@ -3,7 +3,7 @@ public import Units
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
-    notices, gates, queuePauses, timeLimits
+    notices, gates, queuePauses, timeLimits, flows
 
   static let ordered = allCases
 }
@@ -37,6 +37,7 @@ extension StateMachine {
     case .delays: delays.soonest
     case .deadlines: deadlines.soonest
     case .steps: hasUnfinishedSteps ? time + StateMachine.pauseBetweenSteps : nil
+    case .flows: soonestFlowWork
     case .keys: keyCleanupTime
     // These count for nothing once they have ended, so their removal waits for the next entry.
     case .signIns, .hookCalls: nil
@@ -60,6 +61,8 @@ extension StateMachine {
         advanceSweeps(&output)
         advanceBatches(&output)
         advanceRemovals(&output)
+      // They follow the commands, in `finishEntry`.
+      case .flows: break
       case .keys: removeExpiredKeys(&output)
       case .signIns: removeEndedSignIns(&output)
       case .hookCalls: hookCalls.removeEnded(at: time, &output)
@@ -117,6 +120,7 @@ extension StateMachine {
 
   /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
+    advanceFlows(&output)
     finishNotices(&output)
     applyChangedLimits()
     removeStaleTimers()

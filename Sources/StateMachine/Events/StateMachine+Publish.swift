@@ -168,6 +168,9 @@ extension StateMachine {
     text.member("job", job)
     text.member("state", state.name)
     text.member("attempt", UInt64(execution.attempt))
+    if let parent = execution.options.flow?.parent, parent != .none {
+      text.member("parent", parent)
+    }
     if let note = execution.cancelNote, !note.isEmpty { text.member("reason", note) }
     var new = NewEvent()
     new.name = name ?? state.eventName

@@ -15,6 +15,7 @@ extension Rendering {
       &execution, live, queue: machine.queues[live.queue].name,
       version: machine.jobs[version: live.version].number, at: machine.time)
     execution.job = job.name
+    if let flow = machine.flows[id] { fill(&execution, flow) }
     execution.maxAttempts = machine.rules(of: slot).attempts
     execution.handler = definition.handler
     execution.module = definition.module
@@ -124,6 +125,7 @@ extension Rendering {
       execution.progress = ExecutionProgress(
         percent: UInt32(ended.progress), message: ended.progressMessage)
     }
+    if let end = ended.flow?.value { fill(&execution, end, ended) }
     guard ended.last.number > 0 else { return }
     execution.startTime = ended.last.started
     execution.duration = ended.last.ended - ended.last.started
@@ -200,6 +202,7 @@ extension Rendering {
     case .requeue: .requeue
     case .backfill: .backfill
     case .boot: .boot
+    case .child: .parent
     }
   }
 

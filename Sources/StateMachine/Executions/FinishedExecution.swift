@@ -15,6 +15,7 @@ public struct FinishedExecution: Hashable, Sendable {
   public var last = AttemptRecord()
   public var isDeadLetter = false
   var cancelNote = ""
+  var flow: Boxed<FlowEnd>?
   public var progress: UInt8 = 0
   public var progressMessage = ""
   static let inlineLimit = 4_096
@@ -43,8 +44,9 @@ public struct FinishedExecution: Hashable, Sendable {
     record.number(UInt64(used))
     record.number(UInt64(last.number))
     if last.number > 0 { last.write(to: &record) }
-    record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2))
+    record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2) | (flow == nil ? 0 : 64))
     if !cancelNote.isEmpty { record.text(cancelNote) }
+    flow?.value.write(to: &record)
     record.byte(progress)
     record.text(progressMessage)
     record.number(resultSize)
@@ -81,6 +83,7 @@ public struct FinishedExecution: Hashable, Sendable {
     let marks = record.byte()
     isDeadLetter = marks & 1 != 0
     if marks & 2 != 0 { cancelNote = record.text() }
+    if marks & 64 != 0 { flow = Boxed(FlowEnd(from: &record)) }
     progress = record.byte()
     progressMessage = record.text()
     resultSize = record.number()

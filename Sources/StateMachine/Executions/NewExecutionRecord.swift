@@ -12,6 +12,7 @@ public enum ExecutionOrigin: UInt8, Hashable, Sendable, CaseIterable {
   case requeue = 7
   case backfill = 8
   case boot = 9
+  case child = 12
 }
 
 /// The part of an execution that is written once, at its creation.
@@ -38,7 +39,7 @@ public struct NewExecutionRecord: Hashable, Sendable {
   public var cause = RecordID.none
   public var root = RecordID.none
   public var requeuedFrom = RecordID.none
-  /// Of a requeue, from machine version 9 on.
+  /// Of a requeue or a child, from machine version 9 on.
   var inherited: ExecutionCause?
   var placement: PlacementRule?
   var options = ExecutionOptions()
@@ -144,7 +145,9 @@ public struct NewExecutionRecord: Hashable, Sendable {
     }
     if mask & 128 != 0 { payload = record.blob() }
     if origin == .backfill { backfill = record.id() }
-    if origin == .requeue, !record.isAtEnd { inherited = ExecutionCause(from: &record) }
+    if origin == .requeue || origin == .child, !record.isAtEnd {
+      inherited = ExecutionCause(from: &record)
+    }
     if !record.isAtEnd { placement = .read(from: &record) }
     if !record.isAtEnd { options = ExecutionOptions(from: &record) }
     if record.isDamaged { return nil }

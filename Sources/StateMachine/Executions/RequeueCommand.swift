@@ -14,6 +14,11 @@ public struct RequeueSource: Hashable, Sendable {
   /// Nil before machine version 9, whose builds cannot read a command that has one.
   var cause: ExecutionCause?
   var placement: PlacementRule?
+  var options = ExecutionOptions()
+  /// The `FlowArchive` of a parent.
+  var archive: Bytes = []
+  /// Whether the members that completed run again too.
+  public var restartsFlow = false
 
   public init(
     execution: RecordID, job: RecordID, payload: Bytes, contentType: String, priority: UInt8,
@@ -37,6 +42,7 @@ public struct RequeueSource: Hashable, Sendable {
       labels: creation.labels)
     if version >= .functions { cause = creation.firstCause }
     placement = creation.placement
+    options = creation.options
   }
 
   /// The first byte of a command that contains sources.
@@ -58,9 +64,14 @@ public struct RequeueSource: Hashable, Sendable {
     record.id(root)
     record.labels(labels)
     guard format == .withCauses else { return }
-    record.byte((cause == nil ? 0 : 1) | (placement == nil ? 0 : 2))
+    let hasOptions = !options.isEmpty || !archive.isEmpty
+    record.byte((cause == nil ? 0 : 1) | (placement == nil ? 0 : 2) | (hasOptions ? 4 : 0))
     cause?.write(to: &record)
     placement?.write(to: &record)
+    guard hasOptions else { return }
+    options.write(to: &record)
+    record.blob(archive)
+    record.flag(restartsFlow)
   }
 
   init(from record: inout RecordReader, _ format: Format) {
@@ -77,6 +88,10 @@ public struct RequeueSource: Hashable, Sendable {
     let mask = format == .withCauses ? record.byte() : 0
     if mask & 1 != 0 { cause = ExecutionCause(from: &record) }
     if mask & 2 != 0 { placement = .read(from: &record) }
+    guard mask & 4 != 0 else { return }
+    (options, archive, restartsFlow) = (
+      ExecutionOptions(from: &record), record.blob(), record.flag()
+    )
   }
 }
 

@@ -83,6 +83,7 @@ extension StateMachine {
     executions[slot].notBefore = max(notBefore, executions[slot].due)
     queues[executions[slot].queue].waiting += 1
     counts.waiting += 1
+    if !flows.isEmpty { blockForChildren(slot, &output) }
     addWaiting(slot)
     if !mutations.contains(.hidesReturns) { putLive(slot, &output) }
     output.notices.append(.changed(execution: executions[slot].id))

@@ -41,6 +41,7 @@ extension StateMachine {
     change(&executions[slot])
     addWaiting(slot)
     putLive(slot, &output)
+    if !flows.isEmpty { flows.wake(before.id, at: time, &output) }
     output.notices.append(.changed(execution: before.id))
   }
 }

@@ -66,6 +66,7 @@ extension StateMachine {
     -> RecordID
   {
     let id = new.id ?? entry.nextID()
+    if mayHaveFlow(new) { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id
     let current = jobs[job: new.job].current
     var live = LiveExecution()
@@ -111,7 +112,8 @@ extension StateMachine {
     let slot = executions.insert(live)
     track(slot)
     if live.root != id {
-      roots[live.root]?.created += 1
+      // Flows have bounds of their own, and a large one must not silence the listeners of its end.
+      if new.origin != .child || !live.chain.isEmpty { roots[live.root]?.created += 1 }
       touch(root: live.root)
     }
     jobs[job: new.job].counts.created += 1

@@ -46,7 +46,10 @@ extension StateMachine {
     } else if !result.isEmpty {
       ended.result = result
     }
-    if (state == .failed || state == .timeout) && UInt64(deadLetters.count) < settings.deadLetters {
+    if !flows.isEmpty { leaveFlows(before, &ended, result: result, &output) }
+    if state == .failed || state == .timeout, UInt64(deadLetters.count) < settings.deadLetters,
+      !before.options.isChild
+    {
       ended.isDeadLetter = true
       let letter = DeadLetterRecord(id: before.id, job: job)
       deadLetters.insert(letter)
@@ -57,7 +60,9 @@ extension StateMachine {
       ended.labelHashes = before.labelHashes
       searchIndex.insert(before.id, ended, &output)
       outcomes.add(state, at: time, job: .none, &output)
-      jobs.addFigures(before.id, ended, to: before.job, at: version, &output)
+      if !before.options.isHostRun {
+        jobs.addFigures(before.id, ended, to: before.job, at: version, &output)
+      }
     }
     output.delete(Keys.key(.live, before.id))
     output.insert(Keys.key(.finished, before.id), ended.encoded())
@@ -71,7 +76,7 @@ extension StateMachine {
     output.notices.append(.finished(execution: before.id))
     if before.dedup != .zero { startCoalesced(after: before, &output) }
     announce(before, job: name, state, &output)
-    noteEnd(of: before, ended, &output)
+    if !before.options.isHostRun { noteEnd(of: before, ended, &output) }
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {

@@ -56,14 +56,15 @@ extension StateMachine {
         return .read(
           [
             .get(Keys.key(.creation, ended.job.rawValue, id.rawValue)),
-            .get(Keys.key(.payload, id)),
+            .get(Keys.key(.payload, id)), .get(Keys.key(.flowArchive, id)),
           ],
           QueryRun { found throws(Failure) in
             guard let record = found.first?.first,
               let creation = NewExecutionRecord(job: ended.job, id: id, record.value)
             else { throw ExecutionReads.lost(id) }
             let separate = found.count > 1 ? found[1].first?.value : nil
-            let source = RequeueSource(id, creation, separate: separate, version: version)
+            var source = RequeueSource(id, creation, separate: separate, version: version)
+            if ended.flow != nil { source.archive = found.last?.first?.value ?? [] }
             return .answer(
               RequeueCandidate(
                 source: source, state: ended.state, jobVersion: creation.version,

@@ -13,7 +13,7 @@ extension StateMachine {
       throw .outOfRange(
         "selection", value: Int64(asked), least: 1, most: Int64(RequeueCommand.most))
     }
-    var slots: [Int32] = []
+    var planned: [NewExecution] = []
     for (place, source) in command.sources.enumerated() {
       if let slot = executions.slot(of: source.execution) {
         throw .executionLive(source.execution, state: executions[slot].state(at: time))
@@ -39,15 +39,19 @@ extension StateMachine {
       if let refusal = checkCapacity(job, count: command.sources.count) {
         throw refusal
       }
-      slots.append(job)
+      var new = NewExecution(job: job)
+      new.payload = source.payload
+      new.options = source.options
+      new.options.flow = try flowOptions(repeating: source)
+      planned.append(new)
     }
+    if version >= .functions { try checkLimits(of: planned) }
     try executions.placements.checkRoom(for: command.sources.compactMap(\.placement))
     if command.options?.isDryRun == true { return [] }
     var created: [RecordID] = []
     for (place, source) in command.sources.enumerated() {
-      var new = NewExecution(job: slots[place])
+      var new = planned[place]
       new.origin = .requeue
-      new.payload = source.payload
       new.contentType = source.contentType
       new.priority = source.priority
       new.requeuedFrom = source.execution

@@ -12,6 +12,7 @@ public struct JobPolicy: Hashable, Sendable {
   public var secrets: [SecretReference] = []
   public var notify: NotifyPolicy?
   public var masking: MaskingPolicy?
+  var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
 
   init() {}
@@ -23,6 +24,7 @@ public struct JobPolicy: Hashable, Sendable {
     secrets = job.secrets
     notify = job.notify
     masking = job.masking
+    flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
   }
 }

@@ -13,7 +13,7 @@ enum JobReading {
     if let refusal = Names.refuse(job.name, "\(path).name") { throw refusal }
     if job.isCommand, version >= .functions {
       guard job.handler.isEmpty else { throw .exclusive("\(path).command", other: "handler") }
-    } else if job.handler.isEmpty {
+    } else if job.handler.isEmpty, job.steps.isEmpty || version < .functions {
       throw .required("\(path).handler")
     }
     try Bounds.check(text: job.handler, "\(path).handler", 1_024)
@@ -112,9 +112,10 @@ enum JobReading {
       base.retry.orEmpty.backoff = .exponential
       base.retry.orEmpty.jitterPercent = Backoff().jitterPercent
     }
-    // A command replaces a handler, and the other way round.
-    if mask.contains("command"), new.isCommand { base.handler = "" }
-    if mask.contains("handler"), !new.handler.isEmpty { base.command = "" }
+    // A command, a handler and steps replace each other.
+    if mask.contains("command"), new.isCommand { (base.handler, base.steps) = ("", []) }
+    if mask.contains("handler"), !new.handler.isEmpty { (base.command, base.steps) = ("", []) }
+    if mask.contains("steps"), !new.steps.isEmpty { (base.handler, base.command) = ("", "") }
     return normalized(
       try FieldTable.job.merge(base, new, mask, keys: ["name"], of: .job, at: version), at: version)
   }
@@ -126,6 +127,7 @@ enum JobReading {
     var job = job
     if job.schedule == Job.bootSchedule { (job.schedule, job.atBoot) = ("", true) }
     if job.placement == Placement() { job.placement = nil }
+    if job.target == Target() { job.target = nil }
     if job.masking == MaskingPolicy() { job.masking = nil }
     if job.logs == LogPolicy() { job.logs = nil }
     if job.notify == NotifyPolicy() { job.notify = nil }

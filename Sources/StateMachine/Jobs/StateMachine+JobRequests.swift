@@ -13,6 +13,7 @@ extension StateMachine {
     try checkClaims(job.pools, "job.pools")
     try resolveModule(of: &definition, "job.module")
     try checkLimits(queues: [definition.queue], schedules: schedule == nil ? 0 : 1)
+    try checkSteps(of: [definition])
     if request.validateOnly { return answer(output) { job.encoded() } }
     let slot = create(definition, principal: command.principal, &output)
     attachToModule(slot, &output)
@@ -74,6 +75,7 @@ extension StateMachine {
     try resolveModule(of: &definition, "job.module")
     let addsSchedule = schedule != nil && lacksDefaultSchedule(slot)
     try checkLimits(queues: [definition.queue], schedules: addsSchedule ? 1 : 0)
+    if merged.steps != before.steps { try checkSteps(of: [definition]) }
     let warnings = omissions(of: request, from: before, slot)
     if request.validateOnly {
       merged.warnings += warnings

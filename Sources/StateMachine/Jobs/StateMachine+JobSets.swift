@@ -40,6 +40,7 @@ extension StateMachine {
       return !self.schedules[place].expression.isEmpty
     }
     try checkLimits(queues: plans.map(\.definition.queue), schedules: added - schedules)
+    try checkSteps(of: plans.map(\.definition), without: pruned.map { jobs[job: $0].name })
     var response = ApplyJobsResponse()
     for plan in plans {
       response.items.append(

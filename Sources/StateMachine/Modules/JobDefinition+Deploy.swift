@@ -18,9 +18,12 @@ extension JobDefinition {
     job.module = module
     // The manifest's permits in an operator's period would be a rate that nobody chose.
     if new.rate != base.message.rate { job.rate = new.rate }
-    // An operator has exchanged handler and command, and the manifest has changed its own since.
-    if job.isCommand != job.handler.isEmpty {
-      (job.handler, job.command) = (new.handler, new.command)
+    // An operator has exchanged handler, command or steps, and the manifest has changed its own since.
+    if [job.isCommand, !job.handler.isEmpty, !job.steps.isEmpty].count(where: { $0 }) != 1 {
+      (job.handler, job.command, job.steps) = (new.handler, new.command, new.steps)
+    }
+    if !job.steps.isEmpty || (try? FlowCheck.target(job.target, "")) == nil {
+      job.target = job.steps.isEmpty ? new.target : nil
     }
     // Up to machine version 2 every update of a module's job dropped its limits, so absent limits are
     // not an operator's choice.

@@ -28,7 +28,7 @@ extension Manifest {
     }
     for field in Manifest.jobFields {
       try item.read(field, into: &job)
-      if field.path == "handler", !isCommand {
+      if field.path == "handler", !isCommand, !item.gives("steps") || item.gives("handler") {
         try Manifest.check(path: job.handler, item.field("handler"))
       }
       if field.path == "name", !job.name.isEmpty,
@@ -51,6 +51,7 @@ extension Manifest {
     // A listener is named after its handler's file, which a command lacks.
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobReading.normalized(job, at: version)
+    try Manifest.completeFlow(of: &job, item)
     for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules {
       guard let place = field.manifest else { continue }
       try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))

@@ -56,7 +56,7 @@ public struct ManifestKey: Sendable {
 public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
-  case placement, secret, masking, notify, logs
+  case placement, secret, masking, notify, step, target, logs
   case rate, claim
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
@@ -103,6 +103,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .masking: FieldTable.job.manifestKeys(in: ["masking"]),
     .notify: FieldTable.job.manifestKeys(in: ["notify"]),
     .logs: FieldTable.job.manifestKeys(in: ["logs"]),
+    .step: stepKeys,
+    .target: FieldTable.job.manifestKeys(in: ["target"]),
     .secret: secretKeys,
     .rate: FieldTable.job.manifestKeys(in: ["rate"]),
     .claim: FieldTable.claimKeys,

@@ -47,6 +47,7 @@ extension StateMachine {
     var response = ApplyModuleResponse()
     let plan = isSame ? ModulePlan() : planRegistration(of: module, since: old)
     try checkLimits(of: plan, isEnabled: enables)
+    try checkSteps(of: module.definitions, without: old.definitions.map(\.name))
     try checkEventTypes(of: module)
     // A disabled module has nothing in the registry, so nothing changes there.
     if enables { response.changes = plan.changes }

@@ -165,7 +165,7 @@ extension StateMachine {
           jobVersion: creation.version,
           wasDeadLetter: match.isDeadLetter))
     }
-    if large.isEmpty { return .answer(step.encoded()) }
+    if large.isEmpty { return addingArchives(to: step) }
     return .read(
       large.map { .get(Keys.key(.payload, step.requeues[$0].source.execution)) },
       QueryRun { [step, large] found in
@@ -178,8 +178,27 @@ extension StateMachine {
           }
           step.requeues[place].source.payload = payload
         }
-        return .answer(step.encoded())
+        return addingArchives(to: step)
       })
+  }
+
+  /// Reads the flows of the parents among them. The step ends where these get too large.
+  private static func addingArchives(to step: OperationStepCommand) -> QueryStep {
+    let reads = step.requeues.map { StoreRead.get(Keys.key(.flowArchive, $0.source.execution)) }
+    return .read(reads[...], perRound: 250) { found in
+      var (step, bytes) = (step, 0)
+      for (place, records) in found.enumerated() {
+        guard let archive = records.first?.value else { continue }
+        bytes += archive.count
+        if place > 0, bytes > bytesPerStep {
+          step.requeues.removeSubrange(place...)
+          (step.last, step.isFinal) = (step.requeues[place - 1].source.execution, false)
+          break
+        }
+        step.requeues[place].source.archive = archive
+      }
+      return .answer(step.encoded())
+    }
   }
 }
 

@@ -119,7 +119,8 @@ extension StateMachine {
         isDryRun: false, keepsDefinition: operation.spec.keepsDefinition)
       options.origins = [RequeueCommand.Options.Origin(jobVersion: item.jobVersion, before: .none)]
       if item.wasDeadLetter && deadLetters.job(of: id) == nil
-        || !mayChange(job: item.source.job, operation)
+        || !mayChange(job: item.source.job, operation) || item.source.options.isChild
+        || !mayRepeatFlow(of: item.source, operation.creator)
       {
         operation.skipped += 1
       } else {

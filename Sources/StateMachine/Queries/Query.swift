@@ -22,6 +22,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   case getJob, listJobs, summarizeJobs, listJobDays
   case getSchedule, listSchedules, listSkips
   case getExecution, listExecutions, listLogs, listOutcomes
+  case getFlow, listChildResults
   case getOperation, listOperations
   /// A `StartOperationCommand`; answers it with more of its count.
   case operationCount
@@ -72,7 +73,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   package var isList: Bool {
     switch self {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
-      .operationCount, .listQueues, .listPools, .listHolds,
+      .operationCount, .getFlow, .listQueues, .listPools, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
       .listConsumers, .listSecrets, .listNotices:
       true

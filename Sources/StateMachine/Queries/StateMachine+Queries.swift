@@ -43,6 +43,13 @@ extension StateMachine {
         try getExecution(request)
       }
       return visibility.showsSessions ? step : step.map { visibility.view(of: $0 as Execution) }
+    case .getFlow:
+      let request = try GetFlowRequest(decoding: query.body)
+      return try ifVisible(execution: request.execution, to: visibility) { () throws(Failure) in
+        try getFlow(request, visibility)
+      }
+    case .listChildResults:
+      return try listChildResults(ListChildResultsRequest(decoding: query.body), query.principal)
     case .listExecutions:
       return try listExecutions(ListExecutionsRequest(decoding: query.body), visibility)
     case .listOutcomes:

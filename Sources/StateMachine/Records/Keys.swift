@@ -39,6 +39,9 @@ public import Units
 /// 2F consumer offset          DeadEvent
 /// 30 session                  SessionState
 /// 31 hash of a host's name    HostRecord
+/// 32 hash of a host's name    its workers in DepartedHosts
+/// 33 execution                the store in ResultStores that it holds
+/// 34 store                    the number of its results
 /// 40 execution                LiveExecution
 /// 41 execution                DeadLetterRecord
 /// 42 root                     number of executions in a chain of causes
@@ -53,6 +56,9 @@ public import Units
 /// 4C recipient                SealNoticesCommand of its message under way
 /// 4D serial                   JobNotice
 /// 50 record                   IdempotencyWindow.StoredKey
+/// 51 execution                Flow.Source
+/// 52 execution                Flow.Progress
+/// 53 execution place          FlowMember
 /// 80 execution                FinishedExecution
 /// 81 job execution            NewExecutionRecord
 /// 82 execution                payload that NewExecutionRecord has no room for
@@ -66,6 +72,8 @@ public import Units
 /// 8A schedule number          SkipRange, all but the newest of a schedule
 /// 8B job group end execution  LedgerEntry
 /// 8C number                   LedgerNote
+/// 8D execution                FlowArchive
+/// 8E store number             ChildResult
 /// 90 offset                   EventRecord
 /// 91 index                    first offset and count of the events of an entry, and how many are left
 /// 92 root id                  a record that the root of a chain caused
@@ -114,6 +122,9 @@ public enum Keys {
     case deadEvent = 0x2F
     case session = 0x30
     case host = 0x31
+    case departedHost = 0x32
+    case resultHolder = 0x33
+    case resultStore = 0x34
     /// By `GateID`: what a rate has used, and a hold.
     case bucket = 0x3F
     case live = 0x40
@@ -130,6 +141,9 @@ public enum Keys {
     case noticeMessage = 0x4C
     case notice = 0x4D
     case idempotency = 0x50
+    case flow = 0x51
+    case flowProgress = 0x52
+    case flowMember = 0x53
     case finished = 0x80
     case creation = 0x81
     case payload = 0x82
@@ -143,6 +157,8 @@ public enum Keys {
     case skip = 0x8A
     case ledgerEntry = 0x8B
     case ledgerNote = 0x8C
+    case flowArchive = 0x8D
+    case flowResult = 0x8E
     case event = 0x90
     case eventIndex = 0x91
     case correlation = 0x92

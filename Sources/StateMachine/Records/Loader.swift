@@ -143,6 +143,8 @@ extension StateMachine {
         guard let hash = key.number(), let host = HostRecord(value) else { return false }
         machine.hosts[hash] = host
       case .bucket: return machine.gates.buckets.load(key, value, at: machine.time)
+      case .departedHost, .resultHolder, .resultStore, .flow, .flowProgress, .flowMember:
+        return machine.flows.load(kind, key, value)
       case .live: return loadLive(key, value)
       case .deadLetter:
         guard let id = key.number(), let letter = DeadLetterRecord(RecordID(id), value) else {
@@ -175,7 +177,8 @@ extension StateMachine {
         return machine.loadKey(RecordID(id), value)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
-        .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .eventByType,
+        .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,
+        .flowResult, .eventByType,
         .skip,
         .eventOffset:
         return false

@@ -59,6 +59,7 @@ extension StateMachine {
     }
     lines.append("due \(schedules.due.soonest.map { "\($0)" } ?? "none")")
     lines.append("compute \(schedules.uncomputed(limit: .max).sorted())")
+    lines += flows.memoryLines
     for (key, host) in hosts.sorted(by: { $0.key < $1.key }) {
       add("host", host.encoded(), "\(key)")
     }

@@ -111,6 +111,7 @@ extension Refusal {
     case 143: self = .hookCallsFull(count: record.integer())
     case 150: self = .badLaunch(record.text(), rule: record.value(), text: record.text())
     case 155: self = .secret(SecretRefusal(from: &record))
+    case 190: self = .flow(FlowRefusal(from: &record))
     case 191: self = .pool(PoolRefusal(from: &record))
     default: return nil
     }

@@ -50,6 +50,7 @@ extension Refusal {
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .secret(let refusal): refusal.status
+    case .flow(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
@@ -102,6 +103,7 @@ extension Refusal {
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
     case .pool(let refusal): refusal.field.isEmpty ? nil : refusal.field
+    case .flow(let refusal): refusal.field.isEmpty ? nil : refusal.field
     case .badHardCap: "event_type.hard_cap_bytes"
     case .chunkSize: "data"
     case .dueTimeDecided: "due_times"
@@ -156,6 +158,8 @@ extension Refusal {
     switch self {
     case .entryFull: .milliseconds(10)
     case .secret(let refusal) where refusal.rule == .keyChanged: .milliseconds(50)
+    case .flow(let refusal) where refusal.rule == .stillEnding || refusal.rule == .memoryFull:
+      .seconds(5)
     case .queueFull: .seconds(1)
     case .eventTypeFull(_, _, isFinal: false): .seconds(10)
     case .quota(.session, _), .delayedEventsFull(_, _, false), .hookCallsFull: .seconds(10)

@@ -303,6 +303,9 @@ extension Refusal {
     case .pool(let refusal):
       record.number(191)
       refusal.write(to: &record)
+    case .flow(let refusal):
+      record.number(190)
+      refusal.write(to: &record)
     case .secret(let refusal):
       record.number(155)
       refusal.write(to: &record)

@@ -45,6 +45,7 @@ struct LedgerEntry: Hashable, Sendable {
     /// The keys of these two have to be read.
     static let logChunks = Parts(rawValue: 16)
     static let attempts = Parts(rawValue: 32)
+    static let flow = Parts(rawValue: 64)
   }
 
   var id: RecordID
@@ -71,6 +72,10 @@ struct LedgerEntry: Hashable, Sendable {
     labelHashes = finished.labelHashes
     logBytes = footprint.logBytes
     bytes = Footprint.overhead + UInt64(footprint.payloadBytes) + finished.resultSize + logBytes
+    if let flow = finished.flow {
+      self.parts.insert(.flow)
+      bytes += UInt64(flow.value.bytes)
+    }
     if finished.isIndexed { self.parts.insert(.index) }
     if footprint.payloadBytes > NewExecutionRecord.inlineLimit { self.parts.insert(.payload) }
     if finished.resultSize > 0, finished.result == nil { self.parts.insert(.result) }

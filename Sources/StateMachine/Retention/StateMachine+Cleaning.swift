@@ -68,6 +68,7 @@ extension StateMachine {
       output.delete(Keys.key(.finished, id))
       output.delete(Keys.key(.creation, job.rawValue, id.rawValue))
       output.delete(Keys.key(.requeued, id))
+      if entry.parts.contains(.flow) { forgetFlow(id, &output) }
       if entry.parts.contains(.payload) { output.delete(Keys.key(.payload, id)) }
       if entry.parts.contains(.result) { output.delete(Keys.key(.result, id)) }
       if entry.parts.contains(.oneLogChunk) { output.delete(Keys.log(id, attempt: 1, offset: 0)) }

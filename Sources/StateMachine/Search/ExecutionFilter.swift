@@ -3,20 +3,21 @@ import Units
 
 /// The fields that a filter of executions may name.
 enum ExecutionField: Int, CaseIterable {
-  case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module, label
+  case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
+    parent, label
 
   /// In the order of the cases, so that `Filter.Term.place` is the raw value.
   static let all: [Filter.Field] = [
     .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
-    .init("end_time", .time), .init("error", .prose), "module", "labels.",
+    .init("end_time", .time), .init("error", .prose), "module", "parent", "labels.",
   ]
 
   /// The records that hold its value.
   fileprivate var parts: Candidate.Parts {
     switch self {
     case .state, .createTime, .endTime, .error: .state
-    case .job, .queue, .schedule, .label: .creation
+    case .job, .queue, .schedule, .parent, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
     case .module: []
@@ -163,6 +164,8 @@ struct ExecutionFilter: Sendable {
       case .endTime: execution.ended.map { .time($0.ended) }
       case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }
       case .module: .text(directory.target(of: execution.job).module)
+      case .parent:
+        execution.creation.map { .text(Rendering.text($0.options.flow?.parent ?? .none)) }
       case .label: execution.creation.map { label(term, in: $0.labels) }
       }
     return value ?? .unknown

@@ -44,6 +44,8 @@ public struct Grant: Hashable, Sendable {
   public var resource: Bytes = []
   /// The job's, with the cluster's rules.
   public var masking: MaskingPolicy?
+  /// Of the steps that it needs, and of its children.
+  var results: Boxed<ResultPage>?
 
   public init(
     execution: RecordID, token: RecordID, session: RecordID, job: RecordID,
@@ -83,7 +85,7 @@ public struct Grant: Hashable, Sendable {
   public var payloadReads: [Bytes] {
     var keys = [creationKey, Keys.key(.payload, execution.rawValue)]
     if attempt > 1 { keys.append(Keys.attempt(execution, UInt16(clamping: attempt - 1))) }
-    return keys
+    return keys + (results?.value.keys ?? [])
   }
 }
 

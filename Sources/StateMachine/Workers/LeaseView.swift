@@ -8,13 +8,15 @@ extension Rendering {
     let creation = values.first.flatMap { $0 }.flatMap {
       NewExecutionRecord(job: grant.job, id: grant.execution, $0)
     }
-    let last = values.count > 2 ? values[2].flatMap { AttemptRecord($0) } : nil
-    return lease(grant, creation, separate: values.count > 1 ? values[1] : nil, last: last)
+    let last = grant.attempt > 1 && values.count > 2 ? values[2].flatMap { AttemptRecord($0) } : nil
+    let children = grant.results.map { $0.value.results(values.suffix($0.value.keys.count)) }
+    return lease(
+      grant, creation, separate: values.count > 1 ? values[1] : nil, last: last, children: children)
   }
 
   /// Like `lease`, but from the first value alone; nil if more values have to be read.
   public static func lease(_ grant: Grant, ifComplete creation: Bytes) -> Bytes? {
-    guard grant.attempt == 1,
+    guard grant.attempt == 1, grant.results == nil,
       let creation = NewExecutionRecord(job: grant.job, id: grant.execution, creation),
       creation.payload != nil
     else { return nil }
@@ -22,7 +24,8 @@ extension Rendering {
   }
 
   private static func lease(
-    _ grant: Grant, _ creation: NewExecutionRecord?, separate: Bytes?, last: AttemptRecord?
+    _ grant: Grant, _ creation: NewExecutionRecord?, separate: Bytes?, last: AttemptRecord?,
+    children: [ChildResult]? = nil
   ) -> Bytes {
     var lease = Lease()
     lease.execution = grant.execution.text
@@ -44,6 +47,9 @@ extension Rendering {
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
     if let job = try? Job(decoding: grant.resource) { lease.describeProcess(of: job) }
     lease.masking = grant.masking
+    if let children {
+      (lease.children, lease.childrenPageToken) = (children, grant.results?.value.nextToken ?? "")
+    }
     lease.killGrace = grant.killGrace
     if let last {
       lease.lastOutcome = outcome(last.outcome)
@@ -56,6 +62,9 @@ extension Rendering {
       lease.contentType = creation.contentType
       lease.queue = creation.queue
       lease.labels = creation.labels
+      if let flow = creation.options.flow {
+        (lease.parent, lease.step) = (text(flow.parent), flow.step)
+      }
       if let own = creation.options.attempts?.timeouts?.progress { lease.progressTimeout = own }
       lease.origin = origin(creation.origin)
       lease.correlation = creation.root == grant.execution ? "" : creation.root.text

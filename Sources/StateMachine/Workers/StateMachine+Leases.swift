@@ -62,6 +62,7 @@ extension StateMachine {
     setEndTimer(slot)
     if !mutations.contains(.hidesGrants) { putLive(slot, &output) }
     output.notices.append(.granted(makeGrant(slot)))
+    if let parent = before.options.flow?.parent { noteChange(below: parent, &output) }
     output.notices.append(.changed(execution: before.id))
   }
 
@@ -82,6 +83,7 @@ extension StateMachine {
       created: execution.created, requeuedFrom: execution.requeuedFrom, trace: "",
       limits: definition.limits, killGrace: settings.killGracePeriod, config: definition.config)
     grant.resource = definition.resource
+    if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
     grant.masking = settings.masking(with: definition.policy.masking)
     grant.withoutContact = definition.policy.withoutContact
     if settings.logLimit != MachineSettings().logLimit { grant.logLimit = settings.logLimit }

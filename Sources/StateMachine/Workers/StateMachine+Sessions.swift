@@ -14,6 +14,7 @@ extension StateMachine {
     session.principal = principal
     session.opened = time
     sessions.append(session)
+    flows.departed.remove(replacedBy: session, &output)
     output.insert(Keys.key(.session, session.id), session.encoded())
     output.notices.append(.sessionOpened(session.id))
     announceWorker("worker.connected", session, &output)
@@ -76,6 +77,7 @@ extension StateMachine {
     }
     guard !isKept, let place = sessions.place(of: session.id) else { return }
     sessions.remove(at: place)
+    noteDeparture(of: session, &output)
     output.delete(Keys.key(.session, session.id))
     output.notices.append(.sessionClosed(session.id))
     announceWorker(event, session, reason: details.reason, &output)

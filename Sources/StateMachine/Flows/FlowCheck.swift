@@ -1,0 +1,135 @@
+import Messages
+import Units
+
+/// The checks of steps, targets and children that need no state.
+enum FlowCheck {
+  static let maxSteps = 100
+  static let maxStepPayloadBytes = 16 << 10
+  /// At all levels of one request, whose answer names an execution for each.
+  static let maxChildren = 1_000
+  /// The greatest values of the settings.
+  static let maxDepth = 16
+  static let maxWidth = 10_000
+  static let maxSpan = Timeout.hours(24 * 30)
+
+  /// Earlier releases accepted any values beside the mode ONE.
+  static func target(_ target: Target?, _ field: String) throws(Refusal) {
+    guard let target, target.isSpread else { return }
+    let prefix = field + separator(in: field)
+    if target.mode == .all, target.count > 0 { throw .meaningless("\(prefix)count") }
+    if target.mode == .count, !(1...maxWidth).contains(Int(target.count)) {
+      throw .outOfRange(
+        "\(prefix)count", value: Int64(target.count), least: 1, most: Int64(maxWidth))
+    }
+    _ = try Bounds.check(span: target.wavePause, "\(prefix)wave_pause", maxSpan)
+    _ = try Bounds.check(span: target.waitForHost, "\(prefix)wait_for_host", maxSpan)
+    _ = try Bounds.check(span: target.seenWithin, "\(prefix)seen_within", maxSpan)
+  }
+
+  private static func separator(in field: String) -> String {
+    field.utf8.starts(with: "manifest/".utf8) ? "/" : "."
+  }
+
+  /// The path of a step's key, in a request or a manifest.
+  static func field(_ steps: String, _ place: Int, _ key: String) -> String {
+    separator(in: steps) == "/" ? "\(steps)/\(place)/\(key)" : "\(steps)[\(place)].\(key)"
+  }
+
+  static func steps(of job: Job, _ path: String) throws(Refusal) {
+    let steps = job.steps
+    guard !steps.isEmpty else { return }
+    if !job.handler.isEmpty { throw .exclusive(path, other: "handler") }
+    if job.isCommand { throw .exclusive(path, other: "command") }
+    if job.target?.isSpread == true { throw .exclusive(path, other: "target") }
+    if job.atBoot { throw .exclusive(path, other: "at_boot") }
+    guard steps.count <= maxSteps else { throw .tooMany(path, count: steps.count, most: maxSteps) }
+    var names: Set<Bytes> = []
+    for (place, step) in steps.enumerated() {
+      if let refusal = Names.refuse(step.name, field(path, place, "name")) { throw refusal }
+      if let refusal = Names.refuse(step.jobName, field(path, place, "job")) { throw refusal }
+      guard names.insert(Bytes(step.name.utf8)).inserted else {
+        throw .givenTwice(field(path, place, "name"), name: step.name)
+      }
+      guard step.payload.count <= maxStepPayloadBytes else {
+        throw .tooLarge(
+          field(path, place, "payload"), bytes: UInt64(step.payload.count),
+          most: UInt64(maxStepPayloadBytes))
+      }
+    }
+    for (place, step) in steps.enumerated() {
+      var seen: Set<String> = []
+      for need in step.needs {
+        guard names.contains(Bytes(need.utf8)) else {
+          let names = [need.prefix(bytes: 255)] + steps.map(\.name)
+          throw .flow(FlowRefusal(.unknownStep, field(path, place, "needs"), names: names))
+        }
+        guard seen.insert(need).inserted else {
+          throw .givenTwice(field(path, place, "needs"), name: need)
+        }
+      }
+    }
+    _ = try ordered(steps, path)
+  }
+
+  /// Each step after those that it needs, and otherwise as they are given.
+  static func ordered(_ steps: [FlowStep], _ field: String = "") throws(Refusal) -> [FlowStep] {
+    var (order, done, trail) = ([FlowStep](), Set<String>(), [String]())
+    func visit(_ name: String) throws(Refusal) {
+      guard !done.contains(name), let step = steps.first(where: { $0.name == name }) else { return }
+      if let start = trail.firstIndex(of: name) {
+        throw .flow(FlowRefusal(.cycle, field, names: trail[start...] + [name]))
+      }
+      trail.append(name)
+      for need in step.needs { try visit(need) }
+      trail.removeLast()
+      done.insert(name)
+      order.append(step)
+    }
+    for step in steps { try visit(step.name) }
+    return order
+  }
+
+  // MARK: Children
+
+  static func members(of request: EnqueueRequest, _ path: String) throws(Refusal) -> [FlowMember] {
+    let count = descendants(of: request)
+    guard count <= maxChildren else {
+      throw .tooMany("\(path)children", count: count, most: maxChildren)
+    }
+    return try members(of: request, path, depth: 1)
+  }
+
+  private static func descendants(of request: EnqueueRequest) -> Int {
+    request.children.reduce(0) { $0 + 1 + descendants(of: $1) }
+  }
+
+  private static func members(
+    of request: EnqueueRequest, _ path: String, depth: Int
+  ) throws(Refusal) -> [FlowMember] {
+    try request.children.enumerated().map { place, child throws(Refusal) in
+      let job = child.job.prefix(bytes: 255)
+      guard depth <= maxDepth else {
+        throw .flow(FlowRefusal(.tooDeep, "children", names: [job], limit: maxDepth))
+      }
+      let path = "\(path)children[\(place)]."
+      if !child.parent.isEmpty { throw .flow(FlowRefusal(.notForChild, "\(path)parent")) }
+      if child.validateOnly { throw .flow(FlowRefusal(.notForChild, "\(path)validate_only")) }
+      return FlowMember(
+        kind: .children, job: job, input: try stored(child: child, path),
+        inner: try members(of: child, path, depth: depth + 1))
+    }
+  }
+
+  static func stored(child: EnqueueRequest, _ path: String) throws(Refusal) -> Bytes {
+    // The execution that holds the key could belong to another parent.
+    if !child.dedupKey.isEmpty { throw .flow(FlowRefusal(.notForChild, "\(path)dedup_key")) }
+    if child.deduplication != nil { throw .flow(FlowRefusal(.notForChild, "\(path)deduplication")) }
+    var request = child
+    (request.children, request.parent) = ([], "")
+    return request.encoded()
+  }
+}
+
+extension FlowStep {
+  var jobName: String { job.isEmpty ? name : job }
+}

@@ -1,0 +1,51 @@
+package import Messages
+import Units
+
+/// What a job says about flows.
+struct FlowDefinition: Sendable, Hashable {
+  /// Each after those that it needs.
+  let steps: [FlowStep]
+  let target: Target?
+  let policy: Execution.ChildPolicy
+
+  init?(_ job: Job) {
+    guard !job.steps.isEmpty || job.target != nil || job.childPolicy != .unspecified else {
+      return nil
+    }
+    (steps, target, policy) = (
+      (try? FlowCheck.ordered(job.steps)) ?? [], job.target, job.childPolicy
+    )
+  }
+}
+
+extension JobDefinition {
+  var steps: [FlowStep] { policy.flow?.value.steps ?? [] }
+}
+
+extension Target {
+  /// Whether an execution with it is the parent of one for each host.
+  package var isSpread: Bool { mode == .all || mode == .count }
+
+  /// Whether it has values that act only if it is spread.
+  package var concernsSeveralHosts: Bool { self != Target(mode: mode, count: min(count, 1)) }
+
+  var pause: Timeout { Self.bounded(wavePause ?? .zero) }
+  var hostWait: Timeout { Self.bounded(waitForHost ?? .minutes(5)) }
+  var hostAge: Timeout { Self.bounded(seenWithin ?? .hours(24)) }
+
+  private static func bounded(_ span: Timeout) -> Timeout {
+    min(max(span, .zero), FlowCheck.maxSpan)
+  }
+
+  /// A request's target replaces the job's if it has a mode. Otherwise it changes the values that it has.
+  func over(_ job: Target?) -> Target {
+    guard mode == .unspecified, var target = job else { return self }
+    if count > 0, target.isSpread { (target.mode, target.count) = (.count, count) }
+    if wave > 0 { target.wave = wave }
+    if stopAfter > 0 { target.stopAfter = stopAfter }
+    target.wavePause = wavePause ?? target.wavePause
+    target.waitForHost = waitForHost ?? target.waitForHost
+    target.seenWithin = seenWithin ?? target.seenWithin
+    return target
+  }
+}

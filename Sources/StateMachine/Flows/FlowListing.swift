@@ -1,0 +1,117 @@
+import Messages
+import Units
+
+/// A page of `GetFlow`: walks the members depth first, and then reads the executions that have ended.
+private struct FlowListing: Sendable {
+  let page: Page
+  let maxDepth: UInt32
+  let visibility: Visibility
+  var nodes: [FlowNode] = []
+  /// The asked execution has position 0.
+  var position: UInt64 = 1
+  var hasMore = false
+
+  /// - Parameter machine: nil if the flow has closed.
+  mutating func add(
+    _ members: [FlowMember], of parent: RecordID, depth: UInt32, isKept: Bool,
+    _ machine: StateMachine?
+  ) {
+    for member in members {
+      hasMore = position >= page.after &+ UInt64(page.size)
+      if hasMore { return }
+      let below =
+        member.execution == .none ? [] : machine?.flows[member.execution]?.members ?? member.inner
+      let isShown = visibility.shows(jobNamed: member.job, in: max(member.execution, parent))
+      if position >= page.after {
+        var node = FlowNode(parent: parent.text, depth: depth)
+        node.moreChildren = depth == maxDepth && !below.isEmpty
+        node.needs = member.needs.filter(members.indices.contains).map { members[$0].name }
+        node.kept = isKept || member.isKept
+        describe(member, in: &node, isShown: isShown, machine)
+        nodes.append(node)
+      }
+      position += 1
+      guard depth != maxDepth, isShown else { continue }
+      add(below, of: member.execution, depth: depth + 1, isKept: isKept || member.isKept, machine)
+    }
+  }
+
+  /// Of a job that the caller may not see, only the state is left.
+  private func describe(
+    _ member: FlowMember, in node: inout FlowNode, isShown: Bool, _ machine: StateMachine?
+  ) {
+    if member.kind == .steps { node.step = member.name } else { node.host = member.name }
+    (node.wave, node.skipped) = (UInt32(clamping: member.wave), member.status == .skipped)
+    node.away = member.awaySince != .epoch || member.reason == FlowReason.hostAway
+    var execution = Execution(id: Rendering.text(member.execution), job: member.job)
+    execution.state = node.skipped ? .cancelled : Rendering.state(member.state)
+    (execution.endReason, execution.parent) = (member.reason, node.parent)
+    (execution.step, execution.host) = (node.step, node.host)
+    if let live = machine?.liveExecution(member.execution) { execution = live }
+    execution.attempts = []
+    node.execution = isShown ? execution : Execution(state: execution.state)
+  }
+
+  func answer(with top: Execution) -> QueryStep {
+    let ended = nodes.indices.compactMap { place -> (place: Int, id: RecordID)? in
+      guard let execution = nodes[place].execution, execution.createTime == nil else { return nil }
+      return RecordID(text: execution.id).map { (place, $0) }
+    }
+    return .read(ended.map { StoreRead.get(Keys.key(.finished, $0.id)) }[...], perRound: 250) {
+      found in
+      var response = GetFlowResponse(
+        nodes: nodes, nextPageToken: hasMore ? page.token(position) : "")
+      for (item, records) in zip(ended, found) {
+        // After retention, the member still says how it ended.
+        guard let record = records.first.flatMap({ FinishedExecution($0.value) }),
+          var execution = nodes[item.place].execution
+        else { continue }
+        Rendering.fill(&execution, record)
+        (execution.result, execution.error) = ([], execution.error.prefix(bytes: 1_024))
+        response.nodes[item.place].execution = execution
+      }
+      if page.after == 0 {
+        var node = FlowNode(execution: top, parent: top.parent, step: top.step, host: top.host)
+        node.execution?.attempts = []
+        response.nodes.insert(node, at: 0)
+      }
+      return .answer(response.encoded())
+    }
+  }
+}
+
+extension StateMachine {
+  func getFlow(_ request: GetFlowRequest, _ visibility: Visibility) throws(Failure) -> QueryStep {
+    let id = try queriedID(request.execution, "execution", "execution")
+    let page = try Page(
+      request.pageSize == 0 ? UInt32(Page.most) : request.pageSize, request.pageToken, "", "",
+      fields: [],
+      path: "flow \(id) \(request.depth)")
+    var listing = FlowListing(page: page, maxDepth: request.depth, visibility: visibility)
+    if let flow = flows[id] {
+      listing.add(shownMembers(of: flow, id), of: id, depth: 1, isKept: false, self)
+    }
+    let isLive = flows[id] != nil || executions.slot(of: id) != nil
+    let top = try getExecution(GetExecutionRequest(execution: request.execution, omitPayload: true))
+    return top.then { [listing] end in
+      guard case .answer(let bytes) = end, let top = try? Execution(decoding: bytes) else {
+        return end
+      }
+      if isLive { return listing.answer(with: top) }
+      return .read(
+        [.get(Keys.key(.flowArchive, id))],
+        QueryRun { found in
+          var listing = listing
+          let members = found.first?.first.flatMap { FlowArchive.decode($0.value) } ?? []
+          listing.add(members, of: id, depth: 1, isKept: false, nil)
+          return listing.answer(with: top)
+        })
+    }
+  }
+
+  /// Before a flow begins, the members that it would have: whoever approves it wants to see them.
+  private func shownMembers(of flow: Flow, _ id: RecordID) -> [FlowMember] {
+    guard !flow.progress.hasMembers, let slot = executions.slot(of: id) else { return flow.members }
+    return plannedMembers(of: slot, flow.source)
+  }
+}

@@ -1,0 +1,50 @@
+import Messages
+import Units
+
+/// Why a flow is not defined, extended or requeued.
+public struct FlowRefusal: Hashable, Sendable {
+  public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
+    /// `names` leads from a step or job back to it.
+    case cycle = 1
+    /// `names` has the unknown step, and then the known ones.
+    case unknownStep = 2
+    case tooDeep = 3
+    /// The job has steps or a target.
+    case takesNoChildren = 4
+    /// `names` has the child and its parent.
+    case childRequeued = 5
+    case stillEnding = 6
+    case memoryFull = 7
+    case notForChild = 8
+  }
+
+  public let rule: Rule
+  public let field: String
+  public let names: [String]
+  public let limit: Int
+
+  public init(_ rule: Rule, _ field: String = "", names: [String] = [], limit: Int = 0) {
+    (self.rule, self.field, self.names, self.limit) = (rule, field, names, limit)
+  }
+
+  init(from record: inout RecordReader) {
+    self.init(record.value(), record.text(), names: record.texts(), limit: record.count())
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(rule.rawValue)
+    record.text(field)
+    record.texts(names)
+    record.number(limit)
+  }
+
+  var status: (StatusCode, Reason) {
+    switch rule {
+    case .cycle: (.invalidArgument, .flowCycle)
+    case .unknownStep, .tooDeep, .takesNoChildren, .notForChild: (.invalidArgument, .fieldInvalid)
+    case .childRequeued: (.failedPrecondition, .fieldInvalid)
+    case .stillEnding: (.failedPrecondition, .executionLive)
+    case .memoryFull: (.resourceExhausted, .quotaExceeded)
+    }
+  }
+}

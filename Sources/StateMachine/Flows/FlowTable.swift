@@ -1,0 +1,182 @@
+import Units
+
+/// The live flows, by their parents. Every change goes through a method that also writes its record.
+struct FlowTable: Sendable {
+  /// Apply cannot read the store, so the payloads that later members need stay in memory.
+  static let maxBytes = 512 << 20
+  private static let bytesPerFlow = 512
+  private static let bytesPerMember = 192
+
+  /// The flows of one job that wait to begin, oldest first.
+  private struct Line: Sendable {
+    var flows = TimerHeap()
+    var count = 0
+  }
+
+  private(set) var all: [RecordID: Flow] = [:]
+  private(set) var bytes = 0
+  private var agenda = TimerHeap()
+  private var lines: [RecordID: Line] = [:]
+  /// By job: its flows of steps that have begun.
+  private(set) var running: [RecordID: Int] = [:]
+  var results = ResultStores()
+  var departed = DepartedHosts()
+
+  @inline(__always) var isEmpty: Bool { all.isEmpty }
+  var soonest: Instant? { agenda.soonest }
+  var jobsWithLines: [RecordID] { lines.keys.sorted() }
+
+  subscript(id: RecordID) -> Flow? { all[id] }
+
+  func hasLine(_ job: RecordID) -> Bool { lines[job] != nil }
+
+  func hasRoom(for size: FlowSize) -> Bool { bytes + Self.cost(size) <= Self.maxBytes }
+
+  private static func cost(_ size: FlowSize) -> Int { size.bytes + size.members * bytesPerMember }
+
+  private static func cost(_ source: Flow.Source) -> Int {
+    bytesPerFlow + source.payload.count + cost(source.options.plan.size)
+  }
+
+  // MARK: Changing
+
+  mutating func put(_ source: Flow.Source, of id: RecordID, _ output: inout ApplyOutput) {
+    set(source, of: id)
+    output.put(Keys.key(.flow, id), source.encoded())
+  }
+
+  mutating func update(
+    _ id: RecordID, _ output: inout ApplyOutput, _ change: (inout Flow.Progress) -> Void
+  ) {
+    guard let before = all[id]?.progress else { return }
+    var progress = before
+    change(&progress)
+    guard progress != before else { return }
+    set(progress, of: id)
+    output.put(Keys.key(.flowProgress, id), progress.encoded())
+  }
+
+  mutating func wake(_ id: RecordID, at time: Instant, _ output: inout ApplyOutput) {
+    update(id, &output) { $0.wake = min($0.wake, time) }
+  }
+
+  mutating func append(_ member: FlowMember, to id: RecordID, _ output: inout ApplyOutput) {
+    guard let place = all[id]?.members.count else { return }
+    all[id]?.members.append(member)
+    bytes += Self.cost([member].size)
+    write(member, place, of: id, &output)
+  }
+
+  mutating func update(
+    member place: Int, of id: RecordID, _ output: inout ApplyOutput,
+    _ change: (inout FlowMember) -> Void
+  ) {
+    guard var member = all[id]?.members[place] else { return }
+    bytes -= Self.cost([member].size)
+    change(&member)
+    bytes += Self.cost([member].size)
+    all[id]?.members[place] = member
+    write(member, place, of: id, &output)
+  }
+
+  mutating func remove(_ id: RecordID, _ output: inout ApplyOutput) {
+    set(Flow.Progress(), of: id)
+    guard let flow = all.removeValue(forKey: id) else { return }
+    bytes -= Self.cost(flow.source) + Self.cost(flow.members.size)
+    output.delete(Keys.key(.flow, id))
+    output.delete(Keys.key(.flowProgress, id))
+    for place in flow.members.indices {
+      output.delete(Keys.key(.flowMember, id.rawValue, UInt64(place)))
+    }
+  }
+
+  private func write(
+    _ member: FlowMember, _ place: Int, of id: RecordID, _ output: inout ApplyOutput
+  ) {
+    var record = RecordWriter()
+    record.byte(1)
+    record.member(member)
+    output.put(Keys.key(.flowMember, id.rawValue, UInt64(place)), record.bytes)
+  }
+
+  private mutating func set(_ source: Flow.Source, of id: RecordID) {
+    bytes += Self.cost(source) - (all[id].map { Self.cost($0.source) } ?? 0)
+    all[id, default: Flow(source: source)].source = source
+  }
+
+  private mutating func set(_ progress: Flow.Progress, of id: RecordID) {
+    guard let before = all[id]?.progress, let source = all[id]?.source else { return }
+    all[id]?.progress = progress
+    if progress.wake != before.wake, progress.wake != .distantFuture {
+      agenda.insert(progress.wake, id, 0)
+    }
+    guard progress.stage != before.stage else { return }
+    let job = source.job
+    if progress.stage == .queued {
+      lines[job, default: Line()].flows.insert(.epoch, id, 0)
+      lines[job]?.count += 1
+    } else if before.stage == .queued {
+      lines[job]?.count -= 1
+      if lines[job]?.count == 0 { lines[job] = nil }
+    }
+    guard source.kind == .steps else { return }
+    let change = progress.stage == .running ? 1 : before.stage == .running ? -1 : 0
+    let count = running[job, default: 0] + change
+    running[job] = count == 0 ? nil : count
+  }
+
+  // MARK: What is next
+
+  /// The flow that has been due for longest. Afterwards `soonest` is exact.
+  mutating func firstDue(at time: Instant) -> RecordID? {
+    if agenda.needsRebuild(live: all.count) {
+      var seen: Set<RecordID> = []
+      agenda.rebuild { [all] in all[$0.id]?.progress.wake == $0.when && seen.insert($0.id).inserted
+      }
+    }
+    while let item = agenda.first {
+      if all[item.id]?.progress.wake == item.when { return item.when <= time ? item.id : nil }
+      agenda.removeFirst()
+    }
+    return nil
+  }
+
+  mutating func first(inLineOf job: RecordID) -> RecordID? {
+    while let id = lines[job]?.flows.first?.id {
+      if all[id]?.progress.stage == .queued { return id }
+      lines[job]?.flows.removeFirst()
+    }
+    return nil
+  }
+
+  // MARK: Loading
+
+  mutating func load(_ kind: Keys.Kind, _ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    var record = RecordReader(value)
+    guard record.byte() == 1, let number = key.numbers()?.0 ?? key.number() else { return false }
+    let id = RecordID(number)
+    switch kind {
+    case .departedHost: departed.load(number, &record)
+    case .resultStore: results.load(store: id, &record)
+    case .resultHolder: results.load(holder: id, &record)
+    case .flow: set(Flow.Source(from: &record), of: id)
+    case .flowProgress where all[id] != nil: set(Flow.Progress(from: &record), of: id)
+    case .flowMember where all[id] != nil:
+      let member = record.member()
+      all[id]?.members.append(member)
+      bytes += Self.cost([member].size)
+    default: return false
+    }
+    return !record.isDamaged
+  }
+
+  var memoryLines: [String] {
+    all.sorted { $0.key < $1.key }.map { id, flow in
+      var record = RecordWriter()
+      record.members(flow.members)
+      let job = flow.source.job
+      return "flow \(id) \(Hash128(of: flow.source.encoded() + record.bytes)) \(flow.progress) "
+        + "\(lines[job]?.count ?? 0) \(running[job] ?? 0)"
+    } + (bytes == 0 ? [] : ["flow bytes \(bytes)"]) + results.memoryLines + departed.memoryLines
+  }
+}

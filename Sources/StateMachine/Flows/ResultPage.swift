@@ -1,0 +1,112 @@
+import Messages
+import Units
+
+/// Some of the results that an execution gets, before their bodies are read.
+struct ResultPage: Sendable, Hashable {
+  private static let maxItems = 100
+  private static let maxBytes = 256 << 10
+
+  private var items: [ChildResult] = []
+  /// One for each item; a member without a body has no record under its key.
+  private(set) var keys: [Bytes] = []
+  private(set) var nextToken = ""
+  private let store: RecordID
+  private let first: Int
+  private let isLease: Bool
+  private var position = 0
+  private var bytes = 0
+
+  /// - Parameter first: nil for a lease. That has a payload too, so it takes no large result.
+  fileprivate init(store: RecordID, first: Int?) {
+    (self.store, self.first, isLease) = (store, first ?? 0, first == nil)
+  }
+
+  fileprivate mutating func add(_ member: FlowMember, under outer: String = "") {
+    guard nextToken.isEmpty, member.status == .ended else { return }
+    let step =
+      member.kind != .steps ? outer : outer.isEmpty ? member.name : "\(outer)/\(member.name)"
+    if position >= first {
+      bytes += member.resultBytes
+      guard items.count < Self.maxItems, bytes <= Self.maxBytes || items.isEmpty && !isLease else {
+        nextToken = String(position)
+        return
+      }
+      items.append(
+        ChildResult(
+          execution: Rendering.text(member.execution), job: member.job,
+          state: Rendering.state(member.state), error: member.reason, step: step,
+          host: member.kind == .hosts ? member.name : ""))
+      keys.append(ResultStores.key(store, member.result))
+    }
+    position += 1
+    // A parent with a handler has made its own result from those of its children.
+    for inner in member.inner {
+      guard nextToken.isEmpty, inner.kind != .children else { return }
+      add(inner, under: step)
+    }
+  }
+
+  /// - Parameter values: those of `keys`.
+  func results(_ values: some Sequence<Bytes?>) -> [ChildResult] {
+    zip(items, values).map { item, value in
+      guard let value, let body = try? ChildResult(decoding: value) else { return item }
+      var item = item
+      (item.result, item.contentType) = (body.result, body.contentType)
+      item.resultBytes = UInt64(body.result.count)
+      if !body.error.isEmpty { item.error = body.error }
+      return item
+    }
+  }
+}
+
+extension StateMachine {
+  /// The results of the steps that an execution needs, and then those of its children. Hosts and first
+  /// steps get what their parent needs. Nil if there are none.
+  func resultPage(for slot: Int32, from first: Int? = nil) -> ResultPage? {
+    let id = executions[slot].id
+    guard executions[slot].options.isChild || flows[id] != nil,
+      let store = flows.results.store(of: top(of: id))
+    else { return nil }
+    var page = ResultPage(store: store, first: first)
+    var options = executions[slot].options.flow
+    while let place = options?.place, let flow = flows[options?.parent ?? .none],
+      flow.source.kind != .children
+    {
+      for need in flow.members[place].needs { page.add(flow.members[need]) }
+      options = flow.members[place].needs.isEmpty ? flow.source.options : nil
+    }
+    if let flow = flows[id] {
+      for member in flow.members where member.hasCompleted || flow.source.policy != .ignore {
+        page.add(member)
+      }
+    }
+    return page.keys.isEmpty && page.nextToken.isEmpty ? nil : page
+  }
+
+  func listChildResults(_ request: ListChildResultsRequest, _ principal: String?) throws(Failure)
+    -> QueryStep
+  {
+    let id = try queriedID(request.execution, "execution", "execution")
+    let session = try queriedID(request.session, "session", "session")
+    if let principal, standing(of: principal, in: session) == .foreign {
+      return .refused(.foreignSession)
+    }
+    guard let slot = lease(id, RecordID(request.token), session) else {
+      throw Failure(
+        .failedPrecondition, .leaseLost, "the session holds no lease of \(id) with this token")
+    }
+    guard let first = request.pageToken.isEmpty ? 0 : Int(request.pageToken), first >= 0 else {
+      throw .field(
+        "page_token", .pageTokenInvalid, "it is neither of the lease nor of an earlier page")
+    }
+    guard let page = resultPage(for: slot, from: first) else { return .answer([]) }
+    return .read(
+      page.keys.map { .get($0) },
+      QueryRun { found in
+        .answer(
+          ListChildResultsResponse(
+            children: page.results(found.map { $0.first?.value }), nextPageToken: page.nextToken
+          ).encoded())
+      })
+  }
+}

@@ -1,0 +1,237 @@
+import Messages
+import Units
+
+/// Refuses flows that cannot run, before anything of them is made.
+extension StateMachine {
+  func flowDefinition(of job: Int32) -> FlowDefinition? {
+    jobs[version: jobs[job: job].current].definition.policy.flow?.value
+  }
+
+  /// The execution's options with its job's values, and the kind of flow that they ask for.
+  func resolveFlow(of new: NewExecution) -> (options: FlowOptions, kind: Flow.Kind) {
+    var options = new.options.flow ?? FlowOptions()
+    let definition = flowDefinition(of: new.job)
+    if options.policy == .unspecified { options.policy = definition?.policy ?? .unspecified }
+    if definition?.steps.isEmpty == false { return (options, .steps) }
+    guard options.host.isEmpty else { return (options, .children) }
+    options.target = options.target?.over(definition?.target) ?? definition?.target
+    // Each host has a boot of its own.
+    if new.origin == .boot, options.target != nil { options.target = Target(mode: .one) }
+    return (options, options.target?.isSpread == true ? .hosts : .children)
+  }
+
+  @inline(__always)
+  func mayHaveFlow(_ new: borrowing NewExecution) -> Bool {
+    !new.options.isEmpty || jobs[version: jobs[job: new.job].current].definition.policy.flow != nil
+  }
+
+  // MARK: Definitions
+
+  /// Checks the steps of jobs that are defined together, and may name each other.
+  func checkSteps(of definitions: [JobDefinition], without removed: [String] = []) throws(Refusal) {
+    guard definitions.contains(where: { !$0.steps.isEmpty }) else { return }
+    let given = Dictionary(definitions.map { ($0.name, $0) }) { first, _ in first }
+    var walk = StepWalk(maxDepth: Int(settings.flowDepth), maxWidth: Int(settings.flowWidth)) {
+      name in
+      if let definition = given[name] { return definition }
+      guard !removed.contains(name), let slot = jobs.slot(named: name), jobs[job: slot].isEditable
+      else { return nil }
+      return jobs[version: jobs[job: slot].current].definition
+    }
+    for definition in definitions where !definition.steps.isEmpty {
+      try walk.check(definition.name)
+    }
+  }
+
+  /// The jobs that these run as steps, at any depth.
+  func jobsOfSteps(_ steps: [FlowStep]) -> [String] {
+    var (names, seen, open) = ([String](), Set<String>(), steps)
+    while let name = open.popLast()?.jobName {
+      guard seen.insert(name).inserted, let slot = jobs.slot(named: name) else { continue }
+      names.append(name)
+      open += flowDefinition(of: slot)?.steps ?? []
+    }
+    return names
+  }
+
+  // MARK: Executions
+
+  /// What the executions of one request add.
+  private struct Demand {
+    var walk: StepWalk
+    var children: [NewExecution] = []
+    var queues: [String] = []
+    var memory = FlowSize()
+    var byParent: [RecordID: Int] = [:]
+    var byTop: [RecordID: FlowSize] = [:]
+  }
+
+  func checkFlows(of planned: [NewExecution]) throws(Refusal) {
+    guard version >= .functions, planned.contains(where: { mayHaveFlow($0) }) else { return }
+    var demand = Demand(
+      walk: StepWalk(maxDepth: Int(settings.flowDepth), maxWidth: Int(settings.flowWidth)) { name in
+        (try? job(name, "")).map { jobs[version: jobs[job: $0].current].definition }
+      })
+    for new in planned where mayHaveFlow(new) {
+      let options = new.options.flow ?? FlowOptions()
+      var (size, depth) = (options.plan.size, 0)
+      if options.parent != .none {
+        size = size + FlowSize(members: 1, bytes: options.request.count)
+      }
+      demand.memory = demand.memory + size
+      if options.parent != .none {
+        depth = try checkParent(options.parent, &demand)
+        let top = top(of: options.parent)
+        size = size + (demand.byTop[top] ?? flows[top]?.progress.size ?? FlowSize())
+        demand.byTop[top] = size
+      }
+      guard size.members <= FlowSize.max.members else {
+        throw .tooMany("children", count: size.members, most: FlowSize.max.members)
+      }
+      guard size.fits else {
+        throw .tooLarge("children", bytes: UInt64(size.bytes), most: UInt64(FlowSize.max.bytes))
+      }
+      try checkFlow(of: new, depth: depth, "", &demand)
+    }
+    guard demand.memory == FlowSize() || flows.hasRoom(for: demand.memory) else {
+      throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
+    }
+    if !demand.children.isEmpty { try checkRoom(for: demand, beside: planned) }
+  }
+
+  /// Returns the depth of a new child.
+  private func checkParent(_ parent: RecordID, _ demand: inout Demand) throws(Refusal) -> Int {
+    guard let slot = executions.slot(of: parent) else { throw notLive(parent, parent.text) }
+    guard flows[parent]?.source.kind ?? .children == .children else {
+      throw .flow(
+        FlowRefusal(.takesNoChildren, "parent", names: [jobs[job: executions[slot].job].name]))
+    }
+    let known = flows[parent].map { $0.members.count + $0.source.options.plan.count } ?? 0
+    let count = demand.byParent[parent, default: known] + 1
+    demand.byParent[parent] = count
+    guard count <= settings.flowWidth else {
+      throw .tooMany("children", count: count, most: Int(settings.flowWidth))
+    }
+    return (executions[slot].options.flow?.depth ?? 0) + 1
+  }
+
+  private func checkFlow(
+    of new: NewExecution, depth: Int, _ path: String, _ demand: inout Demand
+  ) throws(Refusal) {
+    let (options, kind) = resolveFlow(of: new)
+    let name = jobs[job: new.job].name
+    let height = kind == .steps ? try demand.walk.check(name) : kind == .hosts ? 1 : 0
+    guard depth + height <= settings.flowDepth else {
+      throw .flow(
+        FlowRefusal(.tooDeep, "\(path)job", names: [name], limit: Int(settings.flowDepth)))
+    }
+    if kind == .steps, options.target?.isSpread == true {
+      throw .flow(FlowRefusal(.takesNoChildren, "\(path)target", names: [name]))
+    }
+    if kind == .hosts { try FlowCheck.target(options.target, "\(path)target") }
+    if kind != .children {
+      demand.memory = demand.memory + FlowSize(members: 1, bytes: new.payload.count)
+      guard options.plan.isEmpty else {
+        throw .flow(FlowRefusal(.takesNoChildren, "\(path)children", names: [name]))
+      }
+    }
+    guard options.plan.count <= settings.flowWidth else {
+      throw .tooMany("\(path)children", count: options.plan.count, most: Int(settings.flowWidth))
+    }
+    for (place, member) in options.plan.enumerated() {
+      let path = "\(path)children[\(place)]."
+      let (child, queue) = try plan(child: member, path)
+      try checkFlow(of: child, depth: depth + 1, path, &demand)
+      demand.children.append(child)
+      if !queue.isEmpty { demand.queues.append(queue) }
+    }
+  }
+
+  private func checkRoom(for demand: Demand, beside parents: [NewExecution]) throws(Refusal) {
+    guard demand.children.count <= FlowCheck.maxChildren else {
+      throw .tooMany("children", count: demand.children.count, most: FlowCheck.maxChildren)
+    }
+    let all = parents + demand.children
+    var counts: [Int32: Int] = [:]
+    for new in all {
+      let queue = new.queue ?? jobs[version: jobs[job: new.job].current].queue
+      let count = counts[queue, default: 0] + 1
+      counts[queue] = count
+      if let refusal = checkCapacity(new.job, queue: queue, count: count) { throw refusal }
+    }
+    guard entry.room >= StateMachine.flowMargin + 2 * all.count else { throw .entryFull }
+    try checkLimits(queues: demand.queues)
+    try checkLimits(of: all)
+    try executions.placements.checkRoom(for: all.compactMap(\.placement))
+  }
+
+  /// A child as its request has it, and the name of the queue that it asks for.
+  func plan(child member: FlowMember, _ path: String) throws(Refusal) -> (NewExecution, String) {
+    guard let request = try? EnqueueRequest(decoding: member.input) else {
+      throw .unreadable("children")
+    }
+    var new = NewExecution(job: try job(request.job, "\(path)job"))
+    guard UInt64(request.payload.count) <= settings.payloadLimit else {
+      throw .tooLarge(
+        "\(path)payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
+    }
+    new.payload = request.payload
+    new.apply(try ExecutionDraft(request, path), at: time)
+    if !request.queue.isEmpty { new.queue = queues.slot(named: request.queue) }
+    var options = new.options.flow ?? FlowOptions()
+    options.plan = member.inner
+    new.options.flow = options
+    return (new, request.queue)
+  }
+
+  /// The top parent of the flow that a live execution is in; itself if it has no parent.
+  func top(of id: RecordID) -> RecordID {
+    let parent = executions.slot(of: id).flatMap { executions[$0].options.flow?.parent }
+    return parent.flatMap { flows[$0]?.source.top } ?? id
+  }
+}
+
+/// Follows jobs through their steps, each job once.
+private struct StepWalk {
+  private let maxDepth: Int
+  private let maxWidth: Int
+  private let find: (String) -> JobDefinition?
+  private var known: [String: (height: Int, members: Int)] = [:]
+
+  init(maxDepth: Int, maxWidth: Int, find: @escaping (String) -> JobDefinition?) {
+    (self.maxDepth, self.maxWidth, self.find) = (maxDepth, maxWidth, find)
+  }
+
+  /// Returns how many levels of children the job has.
+  @discardableResult
+  mutating func check(_ job: String) throws(Refusal) -> Int { try visit(job, []).height }
+
+  private mutating func visit(_ job: String, _ trail: [String]) throws(Refusal) -> (
+    height: Int, members: Int
+  ) {
+    if let found = known[job] { return found }
+    if let start = trail.firstIndex(of: job) {
+      throw .flow(FlowRefusal(.cycle, "steps", names: trail[start...] + [job]))
+    }
+    let tooDeep = Refusal.flow(FlowRefusal(.tooDeep, "steps", names: [job], limit: maxDepth))
+    guard trail.count <= FlowCheck.maxDepth else { throw tooDeep }
+    guard let definition = find(job) else {
+      throw .unknownReference("steps", kind: .job, name: job)
+    }
+    let steps = definition.steps
+    guard steps.count <= maxWidth else {
+      throw .tooMany("steps", count: steps.count, most: maxWidth)
+    }
+    var found = (height: definition.policy.flow?.value.target?.isSpread == true ? 1 : 0, members: 0)
+    for step in steps {
+      let below = try visit(step.jobName, trail + [job])
+      found = (max(found.height, below.height + 1), found.members + below.members + 1)
+    }
+    guard found.height <= maxDepth else { throw tooDeep }
+    guard found.members <= FlowSize.max.members else {
+      throw .tooMany("steps", count: found.members, most: FlowSize.max.members)
+    }
+    known[job] = found
+    return found
+  }
+}

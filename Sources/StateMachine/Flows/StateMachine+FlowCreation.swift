@@ -1,0 +1,240 @@
+import Messages
+import Units
+
+/// How executions become parents and children.
+extension StateMachine {
+  /// Part of `createExecution`: joins the parent that the execution names, and opens its own flow.
+  mutating func enterFlows(_ new: inout NewExecution, _ id: RecordID, _ output: inout ApplyOutput) {
+    // Earlier machine versions accept a policy and a target, and ignore them.
+    guard version >= .functions else {
+      new.options.flow = nil
+      return
+    }
+    var (options, kind) = resolveFlow(of: new)
+    if options.parent != .none, options.place == nil { join(&new, &options, id, &output) }
+    options.request = []
+    options.plan.removeAll { $0.kind != kind }
+    if kind != .children || !options.plan.isEmpty {
+      var source = Flow.Source(kind: kind, job: jobs[job: new.job].id, options: options)
+      source.inherit(from: new, at: time)
+      if !flows.hasRoom(for: FlowSize(bytes: source.payload.count)) {
+        (source.payload, source.isTooLarge) = ([], true)
+      }
+      openFlow(id, source, &output)
+      new.blocks.insert(.children)
+    }
+    (options.plan, options.store) = ([], .none)
+    new.options.flow = options == FlowOptions() ? nil : options
+  }
+
+  private mutating func openFlow(_ id: RecordID, _ source: Flow.Source, _ output: inout ApplyOutput)
+  {
+    var source = source
+    source.top = flows[source.options.parent]?.source.top ?? id
+    flows.put(source, of: id, &output)
+    flows.wake(id, at: time, &output)
+    guard source.top == id else { return }
+    flows.update(id, &output) { $0.size = source.options.plan.size }
+    flows.results.hold(source.options.store == .none ? id : source.options.store, by: id, &output)
+  }
+
+  private mutating func join(
+    _ new: inout NewExecution, _ options: inout FlowOptions, _ id: RecordID,
+    _ output: inout ApplyOutput
+  ) {
+    let parent = options.parent
+    guard let slot = executions.slot(of: parent),
+      flows[parent]?.source.kind ?? .children == .children
+    else {
+      // The parent has ended while a large batch was being created, so the child expires.
+      (options.parent, new.startBy) = (.none, time)
+      new.blocks.insert(.needs)
+      return
+    }
+    let live = executions[slot]
+    if flows[parent] == nil {
+      var source = Flow.Source(
+        job: jobs[job: live.job].id, options: live.options.flow ?? FlowOptions())
+      source.inherit(from: new, at: time)
+      openFlow(parent, source, &output)
+    }
+    addPlannedChildren(of: parent, &output)
+    if live.attempt > 0 || hasBegunFlow(parent) { beginFlow(parent, &output) }
+    if live.phase == .waiting, !live.blocks.contains(.children) {
+      block(slot, by: .children, &output)
+    }
+    let isHeld = !hasBegunFlow(parent)
+    if isHeld { new.blocks.insert(.needs) }
+    (options.place, options.depth) = (
+      flows[parent]?.members.count, (live.options.flow?.depth ?? 0) + 1
+    )
+    let member = FlowMember(
+      kind: .children, job: jobs[job: new.job].name, input: options.request,
+      isAdded: live.attempt > 0,
+      status: isHeld ? .held : .open, execution: id)
+    flows.append(member, to: parent, &output)
+    let size = [member].size + options.plan.size
+    flows.update(top(of: parent), &output) { $0.size = $0.size + size }
+    inherit(&new, from: live)
+  }
+
+  private func inherit(_ new: inout NewExecution, from parent: LiveExecution) {
+    new.priority = new.priority ?? parent.priority
+    if new.cause == .none { new.cause = parent.id }
+    if new.root == .none { new.root = parent.root }
+    new.chain = parent.chain
+    var attempts = new.options.attempts ?? AttemptOptions()
+    if let deadline = parent.options.attempts?.finishBy, deadline != .epoch,
+      attempts.finishBy == .epoch, attempts.timeouts?.finishWithin == nil
+    {
+      attempts.finishBy = deadline
+      new.options.attempts = attempts
+    }
+    if let shared = parent.options.limits, shared.fairnessKey != nil,
+      new.options.limits?.fairnessKey == nil
+    {
+      var limits = new.options.limits ?? LimitOptions()
+      (limits.fairnessKey, limits.weight) = (shared.fairnessKey, shared.weight)
+      new.options.limits = limits
+    }
+  }
+
+  func hasBegunFlow(_ id: RecordID) -> Bool {
+    !flows.isEmpty && flows[id]?.progress.began ?? .epoch != .epoch
+  }
+
+  mutating func replaceFlowPayload(
+    _ id: RecordID, _ payload: Bytes, contentType: String, _ output: inout ApplyOutput
+  ) {
+    guard var source = flows[id]?.source, source.kind != .children else { return }
+    source.isTooLarge = !flows.hasRoom(for: FlowSize(bytes: payload.count - source.payload.count))
+    (source.payload, source.contentType) = (source.isTooLarge ? [] : payload, contentType)
+    flows.put(source, of: id, &output)
+  }
+
+  // MARK: Members
+
+  /// Replaces the flow's plan.
+  mutating func setMembers(_ members: [FlowMember], of id: RecordID, _ output: inout ApplyOutput) {
+    guard var source = flows[id]?.source else { return }
+    let growth = members.size - source.options.plan.size
+    flows.update(source.top, &output) { $0.size = $0.size + growth }
+    flows.update(id, &output) { $0.hasMembers = true }
+    for member in members { flows.append(member, to: id, &output) }
+    guard !source.options.plan.isEmpty else { return }
+    source.options.plan = []
+    flows.put(source, of: id, &output)
+  }
+
+  mutating func addPlannedChildren(of id: RecordID, _ output: inout ApplyOutput) {
+    guard flows[id]?.progress.hasMembers == false, let plan = flows[id]?.source.options.plan else {
+      return
+    }
+    setMembers(plan.map(\.repeated), of: id, &output)
+  }
+
+  /// Creates the children of a new parent at once, so that the answer can name them. Otherwise they are
+  /// created when the flow begins.
+  mutating func createChildren(of id: RecordID, _ output: inout ApplyOutput) -> [EnqueueResponse] {
+    guard flows[id]?.source.kind == .children, flows[id]?.progress.hasMembers == false,
+      let slot = executions.slot(of: id)
+    else { return [] }
+    addPlannedChildren(of: id, &output)
+    if executions[slot].blocks == .children, executions[slot].notBefore <= time {
+      beginFlow(id, &output)
+    }
+    var responses: [EnqueueResponse] = []
+    for place in 0..<(flows[id]?.members.count ?? 0) where entry.room > 2 * StateMachine.margin {
+      _ = createMember(place, of: id, needsRoom: false, &output)
+      let child = flows[id]?.members[place].execution ?? .none
+      var response = createdResponse(child)
+      response.children = createChildren(of: child, &output)
+      responses.append(response)
+    }
+    return responses
+  }
+
+  /// Gives a planned member its execution, or fails it if it cannot have one.
+  /// - Returns: the bytes of its payload; nil if it has to wait for room.
+  mutating func createMember(
+    _ place: Int, of id: RecordID, needsRoom: Bool, _ output: inout ApplyOutput
+  ) -> Int? {
+    guard let source = flows[id]?.source, let member = flows[id]?.members[place],
+      let slot = executions.slot(of: id)
+    else { return nil }
+    let parent = executions[slot]
+    guard case (var new, let queue)? = try? plan(member, source, parent) else {
+      flows.update(member: place, of: id, &output) {
+        ($0.status, $0.state, $0.reason) = (.ended, .failed, FlowReason.jobUnavailable)
+      }
+      return 0
+    }
+    var options = new.options.flow ?? FlowOptions()
+    (options.parent, options.place, options.depth) = (id, place, source.options.depth + 1)
+    options.plan = member.inner
+    new.options.flow = options
+    (new.origin, new.inherited) = (.child, source.cause)
+    (new.principal, new.trace) = (source.principal, source.trace)
+    inherit(&new, from: parent)
+    if needsRoom, !hasRoom(for: new) { return nil }
+    let isHeld = !hasBegunFlow(id)
+    if isHeld { new.blocks.insert(.needs) }
+    let (bytes, job) = (new.payload.count, jobs[job: new.job].name)
+    let child = createExecution(resolveQueue(of: new, named: queue, &output), &output)
+    let isAway = member.kind == .hosts && isHostAway(of: child)
+    flows.update(member: place, of: id, &output) { [time] in
+      ($0.status, $0.execution, $0.job, $0.inner) = (isHeld ? .held : .open, child, job, [])
+      $0.awaySince = isAway ? time : .epoch
+    }
+    return bytes
+  }
+
+  private func hasRoom(for new: NewExecution) -> Bool {
+    checkCapacity(new.job, queue: new.queue) == nil && (try? checkLimits(of: [new])) != nil
+      && (try? executions.placements.checkRoom(for: new.placement.map { [$0] } ?? [])) != nil
+  }
+
+  private func plan(
+    _ member: FlowMember, _ source: Flow.Source, _ parent: LiveExecution
+  ) throws(Refusal) -> (NewExecution, String)? {
+    if member.kind == .children {
+      let planned = try plan(child: member, "")
+      let hasChildren = member.inner.first?.kind == .children
+      return hasChildren && resolveFlow(of: planned.0).kind != .children ? nil : planned
+    }
+    var new = NewExecution(job: try job(member.job, "job"))
+    var options = FlowOptions()
+    (new.payload, new.contentType) =
+      member.input.isEmpty ? (source.payload, source.contentType) : (member.input, "")
+    (new.labels, new.placement) = (source.labels, parent.placement)
+    if member.kind == .steps {
+      options.step = member.name
+    } else {
+      guard flowDefinition(of: new.job)?.steps.isEmpty != false,
+        let rule = PlacementRule.on(host: member.name, within: parent.placement)
+      else { return nil }
+      (options.host, new.placement) = (member.name, rule)
+      (new.queue, new.options.limits) = (parent.queue, parent.options.limits)
+      new.options.attempts = parent.options.attempts
+    }
+    new.options.flow = options
+    return (new, "")
+  }
+}
+
+extension Flow.Source {
+  fileprivate mutating func inherit(from new: NewExecution, at time: Instant) {
+    (principal, trace) = (new.principal, new.trace)
+    cause =
+      new.inherited
+      ?? ExecutionCause(
+        due: new.due ?? new.notBefore ?? time, jittered: max(new.notBefore ?? time, time),
+        fired: time,
+        schedule: new.schedule, scheduleName: new.scheduleName, standsFor: new.standsFor,
+        backfill: new.backfill, event: new.origin == .listener ? new.cause : .none)
+    guard kind != .children else { return }
+    (payload, contentType, labels) = (new.payload, new.contentType, new.labels)
+    var record = RecordReader(new.encodedLabels)
+    if !new.encodedLabels.isEmpty { labels = Self.labels(from: &record) }
+  }
+}

@@ -1,0 +1,146 @@
+import Messages
+import Units
+
+/// What the ends of executions mean for flows. They are only noted here, and `advanceFlows` acts on them,
+/// so no end leads to another within `finish`.
+extension StateMachine {
+  /// Part of `finish`.
+  mutating func leaveFlows(
+    _ live: LiveExecution, _ ended: inout FinishedExecution, result: Bytes,
+    _ output: inout ApplyOutput
+  ) {
+    let (state, reason) = (ended.state, ended.reason)
+    if let end = flows[live.id].map({ FlowEnd($0) }) {
+      ended.flow = Boxed(end)
+      if ended.last.number == 0 {
+        // An attempt without a number is not stored. The job's figures and notices read these.
+        (ended.last.started, ended.last.ended) = (end.began == .epoch ? time : end.began, time)
+        ended.last.error = ([reason] + end.failed + end.away).joined(separator: " ")
+      }
+      flows.update(live.id, &output) { [time] in
+        ($0.parentState, $0.wake) = (state, min($0.wake, time))
+        if $0.stage == .queued { $0.stage = .waiting }
+      }
+    }
+    guard let options = live.options.flow, let place = options.place,
+      let source = flows[options.parent]?.source
+    else { return }
+    let copy = ChildResult(
+      error: state == .completed ? "" : ended.last.error, result: result,
+      contentType: ended.resultType
+    ).encoded()
+    // Nothing runs after the hosts of a target that is no part of another flow.
+    let isRead = !copy.isEmpty && (source.kind != .hosts || source.top != options.parent)
+    let number = isRead ? flows.results.add(copy, for: source.top, &output) : 0
+    let isParent = ended.flow != nil
+    flows.update(member: place, of: options.parent, &output) {
+      ($0.status, $0.state, $0.reason) = (isParent ? .open : .ended, state, reason)
+      ($0.result, $0.resultBytes, $0.awaySince) = (number, copy.count, .epoch)
+    }
+    flows.wake(options.parent, at: time, &output)
+  }
+
+  /// Ends a completed attempt that has added children: the execution runs again after them.
+  /// - Parameter followUps: those of the report, which the caller creates afterwards.
+  /// - Returns: false if there are no such children.
+  mutating func waitForChildren(
+    _ slot: Int32, _ attempt: AttemptRecord, adding followUps: [NewExecution],
+    _ output: inout ApplyOutput
+  ) -> Bool {
+    guard !flows.isEmpty || !followUps.isEmpty else { return false }
+    let id = executions[slot].id
+    guard
+      flows[id]?.progress.stage == .running
+        || followUps.contains(where: { $0.options.flow?.parent == id })
+    else { return false }
+    if executions[slot].cancelling != nil {
+      endCancelled(slot, attempt, &output)
+    } else {
+      output.insert(Keys.attempt(id, attempt.number), attempt.encoded())
+      (executions[slot].lost, executions[slot].startBy) = (0, .epoch)
+      returnToQueue(slot, notBefore: time, &output)
+    }
+    return true
+  }
+
+  /// Part of `returnToQueue`.
+  mutating func blockForChildren(_ slot: Int32, _ output: inout ApplyOutput) {
+    let id = executions[slot].id
+    guard flows[id]?.progress.stage == .running else { return }
+    executions[slot].blocks.insert(.children)
+    flows.wake(id, at: time, &output)
+  }
+
+  /// Archives a flow whose parent and members have all ended, and reports that to the flow above.
+  mutating func closeFlow(_ id: RecordID, _ output: inout ApplyOutput) {
+    guard let flow = flows[id] else { return }
+    var members = flow.progress.hasMembers ? flow.members : flow.source.options.plan
+    for place in members.indices where !members[place].isOver { members[place].status = .skipped }
+    flows.remove(id, &output)
+    if !flow.progress.isDeleted {
+      output.put(Keys.key(.flowArchive, id), FlowArchive.encode(members))
+    }
+    let options = flow.source.options
+    if let place = options.place {
+      flows.update(member: place, of: options.parent, &output) {
+        ($0.status, $0.inner) = (.ended, members)
+      }
+      flows.wake(options.parent, at: time, &output)
+    } else if flow.progress.isDeleted
+      || flow.progress.parentState == .completed && members.allSatisfy(\.hasCompleted)
+    {
+      flows.results.release(by: id, &output)
+    }
+  }
+
+  /// Call it when the records of an ended parent are deleted.
+  mutating func forgetFlow(_ id: RecordID, _ output: inout ApplyOutput) {
+    guard flows[id] == nil else { return flows.update(id, &output) { $0.isDeleted = true } }
+    output.delete(Keys.key(.flowArchive, id))
+    flows.results.release(by: id, &output)
+  }
+
+  /// The options with which a requeue goes on where the flow of `source` stopped.
+  func flowOptions(repeating source: RequeueSource) throws(Refusal) -> FlowOptions? {
+    let id = source.execution
+    var options = source.options.flow ?? FlowOptions()
+    guard options.parent == .none else {
+      throw .flow(FlowRefusal(.childRequeued, names: [id.text, options.parent.text]))
+    }
+    let store = flows.results.store(of: id)
+    // The leader may have looked for the archive just before it was written.
+    guard flows[id] == nil, store == nil || !source.archive.isEmpty else {
+      throw .flow(FlowRefusal(.stillEnding, names: [id.text]))
+    }
+    guard !source.archive.isEmpty else { return source.options.flow }
+    guard let members = FlowArchive.decode(source.archive) else { throw .unreadable("selection") }
+    // Its results were deleted after the leader had read it. What completed must not run again unasked.
+    if store == nil, !members.allSatisfy(\.hasCompleted) { throw .executionGone }
+    if let store, !source.restartsFlow {
+      (options.plan, options.store) = (members, store)
+    } else {
+      options.plan = members.restarted
+    }
+    guard flows.hasRoom(for: options.plan.size) else {
+      throw .flow(FlowRefusal(.memoryFull, limit: FlowTable.maxBytes))
+    }
+    return options
+  }
+}
+
+/// The members of a flow that has closed, with all that was below them.
+enum FlowArchive {
+  static func encode(_ members: [FlowMember]) -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.members(members)
+    return record.bytes
+  }
+
+  static func decode(_ bytes: Bytes) -> [FlowMember]? {
+    var record = RecordReader(bytes)
+    guard record.byte() == 1 else { return nil }
+    let members = record.members()
+    return record.isDamaged ? nil : members
+  }
+}

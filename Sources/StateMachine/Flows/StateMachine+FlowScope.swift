@@ -1,0 +1,76 @@
+import Messages
+import Units
+
+/// Whoever starts a flow, or defines its steps, needs the right to run each of its jobs.
+extension StateMachine {
+  /// What a command touches beside the records that `scope(of:)` lists.
+  func flowScope(of command: Invocation, beside scope: CommandScope) throws(Refusal) -> CommandScope
+  {
+    func read<Request: WireMessage>(_: Request.Type) throws(Refusal) -> Request {
+      try command.request()
+    }
+    var (steps, options, own) = ([FlowStep](), [FlowOptions](), [String]())
+    switch command.kind {
+    case .createJob: steps = try read(CreateJobRequest.self).job?.steps ?? []
+    case .updateJob: steps = try read(UpdateJobRequest.self).job?.steps ?? []
+    case .applyJobs: steps = try read(ApplyJobsRequest.self).jobs.flatMap(\.steps)
+    case .applyModule:
+      let manifest = try manifest(of: read(ApplyModuleRequest.self))
+      let declared = manifest.handlers.map(\.definition) + manifest.subscriptions.map(\.definition)
+      (steps, own) = (declared.flatMap(\.steps), declared.map(\.name))
+    case .enqueue: options = try FlowOptions(read(EnqueueRequest.self), "").map { [$0] } ?? []
+    case .enqueueBatch:
+      options = try read(EnqueueBatchRequest.self).requests.compactMap { try? FlowOptions($0, "") }
+    case .enqueueItems: options = try command.decode(EnqueueItemsCommand.init).flowOptions
+    case .requeue: options = try command.decode(RequeueCommand.init).sources.map(\.archivedFlow)
+    case .executeJob, .triggerSchedule, .createSchedule, .updateSchedule, .startBackfill: break
+    default: return CommandScope([])
+    }
+    let items = flowItems(of: scope.items.map(\.target.name), steps: steps, options)
+    return CommandScope(items.filter { !own.contains($0.name) })
+  }
+
+  /// The parents and children that `options` name, and all jobs that these, `started` or `steps` run.
+  func flowItems(of started: [String], steps: [FlowStep] = [], _ options: [FlowOptions])
+    -> [CommandScope.Item]
+  {
+    var (items, started) = ([CommandScope.Item](), started)
+    var members = options.flatMap(\.plan)
+    while let member = members.popLast() {
+      members += member.inner
+      guard member.kind == .children, let request = try? EnqueueRequest(decoding: member.input)
+      else { continue }
+      items += running(request.job, in: request.queue)
+      started.append(request.job)
+    }
+    for parent in options.map(\.parent) {
+      guard let job = job(ofLive: parent) else { continue }
+      items.append(
+        CommandScope.Item(
+          kind: .execution, name: parent.text, target: jobs.directory.target(of: job)))
+    }
+    var seen: Set<Int32> = []
+    let slots = started.compactMap { jobs.slot(nameOrID: $0) }.filter { seen.insert($0).inserted }
+    return items
+      + jobsOfSteps(steps + slots.flatMap { flowDefinition(of: $0)?.steps ?? [] }).map {
+        CommandScope.Item(kind: .job, name: $0, target: target(ofJob: $0), isLookedUp: false)
+      }
+  }
+
+  /// For an operation, whose steps have no principal.
+  func mayRepeatFlow(of source: RequeueSource, _ principal: String) -> Bool {
+    guard access.isOn, version >= .functions else { return true }
+    let rights = access.rights(of: principal)
+    return flowItems(of: [source.job.text], [source.archivedFlow]).allSatisfy {
+      rights.has(.operator, over: $0.target)
+    }
+  }
+}
+
+extension RequeueSource {
+  fileprivate var archivedFlow: FlowOptions {
+    var options = FlowOptions()
+    options.plan = FlowArchive.decode(archive) ?? []
+    return options
+  }
+}

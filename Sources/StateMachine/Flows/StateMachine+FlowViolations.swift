@@ -1,0 +1,64 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// What is wrong with the flows between two entries, for tests and the simulator.
+  package var flowViolations: [String] {
+    var found = flows.all.sorted { $0.key < $1.key }.flatMap { id, flow in
+      violations(of: flow, id).map { "flow \(id): \($0)" }
+    }
+    for job in jobs.order {
+      var next = executions.first(ofJob: job)
+      while let slot = next {
+        next = executions.next(after: slot)
+        let live = executions[slot]
+        if live.blocks.contains(.children), flows[live.id]?.progress.stage ?? .released == .released
+        {
+          found.append("\(live.id) is blocked without children to wait for")
+        }
+        guard let options = live.options.flow, let place = options.place else { continue }
+        let member = flows[options.parent]?.members[place]
+        if member?.execution != live.id
+          || member?.status != (live.blocks.contains(.needs) ? .held : .open)
+        {
+          found.append("\(live.id) is live, and its parent does not wait for it")
+        }
+      }
+    }
+    return found
+  }
+
+  private func violations(of flow: Flow, _ id: RecordID) -> [String] {
+    var found: [String] = []
+    let open = flow.members.filter { $0.status == .open }
+    for member in open {
+      if executions.slot(of: member.execution) == nil, flows[member.execution] == nil {
+        found.append("it waits for \(member.label), which has ended")
+      }
+      let needs = member.needs.map { flow.members[$0] }
+      if !needs.allSatisfy({ flow.source.policy == .ignore ? $0.isOver : $0.hasCompleted }) {
+        found.append("\(member.label) runs before its needs")
+      }
+      if !hasBegunFlow(id), !member.state.isTerminal {
+        found.append("\(member.label) runs too early")
+      }
+    }
+    if flow.source.kind == .hosts, let wave = flow.source.options.target?.wave, wave > 0,
+      open.count > wave || open.contains(where: { $0.wave != flow.progress.wave })
+    {
+      found.append("\(open.count) hosts run in waves of \(wave)")
+    }
+    let parent = executions.slot(of: id).map { executions[$0] }
+    if let parent, parent.phase == .waiting, !parent.blocks.contains(.children),
+      flow.source.kind != .children || !flow.members.allSatisfy(\.isOver)
+    {
+      found.append("the parent may run before its children have ended")
+    }
+    let waitsForParent =
+      parent.map { $0.blocks != .children || flow.progress.stage == .queued } ?? false
+    if flow.progress.wake == .distantFuture, open.isEmpty, !waitsForParent {
+      found.append("nothing will wake it")
+    }
+    return found
+  }
+}

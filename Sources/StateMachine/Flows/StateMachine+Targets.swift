@@ -1,0 +1,153 @@
+import Messages
+import Units
+
+/// The hosts of a target, and their waves.
+extension StateMachine {
+  /// A host is away for many reasons (session, drain, rights, capabilities), so a wave looks this often.
+  private static let hostCheckInterval = Timeout.seconds(5)
+
+  private struct TargetHost {
+    var name: Bytes
+    var isAway = true
+    var isPreferred = false
+    var leases = 0
+  }
+
+  /// Empty if there are too few hosts. Those that are away come last, so that they hold up no others.
+  func hostMembers(of slot: Int32, _ target: Target, after earlier: [FlowMember]) -> [FlowMember] {
+    let before = Dictionary(earlier.map { (Bytes($0.name.utf8), $0) }) { first, _ in first }
+    let kept = earlier.filter(\.hasCompleted).map(\.repeated)
+    let known = matchingHosts(of: slot, target)
+    var hosts = known.values.filter { before[$0.name]?.hasCompleted != true }
+    if target.mode == .count {
+      let wanted = max(0, Int(target.count) - kept.count)
+      guard hosts.count >= wanted else { return [] }
+      func rank(_ host: TargetHost) -> (Int, Int, Int, Int) {
+        (
+          host.isAway ? 1 : 0, before[host.name] == nil ? 1 : 0, host.isPreferred ? 0 : 1,
+          host.leases
+        )
+      }
+      hosts.sort {
+        rank($0) == rank($1) ? $0.name.lexicographicallyPrecedes($1.name) : rank($0) < rank($1)
+      }
+      hosts.removeLast(hosts.count - wanted)
+    } else if !earlier.isEmpty {
+      // A requeue must not report success for a host that it has merely forgotten.
+      hosts = before.filter { !$0.value.hasCompleted }.map {
+        known[$0.key] ?? TargetHost(name: $0.key)
+      }
+    }
+    hosts.sort { $0.isAway == $1.isAway ? $0.name.lexicographicallyPrecedes($1.name) : $1.isAway }
+    let job = jobs[job: executions[slot].job].name
+    return kept
+      + hosts.enumerated().map { place, host in
+        FlowMember(
+          kind: .hosts, name: String(decoding: host.name, as: UTF8.self), job: job,
+          wave: target.wave == 0 ? 1 : place / Int(target.wave) + 1,
+          awaySince: host.isAway ? time : .epoch, inner: before[host.name]?.inner ?? [])
+      }
+  }
+
+  private func matchingHosts(of slot: Int32, _ target: Target) -> [Bytes: TargetHost] {
+    let live = executions[slot]
+    let kind = jobs.kindName(jobs[job: live.job].current, live.queue, live.placement)
+    let queue = queues[live.queue].name
+    var hosts: [Bytes: TargetHost] = [:]
+    func add(_ session: SessionState, isAway: Bool) {
+      let name = Bytes(session.hostLabel.utf8)
+      guard !name.isEmpty, session.canRun(kind, from: queue, at: version),
+        !access.isOn
+          || access.rights(of: session.principal).serves(
+            queue: queue, module: kind.module, handler: kind.handler)
+      else { return }
+      var host = hosts[name] ?? TargetHost(name: name)
+      host.isAway = host.isAway && isAway
+      host.isPreferred = host.isPreferred || kind.requirements?.preferred?.matches(session) == true
+      host.leases += session.leases.count
+      hosts[name] = host
+    }
+    for place in sessions.candidates(for: kind.requirements) {
+      add(sessions[place], isAway: sessions[place].isDraining)
+    }
+    for session in flows.departed.sessions(leftAfter: time - target.hostAge) {
+      add(session, isAway: true)
+    }
+    return hosts
+  }
+
+  /// Call it when a session has ended.
+  mutating func noteDeparture(of session: SessionState, _ output: inout ApplyOutput) {
+    guard version >= .functions else { return }
+    // A worker that was killed is often back before its old session is lost.
+    let host = session.hostLabel
+    let isBack = sessions.candidates(for: .of(nil, .on(host: host))).contains {
+      sessions[$0].id > session.id && sessions[$0].replaces(session)
+    }
+    if !isBack { flows.departed.add(session, at: time, &output) }
+  }
+
+  mutating func advanceWaves(
+    _ slot: Int32, _ target: Target, failures: Int, _ budget: inout Int, _ output: inout ApplyOutput
+  ) {
+    let id = executions[slot].id
+    guard let wave = flows[id]?.members.first(where: { !$0.isOver })?.wave else { return }
+    if flows[id]?.progress.wave != wave {
+      if target.stopAfter > 0, failures >= target.stopAfter {
+        return finish(slot, .failed, reason: FlowReason.stopped, &output)
+      }
+      let start = wave == 1 ? time : time + target.pause
+      flows.update(id, &output) { ($0.wave, $0.waveStart) = (wave, start) }
+    }
+    guard let progress = flows[id]?.progress else { return }
+    guard progress.waveStart <= time else { return flows.wake(id, at: progress.waveStart, &output) }
+    var check = progress.hostCheck
+    if check <= time {
+      checkHosts(of: id, wait: target.hostWait, &budget, &output)
+      guard mayWork(budget) else { return }
+      check = time + min(StateMachine.hostCheckInterval, max(target.hostWait, .seconds(1)))
+      flows.update(id, &output) { $0.hostCheck = check }
+    }
+    flows.wake(id, at: check, &output)
+    start(places(in: id) { $0.status == .planned && $0.wave == wave }, of: id, &budget, &output)
+  }
+
+  func isHostAway(of child: RecordID) -> Bool {
+    // Workers get the time to return to a restored cluster.
+    guard heldSince == nil, let slot = executions.slot(of: child),
+      executions[slot].phase == .waiting
+    else { return false }
+    var work = 0
+    return !Admission.hasWorker(for: slot, in: self, work: &work)
+  }
+
+  private mutating func checkHosts(
+    of id: RecordID, wait: Timeout, _ budget: inout Int, _ output: inout ApplyOutput
+  ) {
+    for place in places(in: id, where: { $0.status == .open }) where mayWork(budget) {
+      guard let member = flows[id]?.members[place], let slot = executions.slot(of: member.execution)
+      else { continue }
+      let since =
+        !isHostAway(of: member.execution)
+        ? .epoch : member.awaySince == .epoch ? time : member.awaySince
+      if since != .epoch, since + wait <= time {
+        finish(slot, .expired, reason: FlowReason.hostAway, &output)
+        budget -= 1
+      } else if since != member.awaySince {
+        flows.update(member: place, of: id, &output) { $0.awaySince = since }
+        budget -= 1
+      }
+    }
+  }
+}
+
+extension PlacementRule {
+  /// A host may have several workers, of which `rule` selects only some.
+  static func on(host: String, within rule: PlacementRule?) -> PlacementRule? {
+    guard let own = on(host: host), let required = rule?.required?.text else {
+      return on(host: host)
+    }
+    return (try? PlacementRule(Placement(required: "\(own.message.required) AND (\(required))")))
+      ?? own
+  }
+}
