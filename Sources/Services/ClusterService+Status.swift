@@ -292,6 +292,11 @@ extension ClusterService {
     result.uptime = own.uptime
     result.draining = own.isDraining
     result.workers = UInt32(own.workerSlots)
+    // A node's own worker has its name. After a crash, its earlier session lasts for some seconds.
+    let busy = context.node.readMachine {
+      $0.allSessions.last { $0.name == own.name }?.leases.count
+    }
+    result.workersBusy = UInt32(min(busy ?? 0, own.workerSlots))
     result.slowTurns = own.slowTurnCauses.map { Count(name: $0.cause, count: $0.count) }
     result.certificateEndTime = own.certificateEnd
     result.certificates = own.certificates.map(CertificateTerm.init)

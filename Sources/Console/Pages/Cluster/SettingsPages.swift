@@ -32,9 +32,9 @@ enum SettingsPages {
   }
 
   private static func changes(_ visit: Visit) async throws -> HTML {
-    let history: ListSettingsHistoryResponse = try await visit.read(
+    let history: ListSettingsHistoryResponse? = try await visit.readIfServed(
       Methods.SettingsService.listSettingsHistory, ListSettingsHistoryRequest(pageSize: 21))
-    guard history.settings.count > 1 else { return "" }
+    guard let history, history.settings.count > 1 else { return "" }
     var table = Table("settings-changes", ["When", .init("By", .minor), "Setting", "From", "To"])
     for (later, earlier) in zip(history.settings, history.settings.dropFirst()) {
       for (new, old) in rows.map({ ($0.field(later), $0.field(earlier)) })
