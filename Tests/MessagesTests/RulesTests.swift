@@ -1,4 +1,3 @@
-import Foundation
 import Messages
 import Testing
 import Units
@@ -263,7 +262,7 @@ import Units
   }
 
   /// What a build reads that knows only earlier versions: fields of later versions are absent.
-  /// `fairness_weight` has no version yet, so it stays and that build refuses it itself.
+  /// The first release knows `fairness_weight`, so it stays and that build refuses it itself.
   @Test func earlierBuildSeesOnlyKnownFields() throws {
     let request = RulesTests.enqueue { $0.fairnessWeight = 3 }
     #expect(EnqueueRequest.rules.known(request.encoded(), at: 1) == request.encoded())
@@ -291,23 +290,19 @@ import Units
     }
   }
 
-  // MARK: The list of what has no version
+  // MARK: What has no version
 
-  /// Each field or value that a command can carry has a `since` or is listed in
-  /// `Fixtures/unsupported.txt`. So a review shows the ones that were forgotten.
-  @Test func fieldsWithoutAVersionAreListed() throws {
-    let file = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
-      .appendingPathComponent("Fixtures/unsupported.txt")
-    let listed = try String(contentsOf: file, encoding: .utf8).split(separator: "\n").map(
-      String.init)
-    let found = RulesTests.withoutVersion()
-    #expect(Set(listed).count == listed.count)
+  @Test func everyFieldOfAWriteActsOrIsDeprecated() {
+    // That role only describes methods.
+    #expect(RulesTests.withoutVersion() == ["Access.Role.ANYONE"], "give it a (since) in proto/")
+  }
+
+  @Test func deprecatedFieldsAndValuesAreReportedWithTheirReason() {
+    let field = RulesTests.unsupportedFields(Settings(historyCount: 1), at: 9)
+    #expect(field.map(\.cause) == [.deprecated("Use `retention`.")])
+    let value = RulesTests.unsupportedFields(LogChunk(compression: .zlib), at: 9)
     #expect(
-      Set(found).subtracting(listed).sorted() == [],
-      "give it a (since) in proto/, or add it to unsupported.txt")
-    #expect(
-      Set(listed).subtracting(found).sorted() == [], "it has a version now: take it out of the list"
-    )
+      value.map(\.cause) == [.deprecated("Send NONE; gRPC's gzip compresses whole messages.")])
   }
 
   private static func withoutVersion() -> [String] {
@@ -317,11 +312,14 @@ import Units
     while let name = left.popLast() {
       guard name.hasPrefix("carillon.v1."), seen.insert(name).inserted else { continue }
       let short = name.dropFirst("carillon.v1.".count)
-      found += (schema.values[name] ?? []).filter { $0.number != 0 && $0.since == 0 }
-        .map { "\(short).\($0.name)" }
+      found += (schema.values[name] ?? []).filter {
+        $0.number != 0 && $0.since == 0 && !$0.isDeprecated
+      }
+      .map { "\(short).\($0.name)" }
       guard let message = schema.messages[name], !message.isMapEntry else { continue }
       for field in message.fields {
         if field.since == 0 {
+          if field.isDeprecated || field.isOutputOnly || field.isWording { continue }
           found.append("\(short).\(field.name)")
         } else {
           left.append(field.typeName)
@@ -335,7 +333,7 @@ import Units
     #expect(Methods.ExecutionService.enqueue.since == 1)
     #expect(Methods.WorkerService.work.since == 1)
     #expect(Methods.ExecutionService.getExecution.since == nil)
-    #expect(Methods.QueueService.createPool.since == nil)
+    #expect(Methods.MaintenanceService.compact.since == nil)
     #expect(Methods.ExecutionService.enqueue.requestRules == EnqueueRequest.rules)
     #expect(Methods.JobService.deleteJob.responseRules == Empty.rules)
   }

@@ -11,19 +11,18 @@ import Units
 @Suite(.serialized) struct ServicesTests {
   typealias Executions = Methods.ExecutionService
 
-  @Test("a method that is not served fails and says so")
-  func notServed() async throws {
-    let cluster = try await ServiceCluster.start(1)
-    var refused = 0
-    for method in Methods.all where method.path.hasPrefix("/carillon.v1.") {
-      guard ["Calendar", "Pool"].contains(where: { method.path.contains($0) })
-      else { continue }
-      let answer = try await cluster.call(0, method, Empty())
-      #expect(answer.code == .unimplemented, "\(method.path): \(answer.text)")
-      #expect(answer.text.contains("not of this version"), "\(answer.text)")
-      refused += 1
+  @Test("a node compacts its state, also when another one is asked")
+  func compact() async throws {
+    let cluster = try await ServiceCluster.start()
+    try await ServicesTests.job(cluster)
+    let method = Methods.MaintenanceService.compact
+    let names = try await cluster.status(0).members.map(\.name)
+    for name in names {
+      // Each node's first compaction writes what it had only in memory.
+      let sizes: CompactResponse = try await cluster.ask(0, method, CompactRequest(node: name))
+      #expect(sizes.bytesAfter != sizes.bytesBefore, "\(name)")
     }
-    #expect(refused == 10)
+    #expect(try await cluster.call(0, method, CompactRequest(node: "n9")).code == .notFound)
     try await cluster.stop()
   }
 

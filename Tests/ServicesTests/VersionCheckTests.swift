@@ -1,5 +1,6 @@
 import GRPC
 import Messages
+import Node
 import Testing
 import Units
 
@@ -9,21 +10,15 @@ import Units
 @Suite(.serialized) struct VersionCheckTests {
   @Test("a refusal names every field, and says what to do")
   func sentences() throws {
-    var job = Job(name: "a", handler: "run")
-    job.rate = RateLimit(permits: 1)
-    job.target = Target(mode: .count)
-    let method = Methods.JobService.createJob
-    let request = CreateJobRequest(job: job).encoded()
-    let failure = try #require(VersionCheck.refusal(of: request, method, at: 2))
+    let method = Methods.SettingsService.updateSettings
+    let request = UpdateSettingsRequest(settings: Settings(historyAge: .hours(1), historyCount: 1))
+    let failure = try #require(VersionCheck.refusal(of: request.encoded(), method, at: 9))
     #expect(failure.code == .unimplemented && failure.reason == .unimplemented)
     #expect(
-      failure.message
-        == "this version does not support job.rate, job.target.mode COUNT: leave it out")
-    #expect(failure.violations.map(\.field) == ["job.rate", "job.target.mode"])
-    #expect(
-      failure.violations.map(\.description) == [
-        "not supported by this version", "COUNT: not supported by this version",
-      ])
+      failure.message == "settings.history_age is deprecated. Use `retention`; "
+        + "settings.history_count is deprecated. Use `retention`")
+    #expect(failure.violations.map(\.field) == ["settings.history_age", "settings.history_count"])
+    #expect(failure.violations.first?.description == "deprecated. Use `retention`.")
     let newer = VersionCheck.failure([UnsupportedField(path: "job.rate", cause: .newer(4))], 3)
     #expect(
       newer.message
@@ -67,30 +62,27 @@ import Units
     let later = try #require(
       VersionCheck.refusal(of: [], Methods.ExecutionService.enqueue, at: 0))
     #expect(later.message.hasPrefix("Enqueue exists since machine version 1"))
-    let never = try #require(VersionCheck.refusal(of: [], Methods.QueueService.createPool, at: 9))
-    #expect(never.code == .unimplemented)
   }
 
   @Test("what is refused is never logged")
   func notLogged() async throws {
     let cluster = try await ServiceCluster.start(1)
     try await ServicesTests.job(cluster)
-    var enqueue = EnqueueRequest(job: "a")
-    enqueue.retry = RetryPolicy(retries: 1)
+    let update = UpdateQueueRequest(queue: Queue(name: "a", aging: .seconds(1)))
     let made: EnqueueResponse = try await cluster.ask(
       0, Methods.ExecutionService.enqueue, EnqueueRequest(job: "a"))
     var delete = DeleteExecutionRequest(execution: made.execution)
     delete.expectedVersion = 1
     var requests: [(Messages.Method, any WireMessage, String)] = []
     for _ in 0..<50 {
-      requests.append((Methods.ExecutionService.enqueue, enqueue, "retry"))
+      requests.append((Methods.QueueService.updateQueue, update, "aging"))
       requests.append((Methods.ExecutionService.deleteExecution, delete, "expected_version"))
     }
     let before = try await cluster.status(0).committed
     for (method, request, field) in requests {
       let answer = try await cluster.call(0, method, request)
       #expect(answer.code == .unimplemented, "\(answer.text)")
-      #expect(answer.text.contains("does not support \(field): leave it out"), "\(answer.text)")
+      #expect(answer.text.contains("\(field) is deprecated"), "\(answer.text)")
     }
     // The leader's own commands may come between.
     let after = try await cluster.status(0).committed
@@ -100,7 +92,7 @@ import Units
 
   @Test("a worker's report with an unsupported field is answered, and its stream goes on")
   func workStream() async throws {
-    let cluster = try await ServiceCluster.start(1)
+    let cluster = try await ServiceCluster.start(1) { $0.machineVersion = 8 }
     try await ServicesTests.job(cluster)
     let (stream, _) = try await WorkStreamTests.open(cluster, 0)
     try await stream.send(WorkStreamTests.credit(1))

@@ -41,6 +41,7 @@ import Units
       (.rate, "Starts: `rate` of a job or a listener"),
       (.claim, "A claim: an item of `pools`"),
       (.secret, "A secret: an item of `secrets`"),
+      (.logs, "Logs: `logs` of a job or a listener"),
       (.masking, "Masking: `masking` of a job or a listener"),
       (.notify, "Notices: `notify` of a job or a listener"),
       (.indexedLabel, "An indexed label: an item of `indexedLabels`"),

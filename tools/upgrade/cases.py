@@ -216,7 +216,12 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.CancelExecution", "ID_INVALID", {}),
     ("ExecutionService.CancelExecution", "NOT_FOUND", {"execution": NO_ID}),
     ("ExecutionService.CancelExecution", "FIELD_INVALID", {"execution": "$waits", "reason": LONG}),
-    ("ExecutionService.CancelExecution", "UNIMPLEMENTED?", {"execution": "$waits", "grace": "1s"}),
+    ("ExecutionService.CancelExecution", "FIELD_INVALID|UNIMPLEMENTED", {"execution": "$waits", "grace": "9000s"}),
+    ("ExecutionService.CancelExecution", "UNIMPLEMENTED", {"execution": "$waits", "expected_version": 1}),
+    ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {
+        "job": "run-~", "retry": {"lost_limit": 1}, "timeouts": {"total": "0.002s", "finish_within": "0.001s"}}),
+    ("JobService.UpdateJob", "|UNIMPLEMENTED", {"update_mask": "retry,logs", "job": {
+        "name": "run-~", "retry": {"multiplier_permille": 1500, "final_exit_codes": [2]}, "logs": {"overflow": "FAIL"}}}),
     ("ExecutionService.DeleteExecution", "", {"execution": "$held"}),
     ("ExecutionService.DeleteExecution", "NOT_FOUND", {"execution": "$held"}),
     ("ExecutionService.DeleteExecution", "ID_INVALID", {"execution": "!"}),
@@ -367,6 +372,7 @@ WORK: list[Case] = [
     ("ExecutionService.DiscardExecutions", "UNIMPLEMENTED?", {"selection": {"ids": ["$l.execution"]}}),
     enqueue("work-~"),
     lease(),
+    fail("NAME_INVALID|UNIMPLEMENTED", result=Json(n=1), events=[{"name": "!"}]),
     fail(outcome="TIMEOUT", error="too slow"),
     lease(),
     fail(outcome="MEMORY"),
@@ -696,6 +702,7 @@ EVENT_TYPES: list[Case] = [
 
 # Served by a node of a release that has them, whatever the machine version.
 MAINTENANCE: list[Case] = [
+    ("MaintenanceService.Compact", "NOT_FOUND|UNIMPLEMENTED", {"node": "none-~"}),
     ("MaintenanceService.SetLogLevel", "|UNIMPLEMENTED", {"level": "info", "expires_after": "1s"}),
     ("MaintenanceService.SetLogLevel", "FIELD_INVALID|UNIMPLEMENTED", {"level": LONG}),
     ("MaintenanceService.SetLogLevel", "FIELD_INVALID|UNIMPLEMENTED", {"level": "info", "label": "~"}),

@@ -26,6 +26,7 @@ UNKEYED = {
     "ModuleService.UploadBundle",
     "ClusterService.TransferLeadership",
     "MaintenanceService.SetLogLevel",
+    "MaintenanceService.Compact",
 }
 MALFORMED = b"\x0a\xff"
 

@@ -297,6 +297,12 @@ for name, fields, test in [
     ("PromoteMember", "member validate_only expected_configuration_index", MEMBERS + "learner"),
     ("TransferLeadership", "member", MEMBERS + "wipedIsNotUp"),
     ("ReplaceMember", "member address name validate_only expected_configuration_index", CLUSTER),
+    ("Compact", "node", "ServicesTests/ServicesTests.swift:compact"),
+    (
+        "ListSettingsHistory",
+        "page_size page_token",
+        "StateMachineTests/SettingsHistoryTests.swift:pagesHaveTheNewestVersions",
+    ),
     ("GetStatus", "local", CLUSTER),
     ("UpdateZones", "force", CLUSTER),
     (

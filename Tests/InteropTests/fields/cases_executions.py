@@ -1,6 +1,7 @@
 """Executions, queues, freezes and operations."""
 
 from .api import encoded
+from .attempts import EXECUTION_ATTEMPTS, GRACE
 from .cases import (
     FAR,
     LABELS,
@@ -43,6 +44,7 @@ NEW = {
 }
 ENQUEUE = NEW | {
     **EXECUTION_LIMITS,
+    **EXECUTION_ATTEMPTS,
     "dedup_key": Acts(taken),
     "not_before_time": Acts(FAR),
     "delay": Acts("3600s"),
@@ -96,7 +98,7 @@ method("AwaitExecution", lambda w: {"execution": w.failed}, {"execution": Acts()
 method(
     "CancelExecution",
     lambda w: {"execution": w.waiting},
-    {"execution": Acts(), "reason": Acts("why")},
+    {"execution": Acts(), "reason": Acts("why"), "grace": GRACE},
     then=lambda w, _: w.execution(),
 )
 method("DeleteExecution", lambda w: {"execution": w.failed}, {"execution": Acts()})
@@ -147,7 +149,7 @@ method(
 method(
     "CancelExecutions",
     lambda w: {"selection": {"ids": [w.waiting]}},
-    selections(lambda w: w.waiting) | {"reason": Acts("why")},
+    selections(lambda w: w.waiting) | {"reason": Acts("why"), "grace": GRACE},
     then=ended,
 )
 method(

@@ -5,6 +5,7 @@ import datetime
 from rest.nodes import eventually
 
 from .api import METHODS, encoded, leaves
+from .attempts import JOB_ATTEMPTS
 from .cases import (
     FAR,
     LABELS,
@@ -129,6 +130,7 @@ LAUNCH = {
     "secrets.descriptor": Acts(5, given=SECRET, then=launched),
 }
 JOB = {
+    **JOB_ATTEMPTS,
     "name": Acts(),
     "module": Acts(lambda w: w.module, then=runs),
     "handler": Acts(),

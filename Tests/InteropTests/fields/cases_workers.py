@@ -182,7 +182,9 @@ FAIL = {
     "final": Acts(True),
     "snooze": Acts("60s"),
     **HOLD,
-    "content_type": Repeats("text/plain"),
+    "result": Acts(encoded("[2]"), {"final": True}),
+    "content_type": Acts("text/plain", {"final": True, "result": encoded("[2]")}),
+    **draft("events"),
     "reason": Acts("why"),
     **under("report", REPORT),
 }

@@ -1,4 +1,4 @@
-"""Walks the descriptors of all served methods. A field without a case fails; `cases.py` has the kinds.
+"""Walks the descriptors of all methods. A field without a case fails; `cases.py` has the kinds.
 
 CARILLON_FIELDS, a regular expression over `METHOD:PATH`, selects cases."""
 
@@ -51,23 +51,7 @@ class Fields(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.api = cls.enterClassContext(node())
-        cls.fields = [
-            (name, *leaf)
-            for name, method in METHODS.items()
-            if cls.is_served(name)
-            for leaf in leaves(method)
-        ]
-
-    @classmethod
-    def is_served(cls, name):
-        """Asks with bytes that are no message, which changes nothing."""
-        if not METHODS[name].input_type.fields:
-            return False
-        try:
-            cls.api.send(name, b"\xff")
-        except Refused as refusal:
-            return "not of this version" not in refusal.args[1]
-        return True
+        cls.fields = [(name, *leaf) for name, method in METHODS.items() for leaf in leaves(method)]
 
     def selected(self):
         return [one for one in self.fields if SELECTED.search(f"{one[0]}:{one[1]}")]
@@ -91,7 +75,7 @@ class Fields(unittest.TestCase):
             objections = [one for found in pool.map(objections_to, shares) for one in found]
         self.assertEqual(len(objections), 0, "\n" + "\n".join(objections))
 
-    def test_fields_without_a_version_are_refused_by_name(self):
+    def test_fields_without_a_version_are_refused_as_deprecated(self):
         trials = Trials(self.api)
         for name, path, field, kind in self.selected():
             if kind == "refused":
@@ -100,6 +84,8 @@ class Fields(unittest.TestCase):
                     code, message = trials.refusal(name, path, field)
                     self.assertEqual(code, "UNIMPLEMENTED", message)
                     self.assertIn(field.name, message)
+                    if not path.endswith("=ANYONE"):
+                        self.assertIn("is deprecated. ", message)
 
     def test_named_tests_exist(self):
         named = {one.test for all in CASES.values() for one in all.values() if type(one) is Tested}
@@ -136,6 +122,19 @@ class Fields(unittest.TestCase):
         self.assertEqual([list(next(answers)) for _ in range(2)], [["lease"]] * 2)
         w.enqueue()
         self.assertEqual([one["state"] for one in w.executions()].count("RUNNING"), 2)
+
+    def test_a_result_names_what_its_report_created(self):
+        w = World(self.api)
+        w.enqueue()
+        send, answers = self.api.converse("Work")
+        self.addCleanup(send, None)
+        send({"hello": w.hello()})
+        next(answers)
+        send({"credit": {"count": 1}})
+        lease = next(answers)["lease"]
+        report = {key: lease[key] for key in ("execution", "token")}
+        send({"sequence": 1, "complete": report | {"events": [{"name": f"{w.name}.made"}]}})
+        self.assertEqual(next(answers)["results"]["results"][0]["created"], [w.events()[0]["id"]])
 
     def test_a_call_that_waits_warns_too(self):
         w = World(self.api)
