@@ -60,7 +60,7 @@ import Units
     }
 
     func events(_ name: String) -> Int? {
-      node.query(.listEvents, ListEventsRequest(name: name, includeSystem: true)).message(
+      node.query(.listEvents, ListEventsRequest(name: name)).message(
         ListEventsResponse.self)?.events.count
     }
   }
