@@ -69,6 +69,7 @@ public struct BackupChecker: Sendable {
           stage = .file(place, left: missing, checksum)
         } else {
           finishFile(place, checksum)
+          beginFile(place + 1)
         }
       case .trailer(let had):
         let piece = rest.prefix(BackupTrailer.size - had.count)
@@ -155,12 +156,13 @@ public struct BackupChecker: Sendable {
 
   /// Begins the file at `place`, or the trailer after the last file.
   private mutating func beginFile(_ place: Int) {
-    guard let files = header?.manifest.files, place < files.count else {
-      stage = .trailer([])
-      return
+    let files = header?.manifest.files ?? []
+    var place = place
+    while place < files.count, files[place].size == 0 {
+      finishFile(place, CRC32C())
+      place += 1
     }
-    guard files[place].size > 0 else { return finishFile(place, CRC32C()) }
-    stage = .file(place, left: files[place].size, CRC32C())
+    stage = place < files.count ? .file(place, left: files[place].size, CRC32C()) : .trailer([])
   }
 
   private mutating func finishFile(_ place: Int, _ checksum: CRC32C) {
@@ -172,7 +174,6 @@ public struct BackupChecker: Sendable {
           "file \(file.name)", count - file.size, file.size, "it does not match its checksum")
       }
     }
-    beginFile(place + 1)
   }
 
   private mutating func readTrailer(_ bytes: Bytes) {

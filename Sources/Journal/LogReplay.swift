@@ -90,6 +90,9 @@ public struct LogReplay: Sendable {
       entries[slot].offset = offset + RecordHeader.size
     case .compact: return compact(upTo: record.position)
     case .reset:
+      guard record.index.rawValue <= SegmentHeader.maxCounter else {
+        return "a reset to \(record.position), which no log reaches"
+      }
       entries.removeAll()
       base = record.position
       last = record.position

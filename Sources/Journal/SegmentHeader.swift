@@ -39,6 +39,8 @@ public struct SegmentHeader: Hashable, Sendable {
   static let secondCopy = 4_096
   static let magic = Array("CARILSEG".utf8)
   static let encodedSize = 120
+  /// No log reaches this sequence or index, and counting on from it cannot overflow.
+  static let maxCounter = UInt64(Int64.max)
 
   public init(
     name: SegmentName, size: UInt64, log: UInt64, sequence: UInt64 = 1, previousEnd: UInt64 = 0,
@@ -102,6 +104,9 @@ public struct SegmentHeader: Hashable, Sendable {
     func word(_ place: Int) -> UInt64 { bytes.word64(at: start + place) }
     func position(_ place: Int) -> LogPosition {
       LogPosition(term: Term(word(place)), index: LogIndex(word(place + 8)))
+    }
+    guard word(48) > 0, max(word(48), word(88), word(104)) <= SegmentHeader.maxCounter else {
+      return nil
     }
     let hasVote = bytes.word32(at: start + 12) & 1 != 0
     self.init(

@@ -128,6 +128,7 @@ public struct SnapshotManifest: Hashable, Sendable {
     in body: inout ByteReader, count: Int
   ) throws(DecodingFailure) -> [File] {
     var files: [File] = []
+    var room = UInt64(Int64.max)
     for _ in 0..<count {
       guard let size = body.littleEndian(UInt16.self), let name = body.take(Int(size)),
         let length = body.littleEndian(UInt64.self), let checksum = body.littleEndian(UInt32.self)
@@ -139,6 +140,10 @@ public struct SnapshotManifest: Hashable, Sendable {
       if let last = files.last, last.name >= text {
         throw DecodingFailure("the files are not in the order of their names")
       }
+      guard length <= room else {
+        throw DecodingFailure("file \(text) has \(length) bytes, more than any disk holds")
+      }
+      room -= length
       files.append(File(name: text, size: length, checksum: checksum))
     }
     guard body.remaining == 0 else { throw DecodingFailure("bytes follow the last file") }
