@@ -86,7 +86,8 @@ public final class Server {
     }.nonisolated()
   }
 
-  private func accept(_ channel: any Channel) throws {
+  /// Serves a connection, which may also be one in memory.
+  package func accept(_ channel: any Channel) throws {
     guard phase == .serving, connections.count < options.maxConnections || makeRoom() else {
       refused += 1
       channel.close(promise: nil)
