@@ -71,6 +71,13 @@ public struct ServerCall: Hashable {
   @discardableResult
   public func send(_ message: Bytes) -> Bool { stream.send(message) }
 
+  /// Whether the last request message came compressed.
+  package var wasCompressed: Bool { stream.wasCompressed }
+
+  /// Says whether the next messages are compressed, if the client accepts gzip. The first call has to come
+  /// before anything is sent.
+  package func setCompression(_ isOn: Bool) { stream.compresses = isOn }
+
   /// Ends the call after the queued messages.
   public func finish(_ status: Status = .ok, trailers: Metadata = Metadata()) {
     stream.finish(status, trailers: trailers)

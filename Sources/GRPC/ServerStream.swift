@@ -26,6 +26,9 @@ final class ServerStream: CallStream {
   private var route: Router.Handler?
   private var hasHead = false
   private var headersSent = false
+  private(set) var wasCompressed = false
+  /// The handler's choice for the next response. Without one, the client's coding and the size decide.
+  var compresses: Bool?
   private var trailersBlock = HeaderBlock()
   private var trailersFollow = true
   /// The request message of a unary call, kept until END_STREAM.
@@ -102,6 +105,7 @@ final class ServerStream: CallStream {
 
   override func receivedMessage(_ bytes: Bytes, isCompressed: Bool) {
     var bytes = bytes
+    wasCompressed = isCompressed
     if isCompressed {
       guard request.encoding == .gzip else {
         return refuse(
@@ -195,8 +199,12 @@ final class ServerStream: CallStream {
     return isWritable
   }
 
+  private var announcesGzip: Bool {
+    compresses == nil ? request.announcesGzip : request.acceptsGzip
+  }
+
   private func put(_ message: Bytes) {
-    if request.announcesGzip, message.count >= Gzip.minimumSize {
+    if announcesGzip, compresses ?? (message.count >= Gzip.minimumSize) {
       enqueue(Gzip.compress(message), .compressed)
     } else {
       enqueue(message, .plain)
@@ -205,7 +213,7 @@ final class ServerStream: CallStream {
 
   private func sendHeaders(_ metadata: Metadata?) {
     headersSent = true
-    var block = request.announcesGzip ? ResponseHeaders.gzipHeaders : ResponseHeaders.okHeaders
+    var block = announcesGzip ? ResponseHeaders.gzipHeaders : ResponseHeaders.okHeaders
     if let metadata { block.append(metadata.block) }
     connection?.submitResponse(self, block, hasBody: true)
   }
