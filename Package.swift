@@ -75,6 +75,7 @@ let package = Package(
     .executable(name: "clusterctl", targets: ["clusterctl"]),
     .executable(name: "bench", targets: ["bench"]),
     .executable(name: "failover", targets: ["failover"]),
+    .library(name: "Carillon", targets: ["Carillon"]),
     // Preloaded into a node by tests that need a slow disk.
     .library(name: "SlowDisk", type: .dynamic, targets: ["CSlowDisk"]),
   ],
@@ -181,10 +182,12 @@ let package = Package(
     module(
       "Worker",
       [
-        "Client", "GRPC", "Sandbox", "Functions", "Archives", "Telemetry", "Masking", "Messages",
+        "Client", "GRPC", "Sandbox", "Functions", "Telemetry", "Masking", "Messages",
         "SystemClock", "Units",
         logging,
       ] + nio),
+    module(
+      "Carillon", ["Worker", "Client", "GRPC", "Certificates", "Messages", "Units", logging] + nio),
 
     // Layer 5: what simulates, operates or breaks whole clusters.
     module(
@@ -213,7 +216,8 @@ let package = Package(
       "clusterd",
       [
         "CLinux", "Node", "Services", "Worker", "Gateway", "Console", "Client", "Sandbox", "GRPC",
-        "Certificates", "Telemetry", "Messages", "Sealing", "Units", arguments, logging, metrics,
+        "Archives", "Certificates", "Telemetry", "Messages", "Sealing", "Units", arguments, logging,
+        metrics,
         .product(name: "Configuration", package: "swift-configuration"),
         .product(name: "ServiceLifecycle", package: "swift-service-lifecycle"),
         .product(name: "UnixSignals", package: "swift-service-lifecycle"),
@@ -226,7 +230,7 @@ let package = Package(
       "bench",
       [
         "CLinux", "FaultLab", "Client", "GRPC", "Certificates", "Masking", "Messages", "Raft",
-        "StateMachine", "SystemClock", "Units", arguments,
+        "Carillon", "StateMachine", "SystemClock", "Units", arguments,
         .product(name: "Histogram", package: "hdrhistogram-swift"),
       ] + nio),
 
@@ -290,6 +294,18 @@ let package = Package(
       name: "grpc-cost", dependencies: ["GRPC", "Certificates", "Units"] + nio,
       path: "Tests/GRPCCost", swiftSettings: strict),
     .executableTarget(
+      name: "grpc-interop", dependencies: ["GRPC", "Units", arguments] + nio,
+      path: "Tests/GRPCInterop", exclude: ["testing.proto"], swiftSettings: strict),
+    .executableTarget(
+      name: "fuzz",
+      dependencies: [
+        "Cron", "GRPC", "JobImport", "Journal", "JSONSchema", "StateMachine", "Messages", "Units",
+        .product(name: "NIOEmbedded", package: "swift-nio"),
+      ] + nio, path: "Tests/Fuzz", swiftSettings: strict),
+    .executableTarget(
+      name: "library-example", dependencies: ["Carillon"], path: "Tests/LibraryExample",
+      swiftSettings: strict),
+    .executableTarget(
       name: "log-start", dependencies: ["Storage", "Journal", "Units"], path: "Tests/LogStart",
       swiftSettings: strict),
     .executableTarget(
@@ -347,7 +363,7 @@ let package = Package(
       [
         "TestKit", "Worker", "Sandbox", "SandboxHost", "Client", "GRPC", "Masking", "Messages",
         "Units",
-        "Telemetry", "NetworkTestKit", logging,
+        "Archives", "Telemetry", "NetworkTestKit", logging,
       ] + nio),
     tests(
       "ControlTests",
@@ -364,7 +380,7 @@ let package = Package(
       "ProcessTests",
       [
         "TestKit", "NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Checkers",
-        "Units",
+        "Carillon", "Units", logging,
       ] + nio),
   ]
 )
@@ -372,7 +388,9 @@ let package = Package(
 // MARK: Smaller builds
 
 /// What a test target runs without importing it.
-let startedBy = ["ProcessTests": ["clusterd", "clusterctl", "failover", "CSlowDisk"]]
+let startedBy = [
+  "ProcessTests": ["clusterd", "clusterctl", "failover", "library-example", "CSlowDisk"]
+]
 
 /// Programs that no test runs.
 let handTools: Set = ["grpc-cost", "log-start", "record-log", "flips"]

@@ -8,20 +8,16 @@ public import Units
 ///
 /// `@safe`: a reader exists only within `read`, which owns the archive behind the pointer.
 @safe public struct BundleReader: ~Copyable {
-  /// One sentence that says what is wrong with a bundle, and where.
-  public struct Failure: Error, Hashable, CustomStringConvertible {
-    public let description: String
+  public typealias Failure = BundleFailure
+  public typealias Entry = BundleEntry
 
-    init(_ description: String) { self.description = description }
-  }
-
-  public struct Entry: Hashable, Sendable {
-    /// Relative, without `.` and `..`.
-    public var path: String
-    public var isDirectory: Bool
-    public var isExecutable: Bool
-    /// Whether an earlier entry had this path. The last one counts, as in tar.
-    public var replacesOther = false
+  /// A `BundleUnpacker`.
+  public static func unpack(
+    _ bundle: Bytes, _ body: (Entry, _ piece: () throws -> Bytes) throws -> Void
+  ) throws {
+    try read(bundle) { reader in
+      while let entry = try reader.next() { try body(entry) { try reader.piece() } }
+    }
   }
 
   /// The limits for a bundle's unpacked contents.

@@ -1,3 +1,4 @@
+import Archives
 import Client
 import GRPC
 import Logging
@@ -44,7 +45,8 @@ final class RunningWorker: Sendable {
           turn: Turn(eventLoop: loop), addresses: addresses, options: client,
           seed: generator.next())
         let worker = try WorkerLoop(
-          options: options, channel: channel, eventLoop: loop, pool: pool, logger: logger)
+          options: options, channel: channel, eventLoop: loop, pool: pool,
+          unpacker: BundleReader.unpack, logger: logger)
         worker.onFinish = { finished.succeed() }
         try worker.start()
         return NIOLoopBound(worker, eventLoop: loop)

@@ -1,4 +1,3 @@
-import Archives
 import Functions
 import Sandbox
 import Synchronization
@@ -17,6 +16,7 @@ final class BundleStore: Sendable {
   }
 
   let root: String
+  private let unpacker: BundleUnpacker
   /// Bundles that are being unpacked; cleared at each start.
   private let incoming: ScratchSpace
   /// How each directory looked when this process compared its contents with that file.
@@ -24,9 +24,10 @@ final class BundleStore: Sendable {
   /// The disk space of each entry of `root` at the last survey. Entries do not change.
   private let sizes = Mutex<[String: ByteCount]>([:])
 
-  init(root: String) throws {
+  init(root: String, unpacker: @escaping BundleUnpacker) throws {
     try HostFiles.makeDirectories(root)
     self.root = root
+    self.unpacker = unpacker
     incoming = try ScratchSpace(root: root + "/incoming")
   }
 
@@ -71,7 +72,7 @@ final class BundleStore: Sendable {
     }
     do {
       try install(target, number: number) { try unpack(bytes, into: $0) }
-    } catch let failure as BundleReader.Failure {
+    } catch let failure as BundleFailure {
       throw Failure(description: failure.description)
     }
   }
@@ -172,17 +173,15 @@ final class BundleStore: Sendable {
 
   private func unpack(_ bytes: Bytes, into top: String) throws {
     var directories: Set<String> = [top]
-    try BundleReader.read(bytes) { reader in
-      while let entry = try reader.next() {
-        let path = "\(top)/\(entry.path)"
-        var folder = entry.isDirectory ? path : BundleStore.parent(of: path)
-        if !directories.contains(folder) { try HostFiles.makeDirectories(folder) }
-        while directories.insert(folder).inserted { folder = BundleStore.parent(of: folder) }
-        if entry.isDirectory { continue }
-        try HostFiles.write(to: path, mode: 0o400) { try reader.piece() }
-        // Jobs of other users read it, whatever the worker's umask is.
-        try HostFiles.setMode(path, entry.isExecutable ? 0o555 : 0o444)
-      }
+    try unpacker(bytes) { entry, piece in
+      let path = "\(top)/\(entry.path)"
+      var folder = entry.isDirectory ? path : BundleStore.parent(of: path)
+      if !directories.contains(folder) { try HostFiles.makeDirectories(folder) }
+      while directories.insert(folder).inserted { folder = BundleStore.parent(of: folder) }
+      if entry.isDirectory { return }
+      try HostFiles.write(to: path, mode: 0o400) { try piece() }
+      // Jobs of other users read it, whatever the worker's umask is.
+      try HostFiles.setMode(path, entry.isExecutable ? 0o555 : 0o444)
     }
     // Deepest first: nothing can be created in a read-only directory.
     for directory in directories.sorted(by: >) where directory != top {

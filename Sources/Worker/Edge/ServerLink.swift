@@ -18,6 +18,8 @@ final class ServerLink {
   private var call: ClientCall?
   /// Increases with each stream, so that callbacks of earlier ones are ignored.
   private var generation = 0
+  /// The details of the status that ended the last stream.
+  private(set) var lastFailure: Failure?
   var onMessage: ((WorkResponse) -> Void)?
   var onEnd: ((_ reason: String, _ isExpired: Bool, _ refusal: WorkerInput.Refusal?) -> Void)?
 
@@ -57,6 +59,7 @@ final class ServerLink {
     if let leader, leader != channel.addresses[place] { channel.prefer(leader) }
     if !reply.status.isOK { channel.avoid(place) }
     let failure = (try? Google.Status(decoding: reply.status.details)).map { Failure($0) }
+    lastFailure = failure
     onEnd?(
       reply.status.description, failure?.reason == .sessionExpired,
       ServerLink.refusal(reply.status, failure))

@@ -43,7 +43,7 @@ public final class WorkerLoop {
   ///   cleared. Blocks on the disk, once.
   public init(
     options: WorkerOptions, channel: ClusterChannel, eventLoop: any EventLoop,
-    pool: NIOThreadPool, logger: Logger
+    pool: NIOThreadPool, unpacker: @escaping BundleUnpacker, logger: Logger
   ) throws {
     eventLoop.assertInEventLoop()
     try options.check()
@@ -54,7 +54,7 @@ public final class WorkerLoop {
     server = ServerLink(channel, hasSpans: options.tracer != nil)
     traces = AttemptTraces(options.tracer, logger)
     supervisor = SupervisorLink(eventLoop: eventLoop)
-    bundles = try BundleStore(root: options.directory + "/bundles")
+    bundles = try BundleStore(root: options.directory + "/bundles", unpacker: unpacker)
     cache = BundleCache(
       store: bundles, limits: options.bundleLimits, server: server, pool: pool,
       eventLoop: eventLoop, logger: logger)

@@ -204,7 +204,7 @@ extension WorkerState {
       drainUntil == nil && unenforced != nil && changes.count < settings.mostChanges
     // An attempt keeps its slot until its last lines are sent, which bounds how many wait here.
     let busy = attempts.count { !$0.isOver || $0.log.oldest != nil }
-    let free = acceptsLeases ? max(0, settings.capacity - busy) : 0
+    let free = acceptsLeases ? max(0, settings.capacity - busy - blockedSlots) : 0
     guard free != knownCredit else { return }
     knownCredit = free
     actions.append(.send(message(.credit(UInt32(free)))))

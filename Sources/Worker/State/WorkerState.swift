@@ -125,6 +125,8 @@ struct WorkerState: Sendable {
   var sendSinglyBelow: UInt64 = 0
   /// How many leases the server believes there is room for.
   var knownCredit = 0
+  /// Slots of in-process handlers that run on after their attempts.
+  var blockedSlots = 0
   var logBudget: UInt64
   /// Size of the log parts in `changes`, in bytes on the wire.
   var logBytesInFlight: UInt64 = 0
@@ -160,7 +162,12 @@ struct WorkerState: Sendable {
 
   /// Handles an input and returns the resulting actions. `now` never runs backwards; `wall` is only
   /// recorded.
-  mutating func step(_ input: WorkerInput, now: Monotonic, wall: Instant) -> [WorkerAction] {
+  ///
+  /// - Parameter hasNext: another input follows at once. The frequent inputs then leave it to that one
+  ///   to look through all attempts for what to send.
+  mutating func step(_ input: WorkerInput, now: Monotonic, wall: Instant, hasNext: Bool = false)
+    -> [WorkerAction]
+  {
     var actions: [WorkerAction] = []
     self.wall = wall
     switch input {
@@ -196,6 +203,10 @@ struct WorkerState: Sendable {
       // A new leader repeats it without the deadline.
       if let until { interruptAt = until }
     case .tick: break
+    }
+    switch input {
+    case .lease, .results, .report: if hasNext { return actions }
+    default: break
     }
     checkTimers(now, &actions)
     sendLogs(now, &actions)

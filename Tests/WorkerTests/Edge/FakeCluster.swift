@@ -1,3 +1,4 @@
+import Archives
 import Client
 import Foundation
 import GRPC
@@ -240,7 +241,8 @@ final class FakeCluster: Sendable {
       let channel = ClusterChannel(
         turn: Turn(eventLoop: loop), addresses: [address], options: ClientOptions(), seed: 1)
       let worker = try WorkerLoop(
-        options: options, channel: channel, eventLoop: loop, pool: FakeCluster.pool, logger: .silent
+        options: options, channel: channel, eventLoop: loop, pool: FakeCluster.pool,
+        unpacker: BundleReader.unpack, logger: .silent
       )
       worker.onFinish = { [weak state] in state?.isFinished = true }
       state.channel = channel

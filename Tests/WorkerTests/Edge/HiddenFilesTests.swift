@@ -1,3 +1,4 @@
+import Archives
 import Foundation
 import Messages
 import Sandbox
@@ -45,7 +46,7 @@ import Units
     let (root, outside) = (temporary.path + "/bundles", temporary.path + "/outside")
     let bundle = try LoopTests.tar(LoopTests.example)
     let hash = ContentHash(of: bundle).description
-    let store = try BundleStore(root: root)
+    let store = try BundleStore(root: root, unpacker: BundleReader.unpack)
     try FileManager.default.createDirectory(
       atPath: outside, withIntermediateDirectories: false, attributes: [.posixPermissions: 0o700])
     try FileManager.default.createSymbolicLink(

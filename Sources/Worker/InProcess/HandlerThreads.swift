@@ -1,0 +1,97 @@
+import Dispatch
+import Glibc
+import NIOCore
+import Synchronization
+
+/// The threads of in-process handlers. Swift's own pool has one for each core, so that a few handlers
+/// that block would stop every task of the program. Here a job that finds no free thread gets a new one.
+final class HandlerThreads: TaskExecutor {
+  private struct State {
+    var jobs = CircularBuffer<UnownedJob>()
+    var threads = 0
+    var idle = 0
+    /// A thread is on its way to the queue. It calls the next one if it leaves jobs there, so a burst
+    /// of short jobs wakes few threads.
+    var isCalled = false
+  }
+
+  private static let maxIdleTime = DispatchTimeInterval.seconds(10)
+  private let maxThreads: Int
+  private let state = Mutex(State())
+  private let calls = DispatchSemaphore(value: 0)
+
+  init(maxThreads: Int) { self.maxThreads = maxThreads }
+
+  func enqueue(_ job: consuming ExecutorJob) {
+    let job = UnownedJob(job)
+    state.withLock { $0.jobs.append(job) }
+    callThread()
+  }
+
+  private func callThread() {
+    let hasIdle: Bool? = state.withLock {
+      guard !$0.jobs.isEmpty, !$0.isCalled, $0.idle > 0 || $0.threads < maxThreads else {
+        return nil
+      }
+      let hasIdle = $0.idle > 0
+      $0.isCalled = true
+      if hasIdle { $0.idle -= 1 } else { $0.threads += 1 }
+      return hasIdle
+    }
+    guard let hasIdle else { return }
+    if hasIdle { calls.signal() } else { startThread() }
+  }
+
+  private func startThread() {
+    // The new thread takes over this reference.
+    let reference = unsafe Unmanaged.passRetained(self)
+    var thread = pthread_t()
+    let status = unsafe pthread_create(
+      &thread, nil,
+      { pointer in
+        pthread_detach(pthread_self())
+        guard let pointer = unsafe pointer else { return nil }
+        unsafe Unmanaged<HandlerThreads>.fromOpaque(pointer).takeRetainedValue().work()
+        return nil
+      }, reference.toOpaque())
+    guard status != 0 else { return }
+    // At the host's limit, the jobs wait for a thread that exists or for the next job.
+    unsafe reference.release()
+    state.withLock {
+      $0.threads -= 1
+      $0.isCalled = false
+    }
+  }
+
+  private func work() {
+    repeat {
+      state.withLock { $0.isCalled = false }
+      while let job = takeJobOrBecomeIdle() {
+        callThread()
+        unsafe job.runSynchronously(on: asUnownedTaskExecutor())
+      }
+    } while waitForCall()
+  }
+
+  private func takeJobOrBecomeIdle() -> UnownedJob? {
+    state.withLock {
+      if $0.jobs.isEmpty { $0.idle += 1 }
+      return $0.jobs.popFirst()
+    }
+  }
+
+  /// False if this thread should end.
+  private func waitForCall() -> Bool {
+    while calls.wait(timeout: .now() + Self.maxIdleTime) == .timedOut {
+      let mayEnd = state.withLock {
+        // Otherwise a call for this thread is under way.
+        guard $0.idle > 0 else { return false }
+        $0.idle -= 1
+        $0.threads -= 1
+        return true
+      }
+      if mayEnd { return false }
+    }
+    return true
+  }
+}

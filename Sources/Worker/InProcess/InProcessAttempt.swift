@@ -1,0 +1,151 @@
+import Dispatch
+import Masking
+package import Messages
+import Sandbox
+import Synchronization
+package import Units
+
+/// What an in-process handler has in the place of a process's descriptors, with the same bounds. Any
+/// thread may write, and the event loop takes what has gathered.
+package final class InProcessAttempt: Sendable {
+  /// Returns the result as JSON, or nothing.
+  package typealias Handler = @concurrent @Sendable (InProcessAttempt) async throws -> Bytes
+
+  struct Written {
+    var masker: Masker?
+    var log: Bytes = []
+    var droppedLogBytes: UInt64 = 0
+    var events: Bytes = []
+    /// Of each of these only the newest counts.
+    var progress: Bytes = []
+    var retryRequest: Bytes = []
+    var error: Bytes = []
+    /// Set when the handler has returned or thrown.
+    var result: Bytes?
+  }
+
+  private struct State {
+    var written: Written?
+    var logBytes: UInt64 = 0
+    var consumedLogBytes: UInt64 = 0
+    var eventBytes: UInt64 = 0
+    var isCancelled = false
+    var isClosed = false
+  }
+
+  package let lease: Lease
+  package let session: String
+  package let secrets: [String: Bytes]
+  private let maxLogBytes: UInt64
+  private let maxUnsentLogBytes: UInt64
+  private let onWrite: @Sendable (InProcessAttempt) -> Void
+  private let state = Mutex(State())
+  private let logRoom = DispatchSemaphore(value: 0)
+
+  /// - Parameter onWrite: called for the first write after each `take`.
+  init(
+    _ lease: Lease, _ grant: Grant, session: String, secrets: [String: Bytes],
+    onWrite: @escaping @Sendable (InProcessAttempt) -> Void
+  ) {
+    self.lease = lease
+    self.session = session
+    self.secrets = secrets
+    self.onWrite = onWrite
+    maxLogBytes = grant.logLimit.rawValue
+    maxUnsentLogBytes = grant.withoutContact > .zero ? 4 << 20 : 256 << 10
+  }
+
+  // MARK: For the handler
+
+  package var isCancelled: Bool { state.withLock { $0.isCancelled } }
+
+  /// Blocks while the cluster is behind with the log, as a write to a pipe does.
+  package func log(_ text: String) {
+    var rest = (Bytes(text.utf8) + [10])[...]
+    while !rest.isEmpty {
+      while state.withLock({ !$0.isClosed && $0.logBytes > $0.consumedLogBytes + maxUnsentLogBytes }
+      ) {
+        // One signal wakes only one of several threads that log.
+        _ = logRoom.wait(timeout: .now() + .milliseconds(100))
+      }
+      let piece = rest.prefix(64 << 10)
+      rest = rest.dropFirst(piece.count)
+      write { written, state in
+        let kept = piece.prefix(Int(clamping: maxLogBytes - state.logBytes))
+        state.logBytes += UInt64(kept.count)
+        written.log += kept
+        written.droppedLogBytes += UInt64(piece.count - kept.count)
+      }
+    }
+  }
+
+  /// Takes the members of an object that a process would write to descriptor 4.
+  package func report(_ members: [JSON.Member]) throws {
+    let line = Bytes(JSON.object(members).encoded.utf8) + [10]
+    switch try HandlerLine(parsing: line, number: 0) {
+    case .progress: write { written, _ in written.progress = line }
+    case .retryRequest: write { written, _ in written.retryRequest = line }
+    default:
+      let limit = HandlerLimits().events
+      try state.withLock {
+        guard $0.eventBytes + UInt64(line.count) <= limit.rawValue else {
+          throw HandlerLine.Problem("the events of an attempt have at most \(limit)")
+        }
+        $0.eventBytes += UInt64(line.count)
+      }
+      write { written, _ in written.events += line }
+    }
+  }
+
+  /// Returns whether the attempt was still open at the handler's end.
+  func run(_ handler: Handler) async -> Bool {
+    if !secrets.isEmpty || lease.masking != nil {
+      let masker = Masker(secrets.values, lease.masking)
+      write { written, _ in written.masker = masker }
+    }
+    do {
+      try Task.checkCancellation()
+      let result = try await handler(self)
+      return write { written, _ in written.result = result }
+    } catch {
+      let text = "\(error)".withoutNUL
+      let line = JSON.object([
+        JSON.Member("error", .string(text.isEmpty ? "\(type(of: error))" : text))
+      ])
+      return write { written, _ in (written.error, written.result) = (Bytes(line.encoded.utf8), [])
+      }
+    }
+  }
+
+  @discardableResult
+  private func write(_ change: (inout Written, inout State) -> Void) -> Bool {
+    let isFirst: Bool? = state.withLock { state in
+      guard !state.isClosed else { return nil }
+      let isFirst = state.written == nil
+      var written = state.written.take() ?? Written()
+      change(&written, &state)
+      state.isClosed = written.result != nil
+      state.written = written
+      return isFirst
+    }
+    if isFirst == true { onWrite(self) }
+    return isFirst != nil
+  }
+
+  // MARK: For the event loop
+
+  /// After `closing`, all writes are ignored.
+  func take(closing: Bool) -> Written? {
+    state.withLock {
+      if closing { $0.isClosed = true }
+      return $0.written.take()
+    }
+  }
+
+  func cancel() { state.withLock { $0.isCancelled = true } }
+
+  func consumed(logBytes: UInt64) {
+    state.withLock { $0.consumedLogBytes += logBytes }
+    logRoom.signal()
+  }
+}

@@ -1,0 +1,192 @@
+package import Client
+import GRPC
+package import Logging
+package import Messages
+import NIOCore
+import Sandbox
+package import Units
+
+/// Runs a worker whose handlers are closures: `WorkerState` decides, as for `WorkerLoop`. Created and
+/// used on the loop of its channel.
+package final class InProcessLoop {
+  /// After so many refusals of its first session it gives up. A node that lags may refuse a new token.
+  private static let maxRefusals = 8
+  private static let capabilities = Capabilities(
+    features: [WorkerFeature.secrets.rawValue, WorkerFeature.masking.rawValue])
+
+  private let channel: ClusterChannel
+  private let handlers: [String: InProcessAttempt.Handler]
+  private let logger: Logger
+  private let server: ServerLink
+  private let secrets: SecretRequests
+  private let supervisor: TaskSupervisor
+  private var hello: Hello
+  private var state: WorkerState
+  private var inputs: [WorkerInput] = []
+  /// The leases among `inputs`, by token.
+  private var leases: [UInt64: Lease] = [:]
+  private var timer: (task: Scheduled<Void>, due: Monotonic)?
+  /// Nil once a session was open.
+  private var refusals: Int? = 0
+  /// What the cluster has just named. One that is too old to take capabilities names none.
+  private var knownCapabilities: Capabilities?
+  private var onFinish: ((Failure?) -> Void)?
+
+  package init(
+    _ hello: Hello, handlers: [String: InProcessAttempt.Handler], channel: ClusterChannel, logger: Logger
+  ) {
+    self.hello = hello
+    self.handlers = handlers
+    self.channel = channel
+    self.logger = logger
+    var settings = WorkerState.Settings()
+    settings.capacity = Int(hello.capacity)
+    settings.longestOutage = .seconds(2)
+    state = WorkerState(settings: settings)
+    server = ServerLink(channel, hasSpans: false)
+    secrets = SecretRequests(channel, eventLoop: channel.turn.eventLoop)
+    supervisor = TaskSupervisor(eventLoop: channel.turn.eventLoop, capacity: settings.capacity)
+    self.hello.handlers = handlers.keys.sorted().map { HandlerName(name: $0) }
+    self.hello.host = HostFiles.hostName
+    self.hello.process = UInt32(HostFiles.processID)
+    if hello.name.isEmpty { self.hello.name = "\(self.hello.host)-\(self.hello.process)" }
+  }
+
+  /// Calls `onFinish` once: after a drain, or with the reason why the cluster refuses this worker. The
+  /// channel is closed then.
+  package func start(onFinish: @escaping (Failure?) -> Void) {
+    self.onFinish = onFinish
+    server.onMessage = { self.received($0) }
+    server.onEnd = { self.closed($0, isExpired: $1, $2) }
+    supervisor.onInput = { self.feed($0) }
+    feed(.report(.ready(enforced: [], unenforced: [])))
+  }
+
+  /// Takes no new work, and cancels after `span` what still runs.
+  package func drain(within span: Timeout) { feed(.drain(until: BootClock.now + span)) }
+
+  // MARK: Inputs
+
+  private func received(_ response: WorkResponse) {
+    switch response.message {
+    case .lease(let lease):
+      leases[lease.token] = lease
+      var grant = Grant(lease)
+      // A closure may stand in for a module's handler, and needs none of its files.
+      grant.bundle = ""
+      return feed(.lease(grant))
+    case .welcome(let welcome):
+      if refusals.take() != nil { logger.info("the worker \(hello.name) is connected") }
+      knownCapabilities = welcome.capabilities
+    case .beat(let beat): knownCapabilities = beat.capabilities
+    default: break
+    }
+    if let input = response.input(now: BootClock.now, wall: HostFiles.wallClock()) { feed(input) }
+  }
+
+  private func closed(_ reason: String, isExpired: Bool, _ refusal: WorkerInput.Refusal?) {
+    if state.link == .finished { return finish(nil) }
+    if let count = refusals, let failure = server.lastFailure,
+      [.invalidArgument, .unauthenticated, .permissionDenied].contains(failure.code)
+    {
+      guard count < Self.maxRefusals else { return finish(failure) }
+      refusals = count + 1
+    }
+    feed(.closed(reason: reason, isExpired: isExpired, refusal: refusal))
+  }
+
+  private func feed(_ input: WorkerInput) {
+    if inputs.isEmpty { channel.turn.atEnd { self.step() } }
+    inputs.append(input)
+  }
+
+  private func step() {
+    guard onFinish != nil else { return }
+    if state.blockedSlots == 0, supervisor.blockedSlots > 0 {
+      logger.warning("over \(TaskSupervisor.maxAbandoned) cancelled handlers have not returned: fewer jobs are taken")
+    }
+    state.blockedSlots = supervisor.blockedSlots
+    let (now, wall) = (BootClock.now, HostFiles.wallClock())
+    let batch = exchange(&inputs, with: [])
+    for (place, input) in batch.enumerated() {
+      let actions = state.step(input, now: now, wall: wall, hasNext: place + 1 < batch.count)
+      // Before the first credit, so that the cluster grants with them in mind.
+      if state.link == .open, let known = knownCapabilities.take(), known != Self.capabilities {
+        server.send(WorkRequest(lastGrant: state.lastGrant, message: .capabilities(Self.capabilities)))
+      }
+      actions.forEach(perform)
+    }
+    leases.removeAll(keepingCapacity: true)
+    wake(at: min(state.wakeUp, supervisor.wakeUp))
+  }
+
+  /// A timer that comes too early does no harm, and is cheaper than a new one for each step.
+  private func wake(at due: Monotonic) {
+    guard due < timer?.due ?? .distantFuture else { return }
+    timer?.task.cancel()
+    let delay = max(0, (due - BootClock.now).microseconds) + 1
+    let task = channel.turn.eventLoop.assumeIsolated().scheduleTask(in: .microseconds(delay)) {
+      self.timer = nil
+      guard self.state.link != .finished else { return self.finish(nil) }
+      self.supervisor.checkDeadlines()
+      self.feed(.tick)
+    }
+    timer = (task, due)
+  }
+
+  // MARK: Actions
+
+  private func perform(_ action: WorkerAction) {
+    switch action {
+    case .connect: server.open()
+    case .disconnect: server.abandon()
+    case .prefer(let address): server.prefer(address)
+    case .send(let message): server.send(message.withoutProcess.request(hello))
+    case .start(let grant, let deadline): start(grant, deadline)
+    case .command(let command):
+      if case .terminate(let token, _) = command { secrets.stopWaiting(token) }
+      supervisor.send(command)
+    case .note(let text), .noteAttempt(_, let text): logger.info("\(text)")
+    case .warn(let text): logger.warning("\(text)")
+    case .finish:
+      // The server ends the stream when it has the goodbye.
+      server.finish()
+      timer.take()?.task.cancel()
+      wake(at: BootClock.now + .seconds(1))
+    case .fetch, .clear, .restartSupervisor: break
+    }
+  }
+
+  private func start(_ grant: Grant, _ deadline: Monotonic) {
+    guard let lease = leases[grant.token], let handler = handlers[lease.handler] else {
+      return feed(.report(.refused(attempt: grant.token, message: "this worker has no such handler")))
+    }
+    secrets.resolve(lease, session: state.session, until: deadline) { [self] result in
+      switch result {
+      case .success(let values):
+        supervisor.start(handler, lease, grant, session: state.session, secrets: values, deadline: deadline)
+        if !values.isEmpty { wake(at: supervisor.wakeUp) }
+      case .failure(let refusal): feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
+      }
+    }
+  }
+
+  private func finish(_ failure: Failure?) {
+    timer.take()?.task.cancel()
+    (server.onMessage, server.onEnd, supervisor.onInput) = (nil, nil, nil)
+    server.close()
+    channel.close()
+    onFinish.take()?(failure)
+  }
+}
+
+extension WorkerMessage {
+  /// Without what only a process has: an exit code, processor time, descriptors.
+  fileprivate var withoutProcess: WorkerMessage {
+    guard case .change(.end(var report)) = body else { return self }
+    report.usage.cpu = nil
+    report.failure?.exitCode = nil
+    report.failure?.error.trimPrefix(/line \d+ on descriptor 4: /)
+    return WorkerMessage(sequence: sequence, lastGrant: lastGrant, body: .change(.end(report)))
+  }
+}
