@@ -28,9 +28,11 @@ extension StateMachine {
 
     case .createSchedule:
       let schedule = try read(CreateScheduleRequest.self).schedule ?? Schedule()
-      return CommandScope([item(job: schedule.job)], subject: "\(schedule.job)/\(schedule.name)")
+      return CommandScope(
+        running(schedule.job, in: schedule.queue), subject: "\(schedule.job)/\(schedule.name)")
     case .updateSchedule:
-      return scope(schedule: try read(UpdateScheduleRequest.self).schedule?.reference ?? "")
+      let schedule = try read(UpdateScheduleRequest.self).schedule ?? Schedule()
+      return scope(schedule: schedule.reference, movedTo: schedule.queue)
     case .deleteSchedule: return scope(schedule: try read(DeleteScheduleRequest.self).schedule)
     case .pauseSchedule: return scope(schedule: try read(PauseScheduleRequest.self).schedule)
     case .resumeSchedule: return scope(schedule: try read(ResumeScheduleRequest.self).schedule)
@@ -156,6 +158,11 @@ extension StateMachine {
     case .updateQueue: items = [item(queue: try read(UpdateQueueRequest.self).queue?.name ?? "")]
     case .pauseQueue: items = [item(queue: try read(PauseQueueRequest.self).queue)]
     case .resumeQueue: items = [item(queue: try read(ResumeQueueRequest.self).queue)]
+    case .createCalendar:
+      return scope(calendar: try read(CreateCalendarRequest.self).calendar?.name ?? "")
+    case .updateCalendar:
+      return scope(calendar: try read(UpdateCalendarRequest.self).calendar?.name ?? "")
+    case .deleteCalendar: return scope(calendar: try read(DeleteCalendarRequest.self).calendar)
     case .createPool: return scope(pool: try read(CreatePoolRequest.self).pool?.name ?? "")
     case .updatePool: return scope(pool: try read(UpdatePoolRequest.self).pool?.name ?? "")
     case .deletePool: return scope(pool: try read(DeletePoolRequest.self).pool)
@@ -184,7 +191,8 @@ extension StateMachine {
         request.settings?.auditAge.map { ["audit_age=\($0.milliseconds / 3_600_000)h"] } ?? []
       let others = request.updateMask.filter { age.isEmpty || $0 != "audit_age" }
       return .cluster((age + others).joined(separator: ", "))
-    case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .grant, .returnLeases,
+    case .disableAccess, .setZones, .release, .check, .fire, .setNextDue, .planWindow, .grant,
+      .returnLeases,
       .timeoutAttempts, .retain, .clean, .tick, .sessionLost, .setMember, .recover, .raiseVersion,
       .recordAudit, .operationStep, .deliver, .countBacklog:
       return .cluster()
@@ -263,11 +271,15 @@ extension StateMachine {
     return CommandScope(items, subject: parts.joined(separator: ", "))
   }
 
-  private func scope(schedule text: String) -> CommandScope {
+  private func scope(schedule text: String, movedTo queue: String = "") -> CommandScope {
     let place = try? schedulePlace(text)
     let target = jobs.directory.target(of: place.map { schedules[$0].job } ?? .none)
+    // A schedule's own queue takes the same right as an enqueue into it.
+    let named =
+      place.map { [schedules[$0].options.queue, version >= .functions ? queue : ""] } ?? []
     return CommandScope(
-      [Item(kind: .schedule, name: text, target: target)],
+      [Item(kind: .schedule, name: text, target: target)]
+        + named.flatMap { running(target.name, in: $0).dropFirst() },
       subject: place.map { "\(target.name)/\(schedules[$0].name)" })
   }
 
@@ -308,7 +320,9 @@ extension StateMachine {
   private func subject(_ request: FreezeRequest) -> String {
     let scope = request.scope == .queues ? "queues" : request.scope == .schedules ? "schedules" : ""
     let span = request.untilTime.map { " for=\($0.seconds - time.seconds)s" } ?? ""
-    return "scope=\(scope.isEmpty ? "everything" : scope)\(span)"
+    let other = request.scope == .modules && version >= .functions ? "modules" : "everything"
+    let filter = request.filter.isEmpty ? "" : " \(request.filter.prefix(bytes: 256))"
+    return "scope=\(scope.isEmpty ? other : scope)\(span)\(filter)"
   }
 
   /// `night-shift role=operator modules=datacenter`.

@@ -14,6 +14,7 @@ enum Admission {
     case held
     case frozen
     case queuePaused
+    case window
     case jobDisabled
     /// Its job is deleted, or the module of its job is disabled.
     case jobOutOfService
@@ -45,6 +46,7 @@ enum Admission {
     guard current >= 0 else { return .jobOutOfService }
     guard table.versions[Int(current)].definition.isEnabled else { return .jobDisabled }
     guard table.jobs[Int(job)].deletion.allowsStarts else { return .jobOutOfService }
+    if table.jobs[Int(job)].isFrozen { return .frozen }
     let limit = Int(table.versions[Int(current)].definition.concurrency)
     return limit == 0 || table.jobs[Int(job)].running + planned < limit ? nil : .jobLimit
   }
@@ -56,6 +58,8 @@ enum Admission {
     ofQueue queue: Int32, in table: QueueTable, planned: Int = 0
   ) -> WaitReason? {
     if table[queue].isPaused { return .queuePaused }
+    if table[queue].isFrozen { return .frozen }
+    if table[queue].isInWindow { return .window }
     let limit = Int(table[queue].concurrency)
     return limit == 0 || table[queue].running + planned < limit ? nil : .queueLimit
   }
@@ -69,7 +73,7 @@ enum Admission {
     if machine.executions[slot].notBefore > machine.time { return .notBefore }
     if let reason = waitReason(ofAllIn: machine) { return reason }
     let ofQueue = waitReason(ofQueue: machine.executions[slot].queue, in: machine.queues)
-    if ofQueue == .queuePaused { return ofQueue }
+    if ofQueue == .queuePaused || ofQueue == .frozen || ofQueue == .window { return ofQueue }
     return waitReason(ofJob: machine.executions[slot].job, in: machine.jobs) ?? ofQueue
   }
 

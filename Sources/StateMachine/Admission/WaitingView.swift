@@ -23,7 +23,9 @@ extension Rendering {
       return Waiting(
         reason: .held,
         detail: "the cluster was restored from a backup\(backup) and is held: clusterctl release")
-    case .frozen: return machine.freezes.ofQueues?.waiting ?? Waiting(reason: .frozen)
+    case .frozen:
+      return machine.freeze(stopping: live.job, in: live.queue)?.waiting ?? Waiting(reason: .frozen)
+    case .window: return machine.waitingForWindow(ofQueue: queue.name)
     case .queuePaused:
       let why = queue.note.isEmpty ? "" : ": \(queue.note)"
       return Waiting(

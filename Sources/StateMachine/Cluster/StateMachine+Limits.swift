@@ -25,6 +25,7 @@ extension StateMachine {
     // The new jobs of a disabled module are created when it is enabled.
     let items = plan.items.filter { isEnabled || $0.slot != nil }
     var added = 0
+    var names = items.map(\.definition.queue)
     for item in items {
       for change in item.schedules {
         if case .set(let schedule) = change, UInt64(schedule.payload.count) > settings.payloadLimit
@@ -32,6 +33,11 @@ extension StateMachine {
           throw .tooLarge(
             "manifest: the payload of '\(item.definition.name)/\(schedule.name)'",
             bytes: UInt64(schedule.payload.count), most: settings.payloadLimit)
+        }
+        if case .set(let schedule) = change {
+          try checkCalendars(
+            of: schedule, "manifest: the calendars of '\(item.definition.name)/\(schedule.name)'")
+          names.append(schedule.options.queue)
         }
         if case .remove = change {
           added -= 1
@@ -46,7 +52,7 @@ extension StateMachine {
     guard further == 0 || entry.room >= StateMachine.margin + records else {
       throw .entryFull
     }
-    try checkLimits(queues: items.map(\.definition.queue), schedules: added)
+    try checkLimits(queues: names, schedules: added)
   }
 
   /// The most records that the event about a job or its schedule makes.

@@ -24,6 +24,11 @@ extension StateMachine {
     }
     members = [command.member]
     if command.holds { heldSince = time }
+    if command.holds, version >= .functions {
+      restore.running = Array(
+        sessions.sessions.flatMap(\.leases).sorted().prefix(RestoreRecord.maxRunning))
+      restore.write(&output)
+    }
     output.put(Keys.key(.member, command.member.node.rawValue), command.member.encoded())
     var text = JSONText()
     text.member("from_cluster", command.from.description)
@@ -43,16 +48,35 @@ extension StateMachine {
   /// Releases a restored cluster. Repeated calls change nothing.
   ///
   /// Executions that ran at the time of the backup are LOST by now, or soon, and retried by the
-  /// rules for that. The catch-up policy of each schedule decides the due times since then. Another
-  /// choice is not supported yet.
+  /// rules for that. The catch-up policy of each schedule decides the due times since then, unless
+  /// the request has one for all.
   mutating func release(
     _ request: ReleaseRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    guard request.rerunRunning else {
+    let isDryRun = request.validateOnly && version >= .functions
+    guard request.rerunRunning || isDryRun else {
       throw .rerunNotConfirmed
     }
-    let response = ReleaseResponse(held: false, snapshotTime: heldSince)
+    let choice: CatchUpPolicy? =
+      switch version >= .functions ? request.makeUp : .unspecified {
+      case .unspecified: nil
+      case .nothing: CatchUpPolicy.none
+      case .latest: .latest
+      case .each: .all
+      case .unrecognized(let value): throw .unknownValue("make_up", value: value)
+      }
+    var response = ReleaseResponse(held: false, snapshotTime: heldSince)
     guard let since = heldSince else { return .success(response.encoded()) }
+    if version >= .functions {
+      response.held = isDryRun
+      response.running = restore.running.map(\.text)
+      response.range = TimeRange(startTime: since, endTime: time)
+    }
+    if isDryRun { return answer(output) { response.encoded() } }
+    if let choice {
+      (restore.choice, restore.choiceEnd) = (choice, time)
+      restore.write(&output)
+    }
     heldSince = nil
     noticeState.watches.markReleased(at: time, &output)
     var text = JSONText()

@@ -5,7 +5,7 @@ typealias ScheduleField = DefinitionField<Schedule>
 
 extension FieldTable<Schedule> {
   /// Every field of a schedule that an update may change; see `FieldTable.job`.
-  static let schedule = FieldTable(timing + policies + contents)
+  static let schedule = FieldTable(timing + policies + contents + options)
 
   private static let day = Timeout.hours(24)
 
@@ -84,6 +84,43 @@ extension FieldTable<Schedule> {
     ScheduleField(
       "labels", \.labels, manifest: .init("labels", .labels, "none", "by which lists find it")),
   ]
+
+  private static let options: [ScheduleField] = [
+    ScheduleField(
+      "calendars", \.calendars, since: .functions,
+      manifest: .init(
+        "calendars", .texts, "none", "the [calendars](calendars.md) on whose days it does not fire"),
+      check: checkCalendars),
+    ScheduleField(
+      "exclusions", \.exclusions, since: .functions,
+      manifest: .init("exclusions", .windows, "none", "windows in which it does not fire"),
+      check: WindowCheck.check),
+    ScheduleField(
+      "pause_on_failure", \.pauseOnFailure, since: .functions,
+      manifest: .init("pauseOnFailure", .flag, "false", "whether a failed run pauses it")),
+    ScheduleField(
+      "queue", \.queue, since: .functions,
+      manifest: .init("queue", .name, "the job's", "of its runs"),
+      check: { name, field throws(Refusal) in
+        if !name.isEmpty, let refusal = Names.refuse(name, field) { throw refusal }
+      }),
+    ScheduleField(
+      "priority", \.priority, since: .functions,
+      manifest: .init("priority", .number(1...9), "the job's", "of its runs"),
+      check: { value, field throws(Refusal) in
+        if value > 9 { throw .outOfRange(field, value: Int64(value), least: 1, most: 9) }
+      }),
+  ]
+
+  private static func checkCalendars(_ names: [String], _ field: String) throws(Refusal) {
+    guard names.count <= CalendarState.maxNamed else {
+      throw .tooMany(field, count: names.count, most: CalendarState.maxNamed)
+    }
+    for (index, name) in names.enumerated() {
+      if let refusal = Names.refuse(name, field) { throw refusal }
+      if names[..<index].contains(name) { throw .givenTwice(field, name: name) }
+    }
+  }
 
   /// A schedule has one kind of timing, so a mask that names any of them replaces it.
   private static func timing<Value: Equatable & Sendable>(

@@ -100,6 +100,9 @@ extension CommandKind {
     case .updateQueue: Spec("UpdateQueue", .operator, Queue.rules, .grows)
     case .pauseQueue: Spec("PauseQueue", .operator, Queue.rules, [])
     case .resumeQueue: Spec("ResumeQueue", .operator, Queue.rules, [])
+    case .createCalendar: Spec("CreateCalendar", .operator, Calendar.rules, [.grows, .clusterWide])
+    case .updateCalendar: Spec("UpdateCalendar", .operator, Calendar.rules, .clusterWide)
+    case .deleteCalendar: Spec("DeleteCalendar", .operator, nil, .clusterWide)
     case .createPool: Spec("CreatePool", .operator, Pool.rules, [.grows, .clusterWide])
     case .updatePool: Spec("UpdatePool", .operator, Pool.rules, .clusterWide)
     case .deletePool: Spec("DeletePool", .operator, nil, .clusterWide)
@@ -141,7 +144,8 @@ extension CommandKind {
     case .startDiscardEvents: Spec("DiscardDeadLetters", .operator, Operation.rules, [])
     case .cancelOperation: Spec("CancelOperation", .operator, Operation.rules, [])
 
-    case .fire, .setNextDue, .grant, .returnLeases, .timeoutAttempts, .retain, .clean, .tick,
+    case .fire, .setNextDue, .planWindow, .grant, .returnLeases, .timeoutAttempts, .retain, .clean,
+      .tick,
       .sessionLost, .setMember, .recordAudit, .operationStep, .deliver, .countBacklog:
       Spec(proposedByNodes: [])
     }

@@ -170,4 +170,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case updatePool = 281
   case deletePool = 282
   case releaseHold = 283
+
+  // Calendars and windows.
+  case createCalendar = 300
+  case updateCalendar = 301
+  case deleteCalendar = 302
+  case planWindow = 303
 }

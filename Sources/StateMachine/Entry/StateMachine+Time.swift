@@ -3,7 +3,7 @@ public import Units
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
   case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
-    notices, gates, queuePauses, timeLimits, flows
+    notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp
 
   static let ordered = allCases
 }
@@ -19,7 +19,9 @@ extension StateMachine {
 
   /// The soonest time at which something becomes due by itself; nil if nothing waits for time. O(1).
   public var soonestWakeUp: Instant? {
-    let soonest = min(nextTick, (heldSince == nil ? schedules.due.soonest : nil) ?? .distantFuture)
+    let soonest = min(
+      nextTick, (heldSince == nil ? schedules.due.soonest : nil) ?? .distantFuture,
+      windows.ends.soonest.map { max($0, time) } ?? .distantFuture)
     return soonest == .distantFuture ? nil : soonest
   }
 
@@ -46,6 +48,10 @@ extension StateMachine {
     case .notices: heldSince == nil ? soonestNoticeCheck : nil
     case .gates: gates.buckets.nextOpening
     case .timeLimits: timeLimits.soonest
+    case .windows: windows.starts.soonest
+    case .schedulePauses: schedules.pauseEnds.soonest
+    case .makeUp:
+      freezes.makingUp != nil && heldSince == nil ? time + StateMachine.pauseBetweenSteps : nil
     case .queuePauses: queues.pauseEnds.first?.time
     }
   }
@@ -71,6 +77,9 @@ extension StateMachine {
       case .notices: advanceWatches(&output)
       case .gates: advanceGates(&output)
       case .timeLimits: enforceTimeLimits(&output)
+      case .windows: beginWindows()
+      case .schedulePauses: endSchedulePauses(&output)
+      case .makeUp: advanceMakeUp(&output)
       case .queuePauses: endQueuePauses(&output)
       }
     }

@@ -12,7 +12,7 @@ enum RuntimeCatalog {
   private static let recovery = "from_cluster from_index from_term node name done_time held? note?"
   private static let consumer = "consumer version offset"
   private static let execution = "execution job state attempt reason?"
-  private static let freeze = "freeze scope note? until_time? principal?"
+  private static let freeze = "freeze scope filter? note? until_time? principal?"
   private static let job = "job id version principal?"
   private static let module = "module id version module_version principal?"
   private static let node = "node name address"

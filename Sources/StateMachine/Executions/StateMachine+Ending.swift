@@ -82,7 +82,7 @@ extension StateMachine {
     if jobs[job: before.job].deletion != .none, jobs[job: before.job].isRemovable {
       removeJob(before.job, &output)
     }
-    if before.schedule != .none { finishRun(before, &output) }
+    if before.schedule != .none { finishRun(before, state, &output) }
   }
 
   /// Removes a live execution's reference to a version. An old version is deleted with its last

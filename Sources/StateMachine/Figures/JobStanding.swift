@@ -81,7 +81,7 @@ struct JobStanding {
       let places =
         isDisabled ? [] : machine.jobs[job: slot].schedules.compactMap(machine.schedules.place(of:))
       let times = places.compactMap {
-        machine.schedules[$0].isActive ? machine.schedules[$0].next : nil
+        machine.schedules[$0].isActive ? machine.schedules[$0].nextRun : nil
       }
       number = times.filter { $0 != .distantFuture }.min()?.microseconds
     }

@@ -84,7 +84,8 @@ struct Filter: Sendable, Hashable {
 
   /// Reads a filter over the `fields` of a list. `path` is where it stands in its request.
   init(
-    parsing text: String, fields: [Field], readsShortNames: Bool = false, at path: String = "filter"
+    parsing text: String, fields: [Field], readsShortNames: Bool = false,
+    comparesBytes: Bool = false, at path: String = "filter"
   ) throws(Failure) {
     guard text.utf8.count <= Filter.mostBytes else {
       throw .field(
@@ -92,6 +93,7 @@ struct Filter: Sendable, Hashable {
         "it has \(text.utf8.count) bytes, at most \(Filter.mostBytes) are read")
     }
     var parser = FilterParser(text, fields: fields, readsShortNames: readsShortNames, at: path)
+    if comparesBytes { parser.comparesBytes = true }
     expression = try parser.parse()
     terms = parser.terms
     payloadPaths = PayloadPaths(parser.payloadTerms)

@@ -8,7 +8,7 @@ struct FilterParser {
   private let readsShortNames: Bool
   private let path: String
   /// Apply evaluates filters over events and workers, so they compare bytes.
-  private let comparesBytes: Bool
+  var comparesBytes: Bool
   var position = 0
   private(set) var terms: [Filter.Term] = []
   private(set) var payloadTerms: [PayloadTerm] = []

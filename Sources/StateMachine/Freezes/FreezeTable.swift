@@ -1,12 +1,13 @@
 import Messages
 import Units
 
-/// A stop of all schedules, all queues, or both.
+/// A stop of due times, of starts, or of both.
 struct FreezeState: Hashable, Sendable {
   enum Scope: UInt8, Sendable, CaseIterable {
     case schedules = 1
     case queues = 2
     case everything = 3
+    case modules = 4
   }
 
   var id = RecordID.none
@@ -21,9 +22,17 @@ struct FreezeState: Hashable, Sendable {
   var endedBy = ""
   var leftOut: UInt64 = 0
   var touches: UInt64 = 0
+  var filterText = ""
+  var filter = Filter()
+  /// Set once somebody has asked to make up what it left out.
+  var makesUp = false
+  /// Schedules from this id on have yet to make up; `none` if all have.
+  var makeUpFrom = RecordID.none
+  var madeUp: UInt64 = 0
 
   var stopsSchedules: Bool { scope != .queues }
   var stopsQueues: Bool { scope != .schedules }
+  var isPartial: Bool { scope == .modules || !filter.isEmpty }
   /// When it has ended or will end.
   var end: Instant { ended ?? until }
 
@@ -47,6 +56,12 @@ extension FreezeState {
     record.text(endedBy)
     record.number(leftOut)
     record.number(touches)
+    if !filterText.isEmpty || makesUp {
+      record.text(filterText)
+      record.flag(makesUp)
+      record.id(makeUpFrom)
+      record.number(madeUp)
+    }
     return record.bytes
   }
 
@@ -63,6 +78,12 @@ extension FreezeState {
     endedBy = record.text()
     leftOut = record.number()
     touches = record.number()
+    if !record.isAtEnd {
+      (filterText, makesUp) = (record.text(), record.flag())
+      (makeUpFrom, madeUp) = (record.id(), record.number())
+      guard let parsed = try? scope.filter(filterText) else { return nil }
+      filter = parsed
+    }
     if record.isDamaged { return nil }
   }
 }
@@ -72,11 +93,15 @@ extension FreezeState {
 struct FreezeTable: Sendable {
   /// Sorted by id.
   private(set) var all: [FreezeState] = []
+  /// Whether nothing starts.
   private(set) var stopsQueues = false
+  /// Those in force that keep only some executions from starting.
+  private(set) var partial: [FreezeState] = []
+  private(set) var makingUp: RecordID?
   /// When the first of those in force ends by itself.
   private(set) var soonestEnd: Instant?
   /// No due time from then on is left out.
-  private var schedulesEnd = Instant.epoch
+  private(set) var schedulesEnd = Instant.epoch
 
   var inForce: [FreezeState] { all.filter { $0.ended == nil } }
 
@@ -95,33 +120,19 @@ struct FreezeTable: Sendable {
 
   private mutating func summarize() {
     let inForce = inForce
-    stopsQueues = inForce.contains(where: \.stopsQueues)
+    stopsQueues = inForce.contains { $0.stopsQueues && !$0.isPartial }
+    partial = inForce.filter { $0.stopsQueues && $0.isPartial }
+    makingUp = all.first { $0.makeUpFrom != .none }?.id
     soonestEnd = inForce.map(\.until).filter { $0 != .distantFuture }.min()
     schedulesEnd = all.filter(\.stopsSchedules).map(\.end).max() ?? .epoch
   }
 
-  /// Of those that keep executions waiting, the one that lasts longest.
-  var ofQueues: FreezeState? { inForce.filter(\.stopsQueues).max { $0.end < $1.end } }
-
-  /// The oldest freeze that leaves a due time out.
-  func leavingOut(_ due: Instant) -> RecordID? {
-    due < schedulesEnd ? all.first { $0.leavesOut(due) }?.id : nil
-  }
-
-  /// Counts due times from `due` on for each freeze that leaves them out, and returns these.
-  mutating func count(_ count: UInt64, from due: Instant) -> [RecordID] {
-    let places = all.indices.filter { all[$0].leavesOut(due) }
-    for place in places { all[place].leftOut += count }
-    return places.map { all[$0].id }
-  }
-
-  /// The first time after `due` at which a freeze of schedules begins or ends.
-  func edge(after due: Instant) -> Instant {
-    var edge = Instant.distantFuture
-    guard due < schedulesEnd else { return edge }
-    for freeze in all where freeze.stopsSchedules && due < freeze.end {
-      edge = min(edge, due < freeze.start ? freeze.start : freeze.end)
-    }
-    return edge
+  /// Counts due times of a schedule. They may be decided after it had its turn to make up.
+  mutating func count(_ count: UInt64, of schedule: RecordID, at index: Int) {
+    all[index].leftOut += count
+    guard all[index].makesUp else { return }
+    let from = all[index].makeUpFrom
+    all[index].makeUpFrom = from == .none ? schedule : min(from, schedule)
+    summarize()
   }
 }

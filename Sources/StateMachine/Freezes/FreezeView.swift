@@ -1,5 +1,5 @@
 public import Messages
-public import Units
+import Units
 
 extension FreezeState {
   var message: FreezeRecord {
@@ -7,12 +7,13 @@ extension FreezeState {
       switch scope {
       case .schedules: .schedules
       case .queues: .queues
+      case .modules: .modules
       case .everything: .everything
       }
     return FreezeRecord(
-      id: Rendering.text(id), scope: shown,
+      id: Rendering.text(id), scope: shown, filter: filterText,
       pause: Pause(note: note, author: author, startTime: start, untilTime: plannedEnd),
-      endTime: ended, endedBy: endedBy, leftOut: leftOut, touches: touches)
+      endTime: ended, endedBy: endedBy, leftOut: leftOut, touches: touches, madeUp: madeUp)
   }
 
   /// What an execution that it keeps from starting tells users.
@@ -30,10 +31,6 @@ extension FreezeState {
 extension StateMachine {
   /// Newest first.
   public var freezesInForce: [FreezeRecord] { freezes.inForce.reversed().map(\.message) }
-
-  /// The first time after `due` at which a freeze of schedules begins or ends; `distantFuture` if
-  /// there is none. A `FireCommand` whose range reaches it is void.
-  public func freezeEdge(after due: Instant) -> Instant { freezes.edge(after: due) }
 
   func listFreezes(_ request: ListFreezesRequest) throws(Failure) -> QueryStep {
     let page = try Page(

@@ -13,26 +13,18 @@ extension StateMachine {
     _ request: FreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     var freeze = FreezeState(note: request.note, author: command.principal, start: time)
-    switch request.scope {
-    case .unspecified, .everything: freeze.scope = .everything
-    case .schedules: freeze.scope = .schedules
-    case .queues: freeze.scope = .queues
-    default: throw .unknownValue("scope", value: request.scope.rawValue)
+    guard let scope = FreezeState.Scope(request.scope), scope != .modules || version >= .functions
+    else { throw .unknownValue("scope", value: request.scope.rawValue) }
+    freeze.scope = scope
+    if version >= .functions {
+      guard let filter = try? scope.filter(request.filter) else { throw .badFilter("filter") }
+      if !filter.isEmpty { (freeze.filter, freeze.filterText) = (filter, request.filter) }
     }
     try Bounds.check(text: request.note, "note", StateMachine.longestFreezeNote)
-    if let until = request.untilTime {
-      let latest = time + StateMachine.longestFreeze
-      guard time < until, until <= latest else {
-        throw .timeOutOfRange("until_time", after: time, latest: latest)
-      }
-      freeze.until = until
-    }
+    freeze.until = try checkedEnd(request.untilTime) ?? .distantFuture
     let count = freezes.inForce.count
     guard count < StateMachine.mostFreezes else { throw .quota(.freeze, count: count) }
-    if freeze.stopsQueues { freeze.touches += UInt64(queues.queues.count) }
-    if freeze.stopsSchedules {
-      freeze.touches += UInt64(schedules.schedules.indices.count { schedules[$0].isActive })
-    }
+    freeze.touches = UInt64(countStopped(by: freeze, onProgress: output.onProgress))
     if !request.validateOnly {
       freeze.id = entry.nextID()
       put(freeze, "freeze.started", by: command.principal, &output)
@@ -40,7 +32,33 @@ extension StateMachine {
     return answer(output) { freeze.message.encoded() }
   }
 
-  /// A freeze that has ended stays as it is.
+  /// The end of a freeze or of a schedule's pause.
+  func checkedEnd(_ until: Instant?) throws(Refusal) -> Instant? {
+    let latest = time + StateMachine.longestFreeze
+    if let until, until <= time || until > latest {
+      throw .timeOutOfRange("until_time", after: time, latest: latest)
+    }
+    return until
+  }
+
+  private func countStopped(by freeze: FreezeState, onProgress: (() -> Void)?) -> Int {
+    func count(_ places: Range<Int>, _ isStopped: (Int) -> Bool) -> Int {
+      places.count { place in
+        if place % 1_024 == 1_023 { onProgress?() }
+        return isStopped(place)
+      }
+    }
+    let due = count(schedules.schedules.indices) {
+      schedules[$0].isActive && covers(freeze, schedule: $0)
+    }
+    guard freeze.isPartial else { return due + (freeze.stopsQueues ? queues.queues.count : 0) }
+    return due + count(queues.queues.indices) { covers(freeze, queue: Int32($0)) }
+      + count(jobs.order.indices) {
+        !jobs[job: jobs.order[$0]].isHidden && covers(freeze, job: jobs.order[$0])
+      }
+  }
+
+  /// A freeze that has ended keeps its end, and can still be made up.
   mutating func unfreeze(
     _ request: UnfreezeRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -48,6 +66,13 @@ extension StateMachine {
       throw .notFound(.freeze, name: request.freeze)
     }
     if freeze.ended == nil { end(&freeze, at: time, by: command.principal, &output) }
+    if request.makeUp, version >= .functions, freeze.stopsSchedules {
+      (freeze.makesUp, freeze.makeUpFrom) = (true, RecordID(1))
+      freezes.put(freeze)
+      output.put(Keys.key(.freeze, freeze.id), freeze.encoded())
+      advanceMakeUp(&output)
+      freeze = freezes[freeze.id] ?? freeze
+    }
     return answer(output) { freeze.message.encoded() }
   }
 
@@ -78,21 +103,16 @@ extension StateMachine {
   ) {
     freezes.put(freeze)
     output.put(Keys.key(.freeze, freeze.id), freeze.encoded())
+    if freeze.isPartial, freeze.stopsQueues { updateAllFrozen(onProgress: output.onProgress) }
     var text = JSONText()
     text.member("freeze", freeze.id)
     text.member("scope", freeze.scope.name)
+    if !freeze.filterText.isEmpty { text.member("filter", freeze.filterText) }
     if !freeze.note.isEmpty { text.member("note", freeze.note) }
     if freeze.until != .distantFuture { text.member("until_time", freeze.until) }
     if freeze.ended != nil { text.member("left_out", freeze.leftOut) }
     if !principal.isEmpty { text.member("principal", principal) }
     announce(event, key: freeze.id.text, text, principal: principal, &output)
-  }
-
-  /// An entry may leave out a thousand due times, so the counts are written at its end.
-  mutating func countFrozen(_ count: UInt64, from due: Instant) {
-    for id in freezes.count(count, from: due) where !entry.touchedFreezes.contains(id) {
-      entry.touchedFreezes.append(id)
-    }
   }
 
   func writeTouchedFreezes(_ output: inout ApplyOutput) {
@@ -108,6 +128,7 @@ extension FreezeState.Scope {
     switch self {
     case .schedules: "SCHEDULES"
     case .queues: "QUEUES"
+    case .modules: "MODULES"
     case .everything: "EVERYTHING"
     }
   }

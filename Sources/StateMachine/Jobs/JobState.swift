@@ -44,6 +44,8 @@ struct JobState: Sendable {
   var limits: JobLimits?
   /// Set while its rate, a hold or a full pool lets nothing start. Only matching reads it.
   var isGated = false
+  /// Set while a freeze of some jobs or modules covers it. Not stored.
+  var isFrozen = false
 
   /// Whether the job is deleted or out of service, and what happens to its live executions.
   enum Deletion: UInt8, Sendable, Hashable {

@@ -101,6 +101,7 @@ struct JobTable: Sendable {
     var current: Int32
     var module: RecordID
     var deletion: JobState.Deletion
+    var isFrozen: Bool
     var running: Int
     var started: ReadyIndex.LastStart
 
@@ -108,6 +109,7 @@ struct JobTable: Sendable {
       current = job.current
       module = job.module
       deletion = job.deletion
+      isFrozen = job.isFrozen
       running = job.running
       started = job.lastStart
     }

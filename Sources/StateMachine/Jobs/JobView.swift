@@ -49,7 +49,7 @@ extension Rendering {
     let isDue = definition.isEnabled || machine.version < .functions
     for place in state.schedules.compactMap(machine.schedules.place(of:)) where isDue {
       let schedule = machine.schedules[place]
-      guard schedule.isActive, let next = schedule.next, next != .distantFuture,
+      guard schedule.isActive, let next = schedule.nextRun, next != .distantFuture,
         next <= job.nextRunTime ?? .distantFuture
       else { continue }
       // The job runs at that time unless all schedules that are due then skip it.

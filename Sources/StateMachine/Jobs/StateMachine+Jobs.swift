@@ -85,6 +85,7 @@ extension StateMachine {
     version.definition = definition
     version.queue = queue(named: definition.queue, &output)
     jobs[job: slot].current = jobs.insert(version)
+    updateFrozen(job: slot)
     output.insert(Keys.key(.job, job.id), job.encoded(definition))
     updateWatch(of: slot, &output)
     announceJob("job.created", slot, principal, &output)
@@ -134,6 +135,7 @@ extension StateMachine {
     version.queue = queue(named: definition.queue, &output)
     let new = jobs.insert(version)
     jobs[job: slot].current = new
+    updateFrozen(job: slot)
     jobs[job: slot].number += 1
     jobs[job: slot].updated = time
     updateWatch(of: slot, isResumed: !jobs[version: old].definition.isEnabled, &output)

@@ -106,7 +106,7 @@ extension StateMachine {
       else { return nil }
       var base = Schedule()
       (base.payload, base.contentType) = (old.payload, old.contentType)
-      given = try? ScheduleReading.merge(base, new, request.updateMask)
+      given = try? ScheduleReading.merge(base, new, request.updateMask, at: version)
       if given?.payload != old.payload || given?.contentType != old.contentType { job = old.job }
     case .triggerSchedule:
       guard let request = try? TriggerScheduleRequest(decoding: command.body),

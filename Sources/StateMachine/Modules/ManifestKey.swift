@@ -57,7 +57,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
   case placement, secret, masking, notify, step, target, logs
-  case rate, claim
+  case rate, claim, window
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -108,6 +108,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .secret: secretKeys,
     .rate: FieldTable.job.manifestKeys(in: ["rate"]),
     .claim: FieldTable.claimKeys,
+    .window: WindowCheck.manifestKeys,
     .retention: FieldTable.job.manifestKeys(in: ["retention"]),
     .retentionRule: FieldTable.job.manifestKeys(in: ["retention", "completed"]),
     .schedule: (scheduleKeys + FieldTable.schedule.manifestKeys(in: []))

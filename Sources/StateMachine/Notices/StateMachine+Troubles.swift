@@ -69,7 +69,7 @@ extension StateMachine {
   /// A due time became no execution.
   mutating func noteSkip(_ reason: SkipReason, ofJob id: RecordID, _ output: inout ApplyOutput) {
     guard let job = jobs.slot(of: id), notifyPolicy(of: job) != nil else { return }
-    if reason == .frozen || reason == .requested {
+    if reason == .frozen || reason == .requested || reason == .excluded {
       expectSuccessAnew(ofJob: id, &output)
     } else if reason == .missed || reason == .queueFull,
       !isStopped(job, in: jobs[version: jobs[job: job].current].queue)

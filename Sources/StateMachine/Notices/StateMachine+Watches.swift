@@ -106,7 +106,10 @@ extension StateMachine {
     let due = max(watch.expectedSince, jobs[job: job].counts.figures.lastSuccess.time) + limit
     guard due <= time else { return due }
     guard !isStopped(job, in: queue), !areSchedulesStopped(of: job) else { return time + limit }
-    let resumed = lastResumption(of: queue) { $0.stopsQueues || !jobs[job: job].schedules.isEmpty }
+    let resumed = lastResumption(of: queue) { freeze in
+      covers(freeze, job: job) || covers(freeze, queue: queue)
+        || schedulePlaces(of: job).contains { covers(freeze, schedule: $0) }
+    }
     if resumed + limit > time, resumed + StateMachine.maxExcuseAge > due {
       watch.expectedSince = resumed
       noticeState.watches.set(watch, of: id, &output)
@@ -122,8 +125,9 @@ extension StateMachine {
     let enabled = noticeState.watches[jobs[job: job].id].enabled
     for group in jobs[job: job].versions.flatMap({ jobs[version: $0].allGroups }) {
       let queue = jobs.ready[group: group].queue
-      guard !isStopped(job, in: queue) else { continue }
-      let resumed = max(enabled, lastResumption(of: queue, \.stopsQueues))
+      guard !isStopped(job, in: queue), !queues[queue].isInWindow else { continue }
+      let thawed = lastResumption(of: queue) { covers($0, job: job) || covers($0, queue: queue) }
+      let resumed = max(enabled, thawed, windows.plans[queues[queue].name]?.computed ?? .epoch)
       for priority in UInt8(1)...9 {
         var offset = 0
         let first = jobs.ready[group: group].items.next(
@@ -140,6 +144,7 @@ extension StateMachine {
   /// Whether somebody has decided that the job does not start.
   func isStopped(_ job: Int32, in queue: Int32) -> Bool {
     heldSince != nil || freezes.stopsQueues || queues[queue].isPaused
+      || queues[queue].isFrozen || jobs[job: job].isFrozen
       || jobs[job: job].deletion != .none
       || !jobs[version: jobs[job: job].current].definition.isEnabled
   }
@@ -147,9 +152,16 @@ extension StateMachine {
   private func areSchedulesStopped(of job: Int32) -> Bool {
     let ids = jobs[job: job].schedules
     guard !ids.isEmpty else { return false }
-    if freezes.leavingOut(time) != nil { return true }
+    if freezes.inForce.contains(where: { $0.stopsSchedules && !$0.isPartial }) { return true }
     return ids.count <= StateMachine.maxPausedSchedules
-      && !ids.contains { schedules.place(of: $0).map { schedules[$0].isActive } ?? false }
+      && !schedulePlaces(of: job).contains {
+        schedules[$0].isActive && freeze(leavingOut: time, of: $0) == nil
+      }
+  }
+
+  private func schedulePlaces(of job: Int32) -> [Int] {
+    jobs[job: job].schedules.prefix(StateMachine.maxPausedSchedules).compactMap(
+      schedules.place(of:))
   }
 
   /// A queue does not store when it was resumed, so any change of it counts.

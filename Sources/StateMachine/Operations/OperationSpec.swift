@@ -58,6 +58,11 @@ public struct OperationSpec: Hashable, Sendable {
     public var overlap = OverlapPolicy.bufferAll
     /// The time from one due time's execution to the next.
     public var spacing = Timeout.zero
+    /// Whether it runs the due times that calendars and windows exclude, instead of the others.
+    public var runsExcluded = false
+
+    /// Stored in the byte of `overlap`.
+    fileprivate static let excludedMark: UInt8 = 0x80
 
     public init() {}
   }
@@ -107,7 +112,7 @@ public struct OperationSpec: Hashable, Sendable {
     record.id(backfill.schedule)
     record.time(backfill.start)
     record.time(backfill.end)
-    record.byte(backfill.overlap.rawValue)
+    record.byte(backfill.overlap.rawValue | (backfill.runsExcluded ? Backfill.excludedMark : 0))
     record.span(backfill.spacing)
     events?.write(to: &record)
   }
@@ -126,7 +131,13 @@ public struct OperationSpec: Hashable, Sendable {
     backfill.schedule = record.id()
     backfill.start = record.time()
     backfill.end = record.time()
-    backfill.overlap = record.value()
+    let marked = record.byte()
+    backfill.runsExcluded = marked & Backfill.excludedMark != 0
+    if let overlap = OverlapPolicy(rawValue: marked & ~Backfill.excludedMark) {
+      backfill.overlap = overlap
+    } else {
+      record.fail()
+    }
     backfill.spacing = record.span()
     if kind.isAboutEvents { events = EventSelection(from: &record) }
   }

@@ -24,6 +24,12 @@ public struct OperationStepCommand: Hashable, Sendable {
   /// Whether nothing comes after this share.
   public var isFinal = false
 
+  /// A backfill has no other due times than `dueTimes` up to this one. It is stored in `last`.
+  public var searchedThrough: Instant {
+    get { Instant(microseconds: Int64(clamping: last.rawValue)) }
+    set { last = RecordID(UInt64(clamping: newValue.microseconds)) }
+  }
+
   struct Requeue: Hashable, Sendable {
     var source: RequeueSource
     var jobVersion: UInt64

@@ -157,7 +157,9 @@ extension StateMachine {
     operation.notBefore = time
     for due in step.dueTimes where operation.lastDue < due && due < backfill.end {
       if room(for: backfill, place) > 0 {
-        if let refusal = checkCapacity(job) { return wait(&operation, because: refusal) }
+        if let refusal = checkCapacity(job, queue: ownQueue(ofSchedule: place)) {
+          return wait(&operation, because: refusal)
+        }
         makeUp(due, of: place, job, for: operation, &output)
         operation.done += 1
       } else if backfill.overlap == .skip {
@@ -168,6 +170,7 @@ extension StateMachine {
       operation.lastDue = due
       operation.notBefore = operation.notBefore + backfill.spacing
     }
+    if step.last != .none { operation.lastDue = max(operation.lastDue, step.searchedThrough) }
     return true
   }
 
@@ -186,6 +189,7 @@ extension StateMachine {
     _ output: inout ApplyOutput
   ) {
     var new = NewExecution(job: job)
+    (new.queue, new.priority) = (ownQueue(ofSchedule: place), ownPriority(ofSchedule: place))
     new.origin = .backfill
     new.backfill = operation.id
     if version >= .functions {

@@ -33,6 +33,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   /// A `GetExecutionRequest`; answers a `RetainCommand` that deletes it.
   case deletion
   case getQueue, listQueues, listFreezes
+  case getCalendar, listCalendars
   case getPool, listPools, listHolds
   case listWorkers, getWorker
   case getEvent, listEvents, traceEvent
@@ -73,7 +74,7 @@ public enum QueryKind: Hashable, Sendable, CaseIterable {
   package var isList: Bool {
     switch self {
     case .listJobs, .summarizeJobs, .listJobDays, .listSchedules, .listExecutions, .listOperations,
-      .operationCount, .getFlow, .listQueues, .listPools, .listHolds,
+      .operationCount, .getFlow, .listQueues, .listPools, .listCalendars, .listHolds,
       .listFreezes, .listWorkers, .listModules, .listTokens, .listBindings, .listEventTypes,
       .listConsumers, .listSecrets, .listNotices:
       true

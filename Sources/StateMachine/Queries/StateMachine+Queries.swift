@@ -77,6 +77,8 @@ extension StateMachine {
       else { throw .notFound("queue", request.queue) }
       return .answer(QueueDepths.adding(to: [Rendering.queue(self, slot)], in: self)[0].encoded())
     case .listQueues: return try listQueues(ListQueuesRequest(decoding: query.body), visibility)
+    case .getCalendar: return getCalendar(try GetCalendarRequest(decoding: query.body), visibility)
+    case .listCalendars: return try listCalendars(ListCalendarsRequest(decoding: query.body))
     case .getPool: return getPool(try GetPoolRequest(decoding: query.body), visibility)
     case .listPools: return try listPools(ListPoolsRequest(decoding: query.body), visibility)
     case .listHolds: return try listHolds(ListHoldsRequest(decoding: query.body), visibility)

@@ -20,7 +20,7 @@ extension FieldTable<Queue> {
     DefinitionField("weights", \.weights, since: .functions, check: LimitCheck.weights),
     DefinitionField("concurrency_per_key", \.concurrencyPerKey, since: .functions),
     DefinitionField("depth_limit_per_key", \.depthLimitPerKey, since: .functions),
-    DefinitionField("windows", \.windows, since: .functions),
+    DefinitionField("windows", \.windows, since: .functions, check: WindowCheck.check),
   ])
 }
 

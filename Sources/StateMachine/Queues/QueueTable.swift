@@ -37,6 +37,9 @@ struct QueueState: Sendable, Hashable {
   private(set) var succeeding = 0
   /// Set while its rate or a hold lets nothing start. Only matching reads it.
   var isGated = false
+  /// These follow from its `WindowPlan`, and from the freezes with a filter.
+  var isInWindow = false
+  var isFrozen = false
 
   var pending: Int { waiting - delayed - blocked }
 

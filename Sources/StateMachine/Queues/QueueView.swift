@@ -13,6 +13,7 @@ extension Rendering {
         note: state.note, author: state.author, startTime: time(state.pausedSince),
         untilTime: time(state.pausedUntil))
     }
+    queue.nextWindow = machine.nextWindow(ofQueue: state.name)
     queue.createTime = time(state.created)
     queue.updateTime = time(state.updated)
     queue.running = UInt64(max(0, state.running))

@@ -13,7 +13,9 @@ extension StateMachine {
     queue.created = time
     queue.updated = time
     output.put(Keys.key(.queue, name), queue.encoded())
-    return queues.insert(queue)
+    let slot = queues.insert(queue)
+    updateFrozen(queue: slot)
+    return slot
   }
 
   private mutating func findOrCreateQueue(
@@ -125,7 +127,11 @@ extension StateMachine {
     var queue = queue
     queue.number += 1
     queue.updated = time
+    let changesWindows =
+      queue.windows.map { $0.encoded() } != queues[slot].windows.map { $0.encoded() }
     queues.put(queue)
+    if changesWindows { dropWindowPlan(of: slot, &output) }
+    updateFrozen(queue: slot)
     output.put(Keys.key(.queue, queue.name), queue.encoded())
     var text = JSONText()
     text.member("queue", queue.name)

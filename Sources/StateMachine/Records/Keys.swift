@@ -101,9 +101,11 @@ public enum Keys {
     case freeze = 0x18
     case secret = 0x19
     case secretKey = 0x1A
+    case calendar = 0x1B
     case noticeSettings = 0x1C
     case noticeChannel = 0x1D
     case jobWatch = 0x1E
+    case restore = 0x1F
     case job = 0x20
     case jobVersion = 0x21
     case jobCounts = 0x22
@@ -125,6 +127,8 @@ public enum Keys {
     case departedHost = 0x32
     case resultHolder = 0x33
     case resultStore = 0x34
+    /// By the name of a queue.
+    case windowPlan = 0x39
     /// By `GateID`: what a rate has used, and a hold.
     case bucket = 0x3F
     case live = 0x40

@@ -109,6 +109,7 @@ extension StateMachine {
         }
         guard let job = machine.jobs.slot(of: schedule.job) else { return false }
         schedule.isSuspended = machine.jobs[job: job].isSuspended
+        schedule.calendars = machine.calendars(of: schedule)
         machine.schedules.append(schedule)
         machine.jobs[job: job].schedules.append(schedule.id)
       case .series: return machine.ledger.load(series: key, value)
@@ -126,6 +127,9 @@ extension StateMachine {
         machine.modules.bundles.append(bundle)
       case .secret: return machine.secrets.resources.load(key, value)
       case .secretKey: return machine.secrets.loadActiveKey(value)
+      case .calendar: return machine.calendars.load(key, value)
+      case .windowPlan: return machine.loadWindowPlan(key, value)
+      case .restore: return machine.restore.load(value)
       case .pool: return machine.pools.load(key, value)
       case .eventType: return machine.eventTypes.load(key, value)
       case .eventSeries: return machine.eventLedger.load(key, value)
@@ -246,6 +250,7 @@ extension StateMachine {
 
   /// Derives what depends on several records, after all of them are read.
   mutating func finishLoading() {
+    if !freezes.partial.isEmpty { updateAllFrozen() }
     let loaded = batches
     batches = []
     for batch in loaded { append(batch) }

@@ -82,7 +82,7 @@ extension StateMachine {
       lines.append("label \(key) \(since)")
     }
     lines += ledger.memoryLines + secrets.memoryLines + gateLines
-    lines += pools.memoryLines
+    lines += pools.memoryLines + exclusionLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines

@@ -51,6 +51,7 @@ extension Refusal {
     case .signIn: (.failedPrecondition, .fieldInvalid)
     case .secret(let refusal): refusal.status
     case .flow(let refusal): refusal.status
+    case .calendar(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)
@@ -102,6 +103,7 @@ extension Refusal {
       field
     case .unreadable(let field): field.isEmpty ? nil : field
     case .notUpdatable: "update_mask"
+    case .calendar(let refusal): refusal.field
     case .pool(let refusal): refusal.field.isEmpty ? nil : refusal.field
     case .flow(let refusal): refusal.field.isEmpty ? nil : refusal.field
     case .badHardCap: "event_type.hard_cap_bytes"
@@ -193,6 +195,7 @@ extension Refusal.ResourceKind {
     case .eventType: "event type"
     case .consumer: "consumer"
     case .secret: "secret"
+    case .calendar: "calendar"
     case .pool: "pool"
     case .hold: "hold"
     case .route: "route"

@@ -300,6 +300,9 @@ extension Refusal {
       record.signed(Int64(count))
       record.signed(Int64(bytes))
       record.flag(isFinal)
+    case .calendar(let refusal):
+      record.number(194)
+      refusal.write(to: &record)
     case .pool(let refusal):
       record.number(191)
       refusal.write(to: &record)

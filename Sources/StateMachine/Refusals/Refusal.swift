@@ -115,6 +115,7 @@ public enum Refusal: Error, Hashable, Sendable {
   /// Its events go to a job, and to no client.
   case consumerHasJob(String)
   indirect case pool(PoolRefusal)
+  indirect case calendar(CalendarRefusal)
 
   // MARK: Bounds of the cluster
   /// The entry has no record ids left for the records that the command creates.
@@ -241,5 +242,6 @@ public enum Refusal: Error, Hashable, Sendable {
     case noticeChannel = 25
     case pool = 30
     case hold = 31
+    case calendar = 32
   }
 }

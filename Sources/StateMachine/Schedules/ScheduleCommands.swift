@@ -25,6 +25,27 @@ public struct FireCommand: Hashable, Sendable {
   /// Set for a range of several due times, if some of them are left out on request. Apply cannot
   /// tell which due times a range has. From machine version 6.
   public var requested: RequestedSkips?
+  /// Set if a calendar or a window leaves out some of the due times. None of them is in `madeUp` or
+  /// `requested`. This and `excludedUntil` are from machine version 9.
+  public var excluded: Excluded?
+  /// As in `NextDue`.
+  public var excludedUntil = Instant.epoch
+
+  public struct Excluded: Hashable, Sendable {
+    var times: ClosedRange<Instant>
+    var count: UInt64
+    /// Which excludes the first of them; `none` for a window of the schedule.
+    var calendar: RecordID
+    /// From the first to the last of the other due times, if there are any.
+    var others: ClosedRange<Instant>?
+
+    public init(
+      _ times: ClosedRange<Instant>, count: UInt64, calendar: RecordID,
+      others: ClosedRange<Instant>? = nil
+    ) {
+      (self.times, self.count, self.calendar, self.others) = (times, count, calendar, others)
+    }
+  }
 
   public struct RequestedSkips: Hashable, Sendable {
     /// The due times of the range that are left out, oldest first. None of them is in `madeUp`.
@@ -54,7 +75,9 @@ public struct FireCommand: Hashable, Sendable {
 
   public func encoded() -> Bytes {
     var record = RecordWriter(capacity: 80)
-    record.byte(1)
+    let isExtended = excluded != nil || excludedUntil != .epoch
+    record.byte(isExtended ? 2 : 1)
+    if isExtended { writeExclusions(to: &record) }
     record.id(schedule)
     record.number(number)
     record.hash(zones)
@@ -75,7 +98,14 @@ public struct FireCommand: Hashable, Sendable {
   /// Nil if the bytes are not such a command.
   public init?(_ bytes: ArraySlice<UInt8>) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
+    if format == 2 {
+      excludedUntil = record.time()
+      excluded = record.range().map {
+        Excluded($0, count: record.number(), calendar: record.id(), others: record.range())
+      }
+    }
     schedule = record.id()
     number = record.number()
     zones = record.hash()
@@ -92,6 +122,32 @@ public struct FireCommand: Hashable, Sendable {
     }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
+
+  private func writeExclusions(to record: inout RecordWriter) {
+    record.time(excludedUntil)
+    record.range(excluded?.times)
+    guard let excluded else { return }
+    record.number(excluded.count)
+    record.id(excluded.calendar)
+    record.range(excluded.others)
+  }
+}
+
+extension RecordWriter {
+  fileprivate mutating func range(_ range: ClosedRange<Instant>?) {
+    flag(range != nil)
+    guard let range else { return }
+    time(range.lowerBound)
+    time(range.upperBound)
+  }
+}
+
+extension RecordReader {
+  fileprivate mutating func range() -> ClosedRange<Instant>? {
+    guard flag() else { return nil }
+    let first = time()
+    return first...max(first, time())
+  }
 }
 
 /// A computed next due time, with the inputs of the computation.
@@ -106,6 +162,8 @@ public struct NextDue: Hashable, Sendable {
   /// Why there is none, if the expression or the zone cannot be read. The leader shortens it; apply
   /// takes it as it is in the log.
   public var problem: String
+  /// If `next` is excluded, the first due time that is not, or `distantFuture`; else the epoch.
+  public var excludedUntil = Instant.epoch
 
   /// In bytes. Release 0.1.0 keeps 128 characters of what it reads, which is all of it, so that old
   /// and new nodes store the same.
@@ -161,6 +219,9 @@ public struct NextDueCommand: Hashable, Sendable {
     record.byte(1)
     record.hash(zones)
     NextDue.write(items, to: &record)
+    if items.contains(where: { $0.excludedUntil != .epoch }) {
+      for item in items { record.time(item.excludedUntil) }
+    }
     return record.bytes
   }
 
@@ -170,6 +231,9 @@ public struct NextDueCommand: Hashable, Sendable {
     guard record.byte() == 1 else { return nil }
     zones = record.hash()
     items = NextDue.read(from: &record)
+    if !record.isAtEnd {
+      for index in items.indices { items[index].excludedUntil = record.time() }
+    }
     if record.isDamaged || !record.isAtEnd { return nil }
   }
 }

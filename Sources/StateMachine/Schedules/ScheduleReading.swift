@@ -72,6 +72,10 @@ enum ScheduleReading {
     schedule.contentType = message.contentType
     schedule.jitter = try Bounds.check(span: message.jitter, "\(path).jitter", .hours(24)) ?? .zero
     schedule.spread = try Bounds.check(span: message.spread, "\(path).spread", .hours(24)) ?? .zero
+    schedule.options = ScheduleState.Options(message)
+    if schedule.storedOptions != nil {
+      try FieldTable.schedule.check(message, path, at: StateMachine.newestVersion)
+    }
     schedule.resource = stored(message).encoded()
     return schedule
   }
@@ -130,15 +134,16 @@ enum ScheduleReading {
     plain.description = schedule.description
     plain.labels = schedule.labels
     plain.timing = schedule.timing
+    ScheduleState.Options(schedule).fill(&plain)
     return plain
   }
 
   /// `base` with the fields in `mask` taken from `new`; all of `new` if the mask is empty.
   static func merge(
-    _ base: Schedule, _ new: Schedule, _ mask: [String]
+    _ base: Schedule, _ new: Schedule, _ mask: [String], at version: UInt32
   ) throws(Refusal) -> Schedule {
     try FieldTable.schedule.merge(
-      base, new, mask, keys: ["name", "job"], of: .schedule, at: StateMachine.newestVersion)
+      base, new, mask, keys: ["name", "job"], of: .schedule, at: version)
   }
 }
 

@@ -44,6 +44,7 @@ public struct ScheduleScan: Sendable {
       if let due = machine.schedules[place].next, due > horizon { continue }
       guard !machine.schedules[place].isSuspended,
         includesInactive || machine.schedules[place].isActive
+          || machine.schedules[place].resumption != nil
       else { continue }
       if visibility.isLimited { work += 6 }
       guard visibility.shows(job: machine.schedules[place].job) else { continue }
@@ -66,20 +67,35 @@ public struct ScheduleScan: Sendable {
 public struct JobOutlook: Hashable, Sendable {
   public var name: String
   public var isEnabled: Bool
-  /// The name of its queue, if that is paused.
-  public var pausedQueue: String?
+  /// The queue of the schedule's runs.
+  public var queue: String
+  /// Until when that is paused; the epoch if it is not.
+  public var queuePausedUntil: Instant
+  public var queueWindows: [ExclusionWindow]
+  /// Until when freezes leave out its due times, and until when they keep its runs waiting.
+  public var frozenUntil: Instant
+  public var runsFrozenUntil: Instant
   public var usualDuration: Timeout?
 }
 
 extension StateMachine {
-  public func outlook(ofJob id: RecordID) -> JobOutlook? {
-    guard let slot = jobs.slot(of: id) else { return nil }
-    let current = jobs[job: slot].current
-    let queue = jobs[version: current].queue
+  public func outlook(ofSchedule id: RecordID) -> JobOutlook? {
+    guard let place = schedules.place(of: id), let job = jobs.slot(of: schedules[place].job) else {
+      return nil
+    }
+    let current = jobs[job: job].current
+    let slot = ownQueue(ofSchedule: place) ?? jobs[version: current].queue
+    let queue = queues[slot]
     return JobOutlook(
-      name: jobs[job: slot].name, isEnabled: jobs[version: current].definition.isEnabled,
-      pausedQueue: queues[queue].isPaused ? queues[queue].name : nil,
-      usualDuration: usualDuration(ofJob: id))
+      name: jobs[job: job].name, isEnabled: jobs[version: current].definition.isEnabled,
+      queue: queue.name,
+      queuePausedUntil: queue.isPaused
+        ? Rendering.time(queue.pausedUntil) ?? .distantFuture : .epoch,
+      queueWindows: queue.windows,
+      frozenUntil: freezes.inForce.filter { covers($0, schedule: place) }.map(\.end).max()
+        ?? .epoch,
+      runsFrozenUntil: freeze(stopping: job, in: slot)?.end ?? .epoch,
+      usualDuration: usualDuration(ofJob: schedules[place].job))
   }
 
   /// The schedule that a request names.

@@ -64,10 +64,15 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var jitter = Timeout.zero
   /// The encoded `carillon.v1.Schedule` with the fields that have no property here.
   public internal(set) var resource: Bytes = []
+  var storedOptions: Boxed<Options>?
+  /// The calendars that it names; not stored. A change of their times raises `number`.
+  public internal(set) var calendars: [CalendarState] = []
 
   public internal(set) var creator = ""
   public internal(set) var pausedBy = ""
   public internal(set) var pausedSince = Instant.epoch
+  /// The epoch if its pause has no end. Only `ScheduleTable.setPauseEnd` changes it.
+  var pausedUntil = Instant.epoch
   /// The number of coming due times that are skipped.
   public internal(set) var skipNext: UInt32 = 0
   /// Due times that are skipped, sorted.
@@ -75,6 +80,8 @@ public struct ScheduleState: Sendable, Hashable {
 
   /// The next due time; nil if it has yet to be computed, `distantFuture` if there is none.
   public internal(set) var next: Instant?
+  /// If `next` is excluded, the first due time that is not; else the epoch. It is only shown.
+  var excludedUntil = Instant.epoch
   /// Why it has no due time, if the expression or the zone cannot be read.
   public internal(set) var problem = ""
   /// The hash of the zone data that `next` was computed with.
@@ -90,6 +97,9 @@ public struct ScheduleState: Sendable, Hashable {
   public internal(set) var buffered: [Buffered] = []
   /// Nil until a due time is left out under machine version 7.
   var skips: SkipHistory?
+  var leftOut: [LeftOut] = []
+  /// The last due time of a freeze that was made up.
+  var madeUpThrough = Instant.epoch
   /// Live executions, oldest first; rebuilt from them.
   public internal(set) var live: [RecordID] = []
   /// Whether its job is out of service, and the schedule with it. Not stored, because the job's
@@ -129,7 +139,7 @@ public struct ScheduleState: Sendable, Hashable {
 
   /// Whether its next due time is left out on request.
   var skipsNextRun: Bool {
-    guard isActive, let next, next != .distantFuture else { return false }
+    guard isActive, let next = nextRun, next != .distantFuture else { return false }
     return skipNext > 0 || skipTimes.contains(next)
   }
 
@@ -146,7 +156,7 @@ public struct ScheduleState: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 256)
-    record.byte(1)
+    record.byte(isExtended ? 2 : 1)
     record.text(name)
     record.id(job)
     record.number(number)
@@ -173,6 +183,7 @@ public struct ScheduleState: Sendable, Hashable {
     record.blob(payload)
     record.span(jitter)
     record.blob(resource)
+    if isExtended { writeExtension(to: &record) }
     record.text(creator)
     record.text(pausedBy)
     record.time(pausedSince)
@@ -207,7 +218,8 @@ public struct ScheduleState: Sendable, Hashable {
 
   init?(_ id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
-    guard record.byte() == 1 else { return nil }
+    let format = record.byte()
+    guard format == 1 || format == 2 else { return nil }
     self.id = id
     name = record.text()
     job = record.id()
@@ -235,6 +247,7 @@ public struct ScheduleState: Sendable, Hashable {
     payload = record.blob()
     jitter = record.span()
     resource = record.blob()
+    if format == 2 { readExtension(from: &record) }
     creator = record.text()
     pausedBy = record.text()
     pausedSince = record.time()

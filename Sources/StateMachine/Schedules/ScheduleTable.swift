@@ -13,6 +13,7 @@ struct ScheduleTable: Sendable {
   private(set) var toCompute: Deque<RecordID> = []
   /// The number of schedules whose job is out of service.
   private(set) var suspendedCount = 0
+  private(set) var pauseEnds = TimeList<RecordID>()
 
   private struct Name: PartitionKey {
     var job: RecordID
@@ -49,6 +50,7 @@ struct ScheduleTable: Sendable {
     schedules.append(schedule)
     names[Name(job: schedule.job, name: schedule.name)] = schedule.id
     if schedule.isSuspended { suspendedCount += 1 }
+    if schedule.pausedUntil != .epoch { pauseEnds.insert(schedule.pausedUntil, schedule.id) }
     refresh(schedules.count - 1)
   }
 
@@ -56,6 +58,7 @@ struct ScheduleTable: Sendable {
     let schedule = schedules.remove(at: place)
     names[Name(job: schedule.job, name: schedule.name)] = nil
     if schedule.isSuspended { suspendedCount -= 1 }
+    pauseEnds.remove(schedule.pausedUntil, schedule.id)
     removeStaleItems()
   }
 
@@ -69,11 +72,18 @@ struct ScheduleTable: Sendable {
       removed.append(ScheduleRemoval.Item(schedule))
       names[Name(job: job, name: schedule.name)] = nil
       if schedule.isSuspended { suspendedCount -= 1 }
+      pauseEnds.remove(schedule.pausedUntil, schedule.id)
     }
     // One pass is much cheaper than to take their timers from the heap one by one.
     if removed.count > max(1_024, schedules.count / 8) { rebuildTimers() }
     removeStaleItems()
     return removed
+  }
+
+  mutating func setPauseEnd(_ end: Instant, at place: Int) {
+    pauseEnds.remove(schedules[place].pausedUntil, schedules[place].id)
+    schedules[place].pausedUntil = end
+    if end != .epoch { pauseEnds.insert(end, schedules[place].id) }
   }
 
   /// The caller refreshes the schedule.

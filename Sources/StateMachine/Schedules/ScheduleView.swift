@@ -86,6 +86,7 @@ extension Rendering {
     schedule.catchUpWindow = state.catchUpWindow
     schedule.catchUpLimit = state.catchUpLimit
     schedule.lateness = state.lateness
+    state.options.fill(&schedule)
     return schedule
   }
 
@@ -101,11 +102,15 @@ extension Rendering {
     schedule.creator = state.creator
     if state.isPaused {
       schedule.pause = Pause(
-        note: state.note, author: state.pausedBy, startTime: time(state.pausedSince))
+        note: state.note, author: state.pausedBy, startTime: time(state.pausedSince),
+        untilTime: time(state.pausedUntil))
     }
-    schedule.nextRunTime = state.isActive && state.next != .distantFuture ? state.next : nil
+    schedule.nextRunTime = state.isActive && state.nextRun != .distantFuture ? state.nextRun : nil
     schedule.nextRunSkipped = machine.version >= .functions && state.skipsNextRun
     if !state.problem.isEmpty { schedule.warnings = [state.problem] }
+    if state.isActive, state.nextRun == .distantFuture, state.next != .distantFuture {
+      schedule.warnings.append("its calendars and exclusions leave out every due time in sight")
+    }
     schedule.toBeComputed = state.isActive && state.next == nil
     schedule.lastRunTime = time(state.lastFired)
     schedule.lastExecution = text(state.lastExecution)

@@ -10,6 +10,7 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
   case queueFull = 6
   case frozen = 7
   case paused = 8
+  case excluded = 9
 
   var name: String {
     switch self {
@@ -21,6 +22,7 @@ enum SkipReason: UInt8, Sendable, CaseIterable {
     case .queueFull: "QUEUE_FULL"
     case .frozen: "FROZEN"
     case .paused: "PAUSED"
+    case .excluded: "EXCLUDED"
     }
   }
 }
@@ -47,7 +49,7 @@ struct SkipRange: Hashable, Sendable {
   var last: Instant
   var count: UInt64
   var reason: SkipReason
-  /// The execution or the freeze that stood in the way.
+  /// The execution, freeze or calendar that stood in the way.
   var on: RecordID
   var madeUpBy: RecordID
   /// When it last grew.

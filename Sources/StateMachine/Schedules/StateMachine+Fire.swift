@@ -10,39 +10,65 @@ extension StateMachine {
     guard heldSince == nil, let place = schedules.place(of: command.schedule),
       isInForce(command, place)
     else { return .success([]) }
-    let isMissed = time - command.due > schedules[place].lateness
+    let oldest = max(time - schedules[place].lateness, restore.choiceEnd)
+    let isMissed = command.due < oldest
     if isMissed {
       guard
         entry.room >= StateMachine.margin + 2 * command.madeUp.count * StateMachine.recordsPerEvent
       else { return .refused(.entryFull) }
-      guard time - command.through > schedules[place].lateness, isValidRange(command, place) else {
+      guard command.through < oldest, isValidRange(command, place) else {
         return .success([])
       }
     } else {
       guard command.through == command.due, command.count == 1 else { return .success([]) }
     }
-    let times = DueTimes(
-      first: command.due, last: command.through, count: command.count,
-      previous: schedules[place].decided)
+    let previous = schedules[place].decided
     markDecided(command, place)
-    if command.count == 1, useSkipRequest(for: command.due, place) {
-      skip(place, times, .requested, &output)
-    } else if let freeze = freezes.leavingOut(command.due) {
-      leaveOut(times, of: command, place, for: freeze, &output)
-    } else if isMissed {
-      catchUp(times, of: command, place, &output)
+    if let excluded = command.excluded {
+      let times = DueTimes(
+        first: excluded.times.lowerBound, last: excluded.times.upperBound, count: excluded.count,
+        previous: excluded.others == nil ? previous : .epoch)
+      leaveOut(times, .excluded, on: excluded.calendar, place, &output)
+      if let others = excluded.others, excluded.count < command.count {
+        var rest = command
+        (rest.due, rest.through) = (others.lowerBound, others.upperBound)
+        rest.count -= excluded.count
+        decide(rest, after: .epoch, isMissed: isMissed, place, &output)
+      }
     } else {
-      decide(place, times, &output)
+      decide(command, after: previous, isMissed: isMissed, place, &output)
     }
     schedules.refresh(place)
     putSchedule(place, &output)
     return .success([])
   }
 
+  /// For due times of which none is excluded.
+  private mutating func decide(
+    _ command: FireCommand, after previous: Instant, isMissed: Bool, _ place: Int,
+    _ output: inout ApplyOutput
+  ) {
+    var times = DueTimes(
+      first: command.due, last: command.through, count: command.count, previous: previous)
+    if command.count == 1, useSkipRequest(for: command.due, place) {
+      skip(place, times, .requested, &output)
+    } else if let freeze = freeze(leavingOut: command.due, of: place) {
+      times.count -= skipRequested(in: command, place, &output)
+      guard times.count > 0 else { return }
+      countFrozen(times.count, of: command, place)
+      leaveOut(times, .frozen, on: freeze, place, &output)
+    } else if isMissed {
+      catchUp(times, of: command, place, &output)
+    } else {
+      decide(place, times, &output)
+    }
+  }
+
   private func isInForce(_ command: FireCommand, _ place: Int) -> Bool {
     matches(command, place) && zones.hash == command.zones
       && command.due <= time && command.due <= command.through && command.through < command.next
-      && command.count >= 1 && command.through < freezes.edge(after: command.due)
+      && command.count >= 1
+      && command.through < freezeEdge(after: command.due, of: command.schedule)
   }
 
   /// Whether the schedule still matches the command. An edit or a pause changes both the version
@@ -80,25 +106,22 @@ extension StateMachine {
     let end = schedules[place].end
     let isOver = end != .epoch && command.next > end || schedules[place].expression.isEmpty
     schedules[place].next = isOver ? .distantFuture : command.next
+    schedules[place].excludedUntil = command.excludedUntil
     schedules[place].zoneHash = zones.hash
   }
 
-  /// Records due times that a freeze leaves out, with one event. Catch-up never sees them.
+  /// Records due times that are frozen or excluded, with one event. Catch-up never sees them.
   private mutating func leaveOut(
-    _ times: DueTimes, of command: FireCommand, _ place: Int, for freeze: RecordID,
+    _ times: DueTimes, _ reason: SkipReason, on cause: RecordID, _ place: Int,
     _ output: inout ApplyOutput
   ) {
-    var times = times
-    times.count -= skipRequested(in: command, place, &output)
-    guard times.count > 0 else { return }
     schedules[place].skipped += times.count
-    countFrozen(times.count, from: times.first)
-    noteSkip(.frozen, ofJob: schedules[place].job, &output)
-    recordSkip(times, .frozen, on: freeze, of: place, &output)
+    noteSkip(reason, ofJob: schedules[place].job, &output)
+    recordSkip(times, reason, on: cause, of: place, &output)
     var text = scheduleText(place, "")
     text.member("due", times.last)
-    text.member("reason", SkipReason.frozen.name)
-    text.member("on", freeze)
+    text.member("reason", reason.name)
+    if cause != .none { text.member("on", cause) }
     if times.first != times.last {
       text.member("first", times.first)
       text.member("count", times.count)
@@ -111,7 +134,7 @@ extension StateMachine {
   ) {
     var times = times
     var left = command.count - skipRequested(in: command, place, &output)
-    switch schedules[place].catchUp {
+    switch restore.catchUp(for: command.due) ?? schedules[place].catchUp {
     case .latest:
       let newest = command.requested?.newestOther ?? command.through
       if left > 0, time - newest <= schedules[place].catchUpWindow {
@@ -160,7 +183,7 @@ extension StateMachine {
   }
 
   /// Starts a due time or a trigger, or puts it in the buffer; else returns why it is skipped.
-  private mutating func startOrBuffer(
+  mutating func startOrBuffer(
     _ place: Int, _ waiting: ScheduleState.Buffered, _ overlap: OverlapPolicy,
     _ output: inout ApplyOutput
   ) -> SkipReason? {
@@ -235,8 +258,10 @@ extension StateMachine {
     guard let job = jobs.slot(of: schedules[place].job), jobs[job: job].deletion == .none,
       jobs[version: jobs[job: job].current].definition.isEnabled
     else { return .disabled }
-    guard checkCapacity(job) == nil else { return .queueFull }
+    let queue = ownQueue(ofSchedule: place)
+    guard checkCapacity(job, queue: queue) == nil else { return .queueFull }
     var new = NewExecution(job: job)
+    (new.queue, new.priority) = (queue, ownPriority(ofSchedule: place))
     new.origin = waiting.standsFor == 0 ? .trigger : .schedule
     new.payload = waiting.payload?.bytes ?? schedules[place].payload
     new.contentType = waiting.payload?.contentType ?? schedules[place].contentType
@@ -245,6 +270,11 @@ extension StateMachine {
       var generator = entry.generator()
       let span = UInt64(min(schedules[place].jitter, .hours(24)).microseconds)
       new.notBefore = waiting.due + .microseconds(Int64(generator.below(span + 1)))
+    }
+    if waiting.due <= schedules[place].madeUpThrough {
+      // Counted from its due time, it would expire at once.
+      let startWithin = jobs[version: jobs[job: job].current].definition.startWithin
+      if startWithin > .zero { new.startBy = time + startWithin }
     }
     new.schedule = schedules[place].id
     new.scheduleName = schedules[place].name
@@ -285,10 +315,15 @@ extension StateMachine {
   }
 
   /// Removes an ended execution from its schedule, and starts the next buffered due time.
-  mutating func finishRun(_ ended: LiveExecution, _ output: inout ApplyOutput) {
+  mutating func finishRun(
+    _ ended: LiveExecution, _ state: ExecutionState, _ output: inout ApplyOutput
+  ) {
     guard let place = schedules.place(of: ended.schedule) else { return }
     if let known = schedules[place].live.firstIndex(of: ended.id) {
       schedules[place].live.remove(at: known)
+    }
+    if state.isFailure, !ended.role.isBackfill, schedules[place].options.pausesOnFailure {
+      return pauseSchedule(at: place, after: ended.id, state, &output)
     }
     guard !schedules[place].buffered.isEmpty, occupant(of: place) == nil else { return }
     let waiting = schedules[place].buffered.removeFirst()
@@ -311,7 +346,7 @@ extension StateMachine {
 
   /// Empties the buffer after its first due time could not start. No execution is left whose end would
   /// start the others, and they would block the schedule for ever.
-  private mutating func skipBuffered(
+  mutating func skipBuffered(
     _ place: Int, _ reason: SkipReason, _ output: inout ApplyOutput
   ) {
     schedules[place].skipped += UInt64(schedules[place].buffered.count)

@@ -19,6 +19,7 @@ extension StateMachine {
     else { return }
     let end = schedules[place].end
     schedules[place].next = end != .epoch && item.next > end ? .distantFuture : item.next
+    schedules[place].excludedUntil = item.excludedUntil
     schedules[place].zoneHash = zones.hash
     if schedules[place].problem != item.problem {
       schedules[place].problem = item.problem
@@ -52,7 +53,11 @@ extension StateMachine {
       schedules.refresh(place)
       putSchedule(place, &output)
     }
-    for move in command.moves { setNext(move, &output) }
+    dropWindowPlans(&output)
+    // A move does not say what is excluded.
+    for move in command.moves where schedule(move.schedule)?.hasExclusions != true {
+      setNext(move, &output)
+    }
     var text = JSONText()
     text.member("hash", hash.description)
     text.member("replaces", command.replaces.description)

@@ -18,7 +18,7 @@ extension StateMachine {
     case "expression": .text(schedules[place].expression)
     case "zone": .text(schedules[place].zone)
     case "create_time": .time(schedules[place].created)
-    case "next_run_time": schedules[place].next.map { .time($0) } ?? .none
+    case "next_run_time": schedules[place].nextRun.map { .time($0) } ?? .none
     default: label(field, (try? Schedule(decoding: schedules[place].resource[...]))?.labels ?? [])
     }
   }

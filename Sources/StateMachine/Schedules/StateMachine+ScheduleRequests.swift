@@ -18,6 +18,7 @@ extension StateMachine {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
     }
     let definition = try ScheduleReading.definition(message, settings, "schedule")
+    try checkReferences(of: definition)
     guard schedulePlace(of: slot, definition.name) == nil else {
       throw .scheduleExists(definition.name, job: jobs[job: slot].name)
     }
@@ -39,9 +40,10 @@ extension StateMachine {
     let place = try schedulePlace(message.reference, "schedule")
     try expect(request.expectedVersion, ofSchedule: place)
     var merged = try ScheduleReading.merge(
-      Rendering.schedule(self, place), message, request.updateMask)
+      Rendering.schedule(self, place), message, request.updateMask, at: version)
     merged.name = schedules[place].name
     let definition = try ScheduleReading.definition(merged, settings, "schedule")
+    try checkReferences(of: definition)
     let isEnabledByOmission =
       request.updateMask.isEmpty && message.enabled == nil && !schedules[place].isEnabled
     if !request.validateOnly {
@@ -70,7 +72,9 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try Bounds.check(text: request.note, "note")
     let place = try schedulePlace(request.schedule)
-    pauseSchedule(at: place, note: request.note, principal: command.principal, &output)
+    let until = version >= .functions ? try checkedEnd(request.untilTime) : nil
+    pauseSchedule(
+      at: place, note: request.note, until: until ?? .epoch, principal: command.principal, &output)
     return answer(output) { Rendering.schedule(self, place).encoded() }
   }
 

@@ -74,6 +74,7 @@ extension StateMachine {
     schedule.creator = principal
     schedule.decided = time
     schedule.isSuspended = jobs[job: job].isSuspended
+    link(&schedule, &output)
     schedules.append(schedule)
     jobs[job: job].schedules.append(schedule.id)
     let place = schedules.schedules.count - 1
@@ -98,6 +99,11 @@ extension StateMachine {
     if !new.hasSameDueTimes(as: old) || new.isActive && !old.isActive {
       new.next = nil
       new.decided = max(old.decided, time)
+    }
+    link(&new, &output)
+    if new.exclusions != old.exclusions || new.options.calendars != old.options.calendars {
+      new.excludedUntil = .epoch
+      if new.isActive { new.next = nil }
     }
     schedules[place] = new
     if new.isActive, !old.isActive { expectSuccessAnew(ofJob: new.job, &output) }
@@ -151,52 +157,6 @@ extension StateMachine {
       jobs[job: job].schedules.removeAll { $0 == schedule.id }
     }
     if schedule.name == "default" { defaultScheduleChanged(of: schedule.job, &output) }
-  }
-
-  /// No due time is decided during a pause. The event of the resumption names the range that was
-  /// left out.
-  mutating func pauseSchedule(
-    at place: Int, note: String, principal: String, _ output: inout ApplyOutput
-  ) {
-    guard !schedules[place].isPaused else { return }
-    schedules[place].isPaused = true
-    schedules[place].note = note
-    schedules[place].pausedBy = principal
-    schedules[place].pausedSince = time
-    schedules[place].number += 1
-    schedules[place].updated = time
-    schedules.refresh(place)
-    putSchedule(place, &output)
-    announceSchedule("schedule.paused", place, principal, &output)
-  }
-
-  /// Continues from the present time. Due times during the pause count as decided, and run only on
-  /// demand.
-  mutating func resumeSchedule(
-    at place: Int, principal: String, _ output: inout ApplyOutput
-  ) {
-    guard schedules[place].isPaused else { return }
-    let since = schedules[place].pausedSince
-    // Only the leader can count due times, so the range has no count.
-    let first = schedules[place].next ?? since
-    if first <= time {
-      recordSkip(DueTimes(first: first, last: time, count: 0), .paused, of: place, &output)
-    }
-    schedules[place].isPaused = false
-    expectSuccessAnew(ofJob: schedules[place].job, &output)
-    schedules[place].note = ""
-    schedules[place].pausedBy = ""
-    schedules[place].pausedSince = .epoch
-    schedules[place].number += 1
-    schedules[place].updated = time
-    schedules[place].decided = max(schedules[place].decided, time)
-    schedules[place].next = nil
-    schedules.refresh(place)
-    putSchedule(place, &output)
-    var text = scheduleText(place, principal)
-    text.member("paused_from", since)
-    text.member("paused_until", time)
-    announce("schedule.resumed", key: scheduleKey(place), text, principal: principal, &output)
   }
 
   // MARK: Records and events
@@ -254,6 +214,11 @@ extension ScheduleState {
     note = other.note
     pausedBy = other.pausedBy
     pausedSince = other.pausedSince
+    pausedUntil = other.pausedUntil
+    calendars = other.calendars
+    excludedUntil = other.excludedUntil
+    leftOut = other.leftOut
+    madeUpThrough = other.madeUpThrough
     skipNext = other.skipNext
     skipTimes = other.skipTimes
     next = other.next

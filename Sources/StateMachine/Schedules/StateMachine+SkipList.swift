@@ -21,6 +21,9 @@ extension StateMachine {
     guard let history = schedules[place].skips else {
       return .answer(ListSkipsResponse().encoded())
     }
+    let backfills = operations.all.filter {
+      $0.spec.backfill.schedule == id && ($0.state == .running || $0.state == .succeeded)
+    }
     // By the time of the read the store may have newer ones, which would repeat `history.newest`.
     let keys = Keys.Range(
       lower: Keys.key(.skip, id.rawValue, 0), upper: Keys.key(.skip, id.rawValue, history.number))
@@ -37,6 +40,10 @@ extension StateMachine {
           ranges.append((number.rawValue, range))
         }
         ranges.append((history.number, history.newest))
+        for index in ranges.indices where ranges[index].range.madeUpBy == .none {
+          let range = ranges[index].range
+          ranges[index].range.madeUpBy = backfills.first(where: range.isMadeUp)?.id ?? .none
+        }
         let selected = page.select(
           ranges, key: { $0.number },
           { $0.range.message(id: "\(id.text)-\($0.number)", schedule: name) },
@@ -48,6 +55,12 @@ extension StateMachine {
 }
 
 extension SkipRange {
+  fileprivate func isMadeUp(by operation: OperationRecord) -> Bool {
+    let backfill = operation.spec.backfill
+    return backfill.start <= first && last < backfill.end && operation.skipped == 0
+      && backfill.runsExcluded == (reason == .excluded)
+  }
+
   fileprivate func message(id: String, schedule: String) -> Skip {
     Skip(
       id: id, schedule: schedule,
@@ -67,6 +80,7 @@ extension SkipReason {
     case .disabled: .disabled
     case .frozen: .frozen
     case .paused: .paused
+    case .excluded: .excluded
     case .queueFull: .queueFull
     }
   }

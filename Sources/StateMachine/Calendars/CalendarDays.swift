@@ -1,0 +1,70 @@
+public import Units
+
+/// The days of a calendar, read from lines such as `2027-12-24` and `12-24..01-02 Winter break`.
+public struct CalendarDays: Hashable, Sendable {
+  private struct Entry: Hashable, Sendable {
+    /// As the digits of `YYYYMMDD`, with the year 0 for every year.
+    var days: ClosedRange<Int64>
+    var name: String
+  }
+
+  /// Sorted, and without overlap.
+  private var entries: [Entry] = []
+
+  static let maxCount = 2_000
+  private static let maxLineBytes = 128
+  private static let year: Int64 = 10_000
+
+  init(_ lines: [String], _ field: String) throws(Refusal) {
+    guard lines.count <= Self.maxCount else {
+      throw .tooMany(field, count: lines.count, most: Self.maxCount)
+    }
+    var given: [Entry] = []
+    for (index, line) in lines.enumerated() {
+      let field = "\(field)[\(index)]"
+      try Bounds.check(text: line, field, Self.maxLineBytes)
+      let dates = Bytes(line.utf8.prefix { $0 != UInt8(ascii: " ") })
+      let name = String(decoding: line.utf8.dropFirst(dates.count + 1), as: UTF8.self)
+      let parts = dates.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
+      guard parts.count == 1 || parts.count == 3 && parts[1].isEmpty,
+        let first = Self.day(parts[0]), let last = Self.day(parts[parts.count - 1]),
+        (first < Self.year) == (last < Self.year), first <= last || first < Self.year
+      else { throw .calendar(CalendarRefusal(.badDay, line, field: field)) }
+      let ranges = first <= last ? [first...last] : [first...1231, 101...last]
+      given += ranges.map { Entry(days: $0, name: name) }
+    }
+    for entry in given.sorted(by: { $0.days.lowerBound < $1.days.lowerBound }) {
+      let start = max(entry.days.lowerBound, (entries.last?.days.upperBound ?? 0) + 1)
+      guard start <= entry.days.upperBound else { continue }
+      entries.append(Entry(days: start...entry.days.upperBound, name: entry.name))
+    }
+  }
+
+  public var isEmpty: Bool { entries.isEmpty }
+
+  /// Nil if the date is none of these days, and empty if it has no name.
+  public func name(of date: CivilDate) -> String? {
+    let day = Int64(date.month * 100 + date.day)
+    return name(of: date.year * Self.year + day) ?? name(of: day)
+  }
+
+  private func name(of day: Int64) -> String? {
+    let index = entries.lowerBound(where: { $0.days.upperBound < day })
+    return index < entries.count && entries[index].days.contains(day) ? entries[index].name : nil
+  }
+
+  private static func day(_ text: ArraySlice<UInt8>) -> Int64? {
+    let shape = text.count == 5 ? "00-00" : "0000-00-00"
+    guard text.count == shape.utf8.count else { return nil }
+    var number: Int64 = 0
+    for (byte, wanted) in zip(text, shape.utf8) where byte != wanted || byte != UInt8(ascii: "-") {
+      guard wanted == UInt8(ascii: "0"), byte &- wanted < 10 else { return nil }
+      number = number * 10 + Int64(byte - wanted)
+    }
+    let (month, day) = (Int(number / 100 % 100), Int(number % 100))
+    guard (1...12).contains(month), (1...31).contains(day) else { return nil }
+    // A leap year has every day that comes again.
+    let date = CivilDate(year: text.count == 5 ? 2_000 : number / year, month: month, day: day)
+    return date.year > 0 && CivilDate(daysSinceEpoch: date.daysSinceEpoch) == date ? number : nil
+  }
+}

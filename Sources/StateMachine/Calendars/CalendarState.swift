@@ -1,0 +1,36 @@
+public import Messages
+public import Units
+
+/// Days and windows that schedules share.
+public struct CalendarState: StoredResource, Hashable, Sendable {
+  static let keyKind = Keys.Kind.calendar
+  static let kind = Refusal.ResourceKind.calendar
+  static let maxCount = 200
+  /// Of one schedule.
+  static let maxNamed = 8
+
+  public internal(set) var id = RecordID.none
+  public internal(set) var definition: Calendar
+  public let days: CalendarDays
+
+  init(_ definition: Calendar, id: RecordID = .none) throws(Refusal) {
+    days = try CalendarDays(definition.days, "calendar.days")
+    (self.id, self.definition) = (id, definition)
+  }
+
+  init?(_ id: RecordID, _ bytes: Bytes) {
+    guard let stored = try? CalendarState(Calendar(decoding: bytes), id: id) else { return nil }
+    self = stored
+  }
+
+  public var name: String { definition.name }
+  var version: UInt64 { definition.version }
+
+  var message: Calendar {
+    var message = definition
+    message.id = Rendering.text(id)
+    return message
+  }
+
+  func encoded() -> Bytes { definition.encoded() }
+}

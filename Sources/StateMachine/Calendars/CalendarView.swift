@@ -1,0 +1,51 @@
+public import Messages
+import Units
+
+/// Every viewer sees the calendars, because they are why its schedules do not fire.
+extension StateMachine {
+  private static let maxSchedulesShown = 100
+
+  func getCalendar(_ request: GetCalendarRequest, _ visibility: Visibility) -> QueryStep {
+    do {
+      var message = calendars[try calendars.find(request.calendar, field: "calendar")].message
+      message.schedules = places(naming: message.name)
+        .filter { !schedules[$0].isSuspended && visibility.shows(job: schedules[$0].job) }
+        .prefix(StateMachine.maxSchedulesShown).map(scheduleKey)
+      return .answer(message.encoded())
+    } catch {
+      return .refused(error)
+    }
+  }
+
+  func listCalendars(_ request: ListCalendarsRequest) throws(Failure) -> QueryStep {
+    let page = try Page(
+      of: "calendars", request.pageSize, request.pageToken, request.filter, request.orderBy,
+      fields: ["name", "zone", "creator", "labels."])
+    func value(_ calendar: CalendarState, _ field: String) -> Filter.Value {
+      switch field {
+      case "name": .text(calendar.name)
+      case "zone": .text(calendar.definition.zone)
+      case "creator": .text(calendar.definition.creator)
+      default: label(field, calendar.definition.labels)
+      }
+    }
+    let selected = page.select(calendars.all, key: { $0.id.rawValue }, { $0.message }, value)
+    return .answer(
+      ListCalendarsResponse(calendars: selected.messages, nextPageToken: selected.token).encoded())
+  }
+
+  /// Gives a schedule that is only previewed the exclusions and calendars of its message.
+  public func excluding(_ message: Schedule, from schedule: ScheduleState)
+    -> Result<ScheduleState, Refusal>
+  {
+    Result { () throws(Refusal) in
+      var schedule = schedule
+      let times = Schedule(exclusions: message.exclusions, calendars: message.calendars)
+      try FieldTable.schedule.check(times, "definition", at: StateMachine.newestVersion)
+      schedule.options = ScheduleState.Options(times)
+      try checkCalendars(of: schedule, "definition.calendars")
+      schedule.calendars = calendars(of: schedule)
+      return schedule
+    }
+  }
+}

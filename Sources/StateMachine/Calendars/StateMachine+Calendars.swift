@@ -1,0 +1,126 @@
+import Messages
+import Units
+
+extension FieldTable<Calendar> {
+  fileprivate static let calendar = FieldTable([
+    DefinitionField(
+      "description", \.description,
+      check: { text, field throws(Refusal) in try Bounds.check(text: text, field) }),
+    DefinitionField(
+      "zone", \.zone,
+      check: { text, field throws(Refusal) in try Bounds.check(text: text, field, 255) }),
+    DefinitionField("days", \.days),
+    DefinitionField("windows", \.windows, check: WindowCheck.check),
+    DefinitionField("labels", \.labels, check: Bounds.check(labels:_:)),
+  ])
+}
+
+extension StateMachine {
+  mutating func createCalendar(
+    _ request: CreateCalendarRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.calendar else { throw .required("calendar") }
+    if let refusal = Names.refuse(given.name, "calendar.name") { throw refusal }
+    let base = Calendar(
+      name: given.name, version: 1, createTime: time, updateTime: time, creator: command.principal)
+    var calendar = try CalendarState(merge(given, into: base, mask: []))
+    try calendars.checkNew(calendar.name, maxCount: CalendarState.maxCount)
+    if !request.validateOnly {
+      calendar.id = entry.nextID()
+      calendars.insert(calendar, &output)
+      relink(calendar.name, changesTimes: true, &output)
+    }
+    return answer(output) { calendar.message.encoded() }
+  }
+
+  mutating func updateCalendar(
+    _ request: UpdateCalendarRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    guard let given = request.calendar else { throw .required("calendar") }
+    let index = try calendars.find(
+      given.name, field: "calendar.name", expecting: request.expectedVersion)
+    let old = calendars[index]
+    var new = try CalendarState(
+      merge(given, into: old.definition, mask: request.updateMask), id: old.id)
+    if new.encoded() != old.encoded(), !request.validateOnly {
+      new.definition.version += 1
+      new.definition.updateTime = time
+      calendars[index] = new
+      calendars.write(index, &output)
+      relink(new.name, changesTimes: new.definition.times != old.definition.times, &output)
+    }
+    return answer(output) { new.message.encoded() }
+  }
+
+  mutating func deleteCalendar(
+    _ request: DeleteCalendarRequest, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let index = try calendars.find(
+      request.calendar, field: "calendar", expecting: request.expectedVersion)
+    // Nobody can change a suspended schedule, so one that its manifest has dropped must not hold
+    // the calendar for ever.
+    let name = calendars[index].name
+    let user = places(naming: name).first { place in
+      jobs.slot(of: schedules[place].job).map { jobs[job: $0].deletion != .omitted } ?? false
+    }
+    if let user { throw .calendar(CalendarRefusal(.inUse, scheduleKey(user), field: "calendar")) }
+    if !request.validateOnly {
+      calendars.remove(at: index, &output)
+      relink(name, changesTimes: true, &output)
+    }
+    return .success([])
+  }
+
+  private func merge(_ given: Calendar, into base: Calendar, mask: [String]) throws(Refusal)
+    -> Calendar
+  {
+    let table = FieldTable.calendar
+    let merged = try table.merge(
+      base, given, mask.isEmpty ? table.fields.map(\.path) : mask, keys: ["name"], of: .calendar,
+      at: version)
+    try table.check(merged, "calendar", at: version)
+    return merged
+  }
+
+  /// For the audit event of a request that may give an id.
+  func scope(calendar text: String) -> CommandScope {
+    .cluster(
+      calendars.index(nameOrID: text).map { calendars[$0].name } ?? text.prefix(bytes: Names.most))
+  }
+
+  // MARK: The schedules that name one
+
+  func checkCalendars(of schedule: ScheduleState, _ field: String) throws(Refusal) {
+    for name in schedule.options.calendars where calendars.index(named: name) == nil {
+      throw .unknownReference(field, kind: .calendar, name: name)
+    }
+  }
+
+  func calendars(of schedule: ScheduleState) -> [CalendarState] {
+    schedule.options.calendars.compactMap { calendars.index(named: $0) }.map { calendars[$0] }
+  }
+
+  func places(naming calendar: String) -> [Int] {
+    schedules.schedules.indices.filter {
+      schedules[$0].storedOptions?.value.calendars.contains(calendar) == true
+    }
+  }
+
+  /// The new version of each schedule voids what the leader has computed with the old calendar.
+  private mutating func relink(_ name: String, changesTimes: Bool, _ output: inout ApplyOutput) {
+    for (count, place) in places(naming: name).enumerated() {
+      if count % 1_024 == 1_023 { output.onProgress?() }
+      let linked = calendars(of: schedules[place])
+      schedules[place].calendars = linked
+      guard changesTimes else { continue }
+      schedules[place].number += 1
+      if schedules[place].isActive { schedules[place].next = nil }
+      schedules.refresh(place)
+      putSchedule(place, &output)
+    }
+  }
+}
+
+extension Calendar {
+  fileprivate var times: Bytes { Calendar(zone: zone, days: days, windows: windows).encoded() }
+}

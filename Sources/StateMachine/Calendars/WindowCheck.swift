@@ -1,0 +1,45 @@
+import Messages
+import Units
+
+/// The bounds of exclusion windows. `Services` checks their expressions and zones.
+public enum WindowCheck {
+  public static let maxCount = 16
+  private static let maxSpan = Timeout.hours(24 * 366)
+  private static let maxNoteBytes = 256
+
+  static let manifestKeys = [
+    ManifestKey("cron", .text(most: ScheduleReading.mostExpression), "", "when it begins"),
+    ManifestKey("span", .span(most: maxSpan), "", "how long it lasts"),
+    ManifestKey("timezone", .text(most: 255), "the schedule's", "in which `cron` is read"),
+    ManifestKey("note", .text(most: maxNoteBytes), "none", "for people"),
+  ]
+
+  static func check(_ windows: [ExclusionWindow], _ field: String) throws(Refusal) {
+    guard windows.count <= maxCount else {
+      throw .tooMany(field, count: windows.count, most: maxCount)
+    }
+    let isInManifest = field.utf8.starts(with: "manifest/".utf8)
+    for (index, window) in windows.enumerated() {
+      let path = isInManifest ? "\(field)/\(index)/" : "\(field)[\(index)]."
+      if window.cron.isEmpty { throw .required(path + "cron") }
+      try Bounds.check(text: window.cron, path + "cron", ScheduleReading.mostExpression)
+      try Bounds.check(text: window.zone, path + "zone", 255)
+      try Bounds.check(text: window.note, path + "note", maxNoteBytes)
+      guard let span = try Bounds.check(span: window.span, path + "span", maxSpan),
+        span >= .seconds(1)
+      else { throw .calendar(CalendarRefusal(.shortWindow, field: path + "span")) }
+    }
+  }
+}
+
+extension ManifestValue<[ExclusionWindow]> {
+  static var windows: Self {
+    Self(kind: .list(.window)) { object, key throws(Refusal) in
+      try object.objects(key).map { item throws(Refusal) in
+        ExclusionWindow(
+          cron: try item.text("cron") ?? "", span: try item.span("span", min: .zero),
+          zone: try item.text("timezone") ?? "", note: try item.text("note") ?? "")
+      }
+    }
+  }
+}

@@ -1,0 +1,107 @@
+public import Messages
+public import Units
+
+extension ScheduleState {
+  /// The part of a definition that most schedules lack. `resource` stores it.
+  struct Options: Hashable, Sendable {
+    var exclusions: [ExclusionWindow] = []
+    var calendars: [String] = []
+    var pausesOnFailure = false
+    var queue = ""
+    var priority: UInt32 = 0
+
+    init() {}
+
+    init(_ message: Schedule) {
+      (exclusions, calendars) = (message.exclusions, message.calendars)
+      (pausesOnFailure, queue, priority) = (message.pauseOnFailure, message.queue, message.priority)
+    }
+
+    func fill(_ message: inout Schedule) {
+      (message.exclusions, message.calendars) = (exclusions, calendars)
+      (message.pauseOnFailure, message.queue, message.priority) = (pausesOnFailure, queue, priority)
+    }
+  }
+
+  /// What one freeze has left out, kept for `make_up`.
+  struct LeftOut: Hashable, Sendable {
+    var freeze: RecordID
+    var count: UInt64 = 0
+    var last = Instant.epoch
+    /// The oldest ones, for `CatchUpPolicy.all`.
+    var times: [Instant] = []
+  }
+
+  var options: Options {
+    get { storedOptions?.value ?? Options() }
+    set { storedOptions = newValue == Options() ? nil : Boxed(newValue) }
+  }
+
+  public var exclusions: [ExclusionWindow] { storedOptions?.value.exclusions ?? [] }
+  public var hasExclusions: Bool { !calendars.isEmpty || !exclusions.isEmpty }
+
+  /// Like `next`, without the due times that are excluded.
+  public var nextRun: Instant? { next.map { max($0, excludedUntil) } }
+
+  /// The end of its pause, if it is active from then on.
+  public var resumption: Instant? {
+    pausedUntil != .epoch && isEnabled && !isSuspended ? pausedUntil : nil
+  }
+
+  /// Whether its record needs format 2, which machine version 9 has added.
+  @inline(__always)
+  var isExtended: Bool {
+    storedOptions != nil || pausedUntil != .epoch || !leftOut.isEmpty || madeUpThrough != .epoch
+  }
+
+  func writeExtension(to record: inout RecordWriter) {
+    record.time(pausedUntil)
+    record.time(excludedUntil)
+    record.time(madeUpThrough)
+    record.number(leftOut.count)
+    for item in leftOut {
+      record.id(item.freeze)
+      record.number(item.count)
+      record.time(item.last)
+      record.number(item.times.count)
+      for time in item.times { record.time(time) }
+    }
+  }
+
+  mutating func readExtension(from record: inout RecordReader) {
+    guard let message = try? Schedule(decoding: resource) else { return record.fail() }
+    options = Options(message)
+    pausedUntil = record.time()
+    excludedUntil = record.time()
+    madeUpThrough = record.time()
+    for _ in 0..<record.items() {
+      var item = LeftOut(freeze: record.id(), count: record.number(), last: record.time())
+      item.times = (0..<record.items()).map { _ in record.time() }
+      leftOut.append(item)
+    }
+  }
+}
+
+extension StateMachine {
+  /// The schedule's own queue; nil if it uses that of its job.
+  func ownQueue(ofSchedule place: Int) -> Int32? {
+    schedules[place].storedOptions.flatMap { queues.slot(named: $0.value.queue) }
+  }
+
+  func ownPriority(ofSchedule place: Int) -> UInt8? {
+    let priority = schedules[place].storedOptions?.value.priority ?? 0
+    return priority == 0 ? nil : UInt8(clamping: priority)
+  }
+
+  func checkReferences(of definition: ScheduleState) throws(Refusal) {
+    guard definition.storedOptions != nil else { return }
+    try checkCalendars(of: definition, "schedule.calendars")
+    try checkLimits(queues: [definition.options.queue])
+  }
+
+  /// Gives a new or changed schedule its calendars, and creates its queue.
+  mutating func link(_ schedule: inout ScheduleState, _ output: inout ApplyOutput) {
+    schedule.calendars = calendars(of: schedule)
+    if !schedule.options.queue.isEmpty { _ = queue(named: schedule.options.queue, &output) }
+  }
+}
