@@ -3,18 +3,27 @@ public import Units
 
 extension DueCalendar {
   /// The due times in `range` that are left out on request, oldest first: those that are named, and
-  /// the first `skipNext` of the others. The range begins with the first undecided due time.
+  /// the first `skipNext` of the others. The range begins with the first undecided due time. Excluded
+  /// ones use up no request.
   mutating func requestedSkips(
     of schedule: ScheduleState, in range: ClosedRange<Instant>
   ) -> [Instant] {
     guard schedule.skipNext > 0 || !schedule.skipTimes.isEmpty else { return [] }
     // After an edit or with new zone data, a named time may be no due time any more.
-    var skipped = Set(schedule.skipTimes.filter { range.contains($0) && isDue(schedule, at: $0) })
+    var skipped = Set(
+      schedule.skipTimes.filter {
+        range.contains($0) && isDue(schedule, at: $0)
+          && stretch(of: schedule, from: $0).cause == nil
+      })
     var left = schedule.skipNext
     var due = range.lowerBound
-    while left > 0, due <= range.upperBound, due != .distantFuture {
+    if due != .distantFuture, stretch(of: schedule, from: due).cause != nil {
+      due = nextRun(of: schedule, after: due)
+    }
+    let limit = work + DueCalendar.maxWorkElsewhere
+    while left > 0, due <= range.upperBound, due != .distantFuture, work < limit {
       if skipped.insert(due).inserted { left -= 1 }
-      due = next(of: schedule, after: due)
+      due = nextRun(of: schedule, after: due)
     }
     return skipped.sorted()
   }

@@ -14,6 +14,7 @@ struct DueCalendar: Sendable {
     /// Times of the expression up to this one are not due. An interval that counts from its creation
     /// is first due one interval later, and the shift must not move the creation into the future.
     var excludedThrough: Instant?
+    var exclusions: Exclusions?
 
     /// The time of the expression after which those lie that are due after `time`.
     func lowerBound(for time: Instant) -> Instant {
@@ -36,10 +37,16 @@ struct DueCalendar: Sendable {
   /// The cache is emptied at this size, which also removes deleted schedules.
   private static let mostParsed = 200_000
 
+  /// What all calls of `stretch` have cost.
+  private(set) var work = 0
+
   init() {}
 
-  /// A calendar for the schedules of one zone, which needs no bundle.
-  init(zone: Zone, named name: String) { zones[name] = zone }
+  /// A calendar for the schedules of one zone. Only their exclusions may need the bundle.
+  init(zone: Zone, named name: String, bundle: ZoneBundle?) {
+    zones[name] = zone
+    self.bundle = bundle
+  }
 
   /// Switches to the zone data in `state`, if it is different.
   mutating func setZones(_ state: ZoneState) {
@@ -68,9 +75,19 @@ struct DueCalendar: Sendable {
 
   /// The first due time that is not decided yet, or the reason why there is none.
   mutating func nextDue(of schedule: ScheduleState) -> NextDue {
-    NextDue(
+    var due = NextDue(
       schedule: schedule.id, number: schedule.number, decided: schedule.decided,
       next: next(of: schedule, after: schedule.decided), problem: problem(of: schedule))
+    due.excludedUntil = excludedUntil(schedule, from: due.next)
+    return due
+  }
+
+  mutating func stretch(of schedule: ScheduleState, from time: Instant) -> Exclusions.Stretch {
+    guard schedule.hasExclusions, let exclusions = read(schedule)?.exclusions else {
+      return Exclusions.Stretch(cause: nil, end: .distantFuture)
+    }
+    work += exclusions.cost
+    return exclusions.stretch(from: time)
   }
 
   /// The last due time before `time`, and not after the schedule's end.
@@ -142,6 +159,9 @@ struct DueCalendar: Sendable {
     {
       known.excludedThrough = Instant(seconds: schedule.created.seconds)
     }
+    if schedule.hasExclusions {
+      known.exclusions = Exclusions(of: schedule, home: zone) { self.zone($0) }
+    }
     parsed[schedule.id] = known
     return known
   }
@@ -172,7 +192,7 @@ struct DueCalendar: Sendable {
     return known.recurrence.preview(after: before, count: 1, in: known.zone).first?.note ?? ""
   }
 
-  private mutating func zone(_ name: String) -> Zone? {
+  mutating func zone(_ name: String) -> Zone? {
     if name == "UTC" { return .utc }
     if let known = zones[name] { return known }
     // The node that proposed the founding entry has checked every zone in it.

@@ -25,6 +25,7 @@ public struct Forecast: Sendable {
     public var schedule: ScheduleState
     /// Whether it is left out on request.
     public var isSkipped: Bool
+    public var exclusion: Exclusions.Cause?
     /// What a transition of the zone did to it. Set by `page`.
     public var transition = ""
 
@@ -81,8 +82,9 @@ public struct Forecast: Sendable {
     while found.count <= size, var cursor = cursors.popMin() {
       let (schedule, due) = (schedules[cursor.place], cursor.position.due)
       let isSkipped = cursor.skipped.contains(due)
-      found.append(Item(due: due, schedule: schedule, isSkipped: isSkipped))
-      if !isSkipped { cursor.runsLeft = cursor.runsLeft.map { $0 - 1 } }
+      let exclusion = calendar.stretch(of: schedule, from: due).cause
+      found.append(Item(due: due, schedule: schedule, isSkipped: isSkipped, exclusion: exclusion))
+      if !isSkipped, exclusion == nil { cursor.runsLeft = cursor.runsLeft.map { $0 - 1 } }
       cursor.position.due = calendar.next(of: schedule, after: due)
       if cursor.runsLeft != 0, admits(cursor.position) { cursors.insert(cursor) }
     }
@@ -94,7 +96,7 @@ public struct Forecast: Sendable {
     let first =
       schedule.isActive
       ? schedule.next ?? calendar.next(of: schedule, after: schedule.decided)
-      : calendar.next(of: schedule, after: max(schedule.decided, now))
+      : calendar.next(of: schedule, after: schedule.decidedOnceActive(now: now))
     // The last time that belongs to an earlier page.
     let passed = schedule.id > after.schedule ? after.due - .microseconds(1) : after.due
     let due = first > passed ? first : calendar.next(of: schedule, after: passed)
@@ -105,7 +107,7 @@ public struct Forecast: Sendable {
     guard schedule.runs > 0 else { return cursor }
     var used = schedule.fired + UInt64(schedule.buffered.count { $0.standsFor > 0 })
     if first <= passed {
-      let before = 1 + calendar.count(of: schedule, after: first, through: passed)
+      let before = calendar.countRuns(of: schedule, from: first, through: passed)
       used += before - min(before, UInt64(skipped.count { $0 <= passed }))
     }
     guard used < schedule.runs else { return nil }
@@ -121,5 +123,12 @@ public struct Forecast: Sendable {
         of: page[place].schedule, at: page[place].due)
     }
     return (page, items.count > size)
+  }
+}
+
+extension ScheduleState {
+  /// What `decided` will be at the end of its pause, or would be if it became active now.
+  func decidedOnceActive(now: Instant) -> Instant {
+    isActive ? decided : max(decided, resumption.map { $0 - .microseconds(1) } ?? now)
   }
 }

@@ -14,6 +14,10 @@ public struct SchedulePreview: Sendable {
   public private(set) var runs: [Run] = []
   /// Due times up to the last run that are left out on request.
   public private(set) var skipped: [Instant] = []
+  /// Of due times that are excluded in a row, the first, up to the last run.
+  public private(set) var excluded: [(due: Instant, cause: Exclusions.Cause)] = []
+  /// Whether the search for the next run was given up.
+  public private(set) var isCutShort = false
   /// Whether no run follows the last one.
   public private(set) var ends = false
   /// How much later than its expression the schedule is due.
@@ -24,23 +28,25 @@ public struct SchedulePreview: Sendable {
   ///   - frozenUntil: due times from `now` until then are left out by a freeze.
   public init(
     of schedule: ScheduleState, in zone: Zone, after: Instant, count: Int, now: Instant,
-    frozenUntil: Instant = .epoch
+    frozenUntil: Instant = .epoch, bundle: ZoneBundle? = nil
   ) {
-    var calendar = DueCalendar(zone: zone, named: schedule.zone)
+    var calendar = DueCalendar(zone: zone, named: schedule.zone, bundle: bundle)
     shift = schedule.expression.isEmpty ? .zero : DueCalendar.shift(of: schedule)
-    let decided = schedule.isActive ? schedule.decided : max(schedule.decided, now)
+    let decided = schedule.decidedOnceActive(now: now)
     let first = calendar.next(of: schedule, after: decided)
     let requested = calendar.requestedSkips(of: schedule, in: first...Instant.distantFuture)
     let isRequested = Set(requested)
+    let frozenUntil = max(frozenUntil, schedule.resumption ?? .epoch)
     let thaw = frozenUntil - .microseconds(1)
 
     var used = schedule.fired + UInt64(schedule.buffered.count { $0.standsFor > 0 })
     let firstRun = max(first, calendar.next(of: schedule, after: max(decided, thaw)))
     if schedule.runs > 0, firstRun <= after {
-      let before = 1 + calendar.count(of: schedule, after: firstRun, through: after)
+      let before = calendar.countRuns(of: schedule, from: firstRun, through: after)
       used += before - min(before, UInt64(requested.count { firstRun <= $0 && $0 <= after }))
     }
     var last = after
+    let limit = calendar.work + DueCalendar.maxWorkElsewhere / 4
     while true {
       let due = calendar.next(of: schedule, after: last)
       let isComing = due > decided
@@ -50,6 +56,16 @@ public struct SchedulePreview: Sendable {
         skipped.append(due)
       } else if due > now, due < frozenUntil {
         last = thaw
+        continue
+      } else if let cause = calendar.stretch(of: schedule, from: due).cause {
+        excluded.append((due, cause))
+        let run = calendar.nextRun(of: schedule, after: due, maxWork: limit - calendar.work)
+        guard run != .distantFuture else {
+          isCutShort = calendar.work >= limit
+          ends = !isCutShort
+          return
+        }
+        last = run - .microseconds(1)
         continue
       } else {
         let wall = Recurrence.once(due).preview(after: last, count: 1, in: zone)

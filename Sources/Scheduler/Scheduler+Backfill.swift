@@ -13,9 +13,17 @@ extension Scheduler {
     step.scheduleVersion = schedule.number
     let end = operation.spec.backfill.end
     var due = calendar.next(of: schedule, after: operation.lastDue)
-    while due < end, step.dueTimes.count < most {
-      step.dueTimes.append(due)
-      due = calendar.next(of: schedule, after: due)
+    let limit = calendar.work + DueCalendar.maxWork
+    while due < end, calendar.work < limit {
+      let stretch = calendar.stretch(of: schedule, from: due)
+      if (stretch.cause != nil) == operation.spec.backfill.runsExcluded {
+        guard step.dueTimes.count < most else { break }
+        step.dueTimes.append(due)
+        due = calendar.next(of: schedule, after: due)
+      } else {
+        step.searchedThrough = min(stretch.end, end) - .microseconds(1)
+        due = calendar.next(of: schedule, after: step.searchedThrough)
+      }
     }
     step.isFinal = due >= end
     return step
@@ -23,13 +31,27 @@ extension Scheduler {
 
   /// The number of due times from `start` up to but without `end`. It costs about as much as the range
   /// has days, and may decode the zone data, so it is not for the event loop.
+  /// - Returns: nil if the range has too many windows.
   public static func countDueTimes(
     of schedule: ScheduleState, from start: Instant, before end: Instant, zones: ZoneState
-  ) -> UInt64 {
+  ) -> (runs: UInt64, excluded: UInt64)? {
     var calendar = DueCalendar()
     calendar.setZones(zones)
     let first = calendar.next(of: schedule, after: start - .microseconds(1))
-    guard first < end, let last = calendar.last(of: schedule, before: end) else { return 0 }
-    return 1 + calendar.count(of: schedule, after: first, through: last)
+    let survey = calendar.survey(
+      schedule, from: first, before: end, maxWork: DueCalendar.maxWorkElsewhere)
+    return survey.next < end ? nil : (survey.runs.count, survey.excluded.count)
+  }
+
+  /// The due times up to `now` that are neither decided nor excluded. Not for the event loop.
+  public mutating func countUndecided(of schedules: [ScheduleState], now: Instant, zones: ZoneState)
+    -> UInt64
+  {
+    calendar.setZones(zones)
+    defer { calendar.forgetSchedules() }
+    return schedules.filter(\.isActive).reduce(0) { sum, schedule in
+      let first = calendar.next(of: schedule, after: schedule.decided)
+      return sum + calendar.countRuns(of: schedule, from: first, through: now)
+    }
   }
 }

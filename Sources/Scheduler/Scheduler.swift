@@ -14,6 +14,8 @@ public struct Scheduler: Sendable {
   static let mostDecisions = 1_024
   /// The most due times of one schedule that one call fires if they are late but not yet missed.
   static let mostLate = 64
+  /// The most queues whose next window one call computes.
+  private static let maxPlans = 64
 
   public init() {}
 
@@ -35,8 +37,9 @@ public struct Scheduler: Sendable {
     about machine: borrowing StateMachine, now: Instant, fires: Bool
   ) -> Decisions {
     var decisions = Decisions()
+    calendar.setZones(machine.zones)
+    planWindows(machine, now, &decisions)
     if fires {
-      calendar.setZones(machine.zones)
       compute(machine, &decisions)
       if machine.heldSince == nil { decideDueTimes(machine, now, &decisions) }
     }
@@ -47,11 +50,23 @@ public struct Scheduler: Sendable {
     return decisions
   }
 
+  private mutating func planWindows(
+    _ machine: borrowing StateMachine, _ now: Instant, _ decisions: inout Decisions
+  ) {
+    for queue in machine.queuesToPlan(at: now, limit: Scheduler.maxPlans) {
+      let plan = Exclusions(queue.windows) { calendar.zone($0) }.plan(at: now)
+      let command = PlanWindowCommand(
+        queue: queue.name, number: queue.number, zones: machine.zones.hash, plan: plan)
+      decisions.commands.append(Command(CommandHeader(.planWindow), body: command.encoded()))
+    }
+  }
+
   /// Computes the next due times of schedules that have none.
   private mutating func compute(_ machine: borrowing StateMachine, _ decisions: inout Decisions) {
     guard machine.hasUncomputedSchedules else { return }
-    let items = machine.uncomputedSchedules(limit: Scheduler.mostDecisions).map { schedule in
-      calendar.nextDue(of: schedule)
+    let limit = calendar.work + DueCalendar.maxWork
+    let items = machine.uncomputedSchedules(limit: Scheduler.mostDecisions).compactMap { schedule in
+      calendar.work < limit ? calendar.nextDue(of: schedule) : nil
     }
     guard !items.isEmpty else { return }
     let command = NextDueCommand(zones: machine.zones.hash, items: items)
@@ -64,10 +79,14 @@ public struct Scheduler: Sendable {
   ) {
     var fires: [FireCommand] = []
     var dueTimes = 0
+    let limit = calendar.work + DueCalendar.maxWork
     for schedule in machine.dueSchedules(at: now, limit: Scheduler.mostDecisions) {
-      guard dueTimes < Scheduler.mostDecisions else { break }
+      guard dueTimes < Scheduler.mostDecisions, calendar.work < limit else { break }
       let first = fires.count
       decideDueTimes(of: schedule, in: machine, now, &fires)
+      if schedule.hasExclusions, let last = fires[first...].indices.last {
+        fires[last].excludedUntil = calendar.excludedUntil(schedule, from: fires[last].next)
+      }
       for fire in fires[first...] { dueTimes += max(1, fire.madeUp.count) }
     }
     // The fires of one schedule are already in order and stay so, because due times strictly grow.
@@ -85,14 +104,17 @@ public struct Scheduler: Sendable {
   ) {
     guard var due = schedule.next, due <= now else { return }
     let zones = machine.zones.hash
-    let oldest = now - schedule.lateness
+    let oldest = max(now - schedule.lateness, machine.restore.choiceEnd)
     // Each fire may count as one run. Apply ignores fires above the limit of runs.
     var left =
       schedule.runs == 0
       ? Scheduler.mostLate : Int(clamping: schedule.runs - min(schedule.runs, schedule.fired))
     if due < oldest {
-      let bound = min(oldest, machine.freezeEdge(after: due))
-      let range = missed(schedule, zones, from: due, before: bound, now)
+      let choice = machine.restore.catchUp(for: due)
+      let bound = min(
+        choice == nil ? oldest : machine.restore.choiceEnd,
+        machine.freezeEdge(after: due, of: schedule.id))
+      let range = missed(schedule, choice ?? schedule.catchUp, zones, from: due, before: bound, now)
       fires.append(range)
       guard range.next >= oldest else { return }
       left -= 1
@@ -107,6 +129,10 @@ public struct Scheduler: Sendable {
           count: 1,
           // The stamped time may be late enough for this due time to count as missed.
           madeUp: schedule.catchUp == .all ? [due] : [], next: next))
+      if let cause = calendar.stretch(of: schedule, from: due).cause {
+        fires[fires.count - 1].excluded = .init(due...due, count: 1, calendar: cause.calendar)
+        fires[fires.count - 1].madeUp = []
+      }
       due = next
       lateCount += 1
       left -= 1
@@ -115,24 +141,31 @@ public struct Scheduler: Sendable {
 
   /// Combines all due times before `bound` into one range with a count, without listing them.
   private mutating func missed(
-    _ schedule: ScheduleState, _ zones: Hash128, from due: Instant, before bound: Instant,
-    _ now: Instant
+    _ schedule: ScheduleState, _ catchUp: CatchUpPolicy, _ zones: Hash128, from due: Instant,
+    before bound: Instant, _ now: Instant
   ) -> FireCommand {
-    let through = max(due, calendar.last(of: schedule, before: bound) ?? due)
+    var survey = calendar.survey(schedule, from: due, before: bound, maxWork: DueCalendar.maxWork)
+    let windowStart = now - schedule.catchUpWindow
+    if survey.next < bound, due < windowStart, windowStart <= survey.last {
+      // Too many stretches for one range. It ends before the window, or both parts would catch up.
+      survey = calendar.survey(
+        schedule, from: due, before: windowStart, maxWork: DueCalendar.maxWork)
+    }
     var command = FireCommand(
-      schedule: schedule.id, number: schedule.number, zones: zones, due: due, through: through,
-      count: 1 + calendar.count(of: schedule, after: due, through: through),
-      next: calendar.next(of: schedule, after: through))
-    let skipped = command.count > 1 ? calendar.requestedSkips(of: schedule, in: due...through) : []
+      schedule: schedule.id, number: schedule.number, zones: zones, due: due, through: survey.last,
+      count: survey.runs.count + survey.excluded.count, next: survey.next)
+    if let times = survey.excluded.times, let cause = survey.cause {
+      command.excluded = FireCommand.Excluded(
+        times, count: survey.excluded.count, calendar: cause.calendar, others: survey.runs.times)
+    }
+    guard let runs = survey.runs.times else { return command }
+    let skipped = survey.runs.count > 1 ? calendar.requestedSkips(of: schedule, in: runs) : []
     let isSkipped = Set(skipped)
     if !skipped.isEmpty {
-      var newest = UInt64(skipped.count) < command.count ? through : .epoch
-      while isSkipped.contains(newest) {
-        newest = calendar.last(of: schedule, before: newest) ?? .epoch
-      }
-      command.requested = FireCommand.RequestedSkips(times: skipped, newestOther: newest)
+      command.requested = FireCommand.RequestedSkips(
+        times: skipped, newestOther: calendar.lastRun(of: schedule, in: runs, without: isSkipped))
     }
-    guard schedule.catchUp == .all else { return command }
+    guard catchUp == .all else { return command }
     // The stamped time may be a little later than `now`, and apply refuses times older than the
     // window.
     let window = schedule.catchUpWindow - .milliseconds(100)
@@ -140,13 +173,13 @@ public struct Scheduler: Sendable {
     if schedule.runs > 0 {
       limit = min(limit, Int(clamping: schedule.runs - min(schedule.runs, schedule.fired)))
     }
-    var time = due
+    var time = runs.lowerBound
     if time < now - window {
-      time = calendar.next(of: schedule, after: (now - window) - .microseconds(1))
+      time = calendar.nextRun(of: schedule, after: (now - window) - .microseconds(1))
     }
-    while time <= through, command.madeUp.count < limit {
+    while time <= runs.upperBound, command.madeUp.count < limit {
       if !isSkipped.contains(time) { command.madeUp.append(time) }
-      time = calendar.next(of: schedule, after: time)
+      time = calendar.nextRun(of: schedule, after: time)
     }
     return command
   }

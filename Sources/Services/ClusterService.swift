@@ -39,7 +39,7 @@ struct ClusterService {
       }
     }
     registerChanges(into: &router)
-    context.registerWrite(&router, Method.release, .release)
+    node.serve(into: &router, Method.release, .write) { ReleaseCall.start($0, context) }
     node.serve(into: &router, Method.updateZones, .leader) { call in
       do throws(Failure) {
         let request = try UpdateZonesRequest(decoding: call.request)

@@ -12,7 +12,11 @@ struct QueueService {
     typealias Method = Methods.QueueService
     context.registerRead(&router, Method.getQueue, .getQueue)
     context.registerRead(&router, Method.listQueues, .listQueues)
-    context.registerWrite(&router, Method.updateQueue, .updateQueue)
+    context.registerWrite(
+      &router, Method.updateQueue, .updateQueue, reading: UpdateQueueRequest.self
+    ) { (request, checks) throws(Failure) in
+      try checks.windows(request.queue?.windows ?? [], at: "queue.windows")
+    }
     context.registerWrite(&router, Method.pauseQueue, .pauseQueue)
     context.registerWrite(&router, Method.resumeQueue, .resumeQueue)
     context.registerWrite(&router, Method.createPool, .createPool)
@@ -22,7 +26,9 @@ struct QueueService {
     context.registerWrite(&router, Method.deletePool, .deletePool)
     context.registerRead(&router, Method.listHolds, .listHolds)
     context.registerWrite(&router, Method.releaseHold, .releaseHold)
-    context.registerWrite(&router, Method.freeze, .freeze)
+    context.registerWrite(&router, Method.freeze, .freeze) { (body) throws(Failure) in
+      try FreezeRequest(decoding: body).checkFilter()
+    }
     context.registerWrite(&router, Method.unfreeze, .unfreeze)
     context.registerRead(&router, Method.listFreezes, .listFreezes)
   }

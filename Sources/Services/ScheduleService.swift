@@ -32,6 +32,7 @@ struct ScheduleService {
     context.registerRead(&router, Method.getSchedule, .getSchedule)
     context.registerRead(&router, Method.listSchedules, .listSchedules)
     context.registerRead(&router, Method.listSkips, .listSkips)
+    registerCalendars(into: &router)
     context.node.serve(into: &router, Method.previewSchedule, .read) { [context] call in
       do throws(Failure) {
         try PreviewCall.start(call, context)
@@ -39,6 +40,19 @@ struct ScheduleService {
         call.fail(error, at: context.node.appliedPosition)
       }
     }
+  }
+
+  private func registerCalendars(into router: inout Router) {
+    typealias Method = Methods.ScheduleService
+    context.registerWrite(
+      &router, Method.createCalendar, .createCalendar, reading: CreateCalendarRequest.self
+    ) { (request, checks) throws(Failure) in try checks.calendar(request.calendar) }
+    context.registerWrite(
+      &router, Method.updateCalendar, .updateCalendar, reading: UpdateCalendarRequest.self
+    ) { (request, checks) throws(Failure) in try checks.calendar(request.calendar) }
+    context.registerWrite(&router, Method.deleteCalendar, .deleteCalendar)
+    context.registerRead(&router, Method.getCalendar, .getCalendar)
+    context.registerRead(&router, Method.listCalendars, .listCalendars)
   }
 
   private func create(_ router: inout Router, _ method: Messages.Method) {

@@ -115,6 +115,12 @@ extension Checks {
       check(["schedules", "\(index)", "cron"], expression)
       check(["schedules", "\(index)", "every"], interval)
       check(["schedules", "\(index)", "timezone"], zoneName)
+      guard case .array(let windows) = schedules[index]["exclusions"] else { continue }
+      for window in windows.indices.prefix(WindowCheck.maxCount) {
+        let keys = ["schedules", "\(index)", "exclusions", "\(window)"]
+        check(keys + ["cron"], windowStart)
+        check(keys + ["timezone"], zoneName)
+      }
     }
     return failures
   }

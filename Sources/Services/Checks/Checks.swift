@@ -69,6 +69,7 @@ struct Checks: Sendable {
     }
     try Checks.json(schedule.payload, schedule.contentType, at: "\(path).payload")
     _ = try zone(schedule.zone, at: "\(path).zone")
+    try windows(schedule.exclusions, at: "\(path).exclusions")
     switch schedule.timing {
     case .cron, .interval: _ = try recurrence(schedule, at: path)
     case .atTime, nil: break

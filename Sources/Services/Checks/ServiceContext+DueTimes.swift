@@ -35,7 +35,7 @@ extension ServiceContext {
 
 extension Instant {
   /// RFC 3339, without the fraction of a whole second.
-  fileprivate var shortText: String {
+  var shortText: String {
     microseconds % 1_000_000 == 0 ? "\(description.dropLast(8))Z" : description
   }
 }

@@ -1,3 +1,4 @@
+internal import Cron
 internal import Messages
 internal import Node
 internal import Scheduler
@@ -51,10 +52,15 @@ struct ForecastCall {
     if let refusal = call.refusal { return call.fail(refusal) }
     var response = ForecastResponse()
     let isHeld = node.heldSince != nil
-    let freezes = node.freezes
+    var windows: [String: Exclusions] = [:]
     for item in items {
       // The job may have been deleted since.
-      guard let job = node.readMachine({ $0.outlook(ofJob: item.schedule.job) }) else { continue }
+      guard let job = node.readMachine({ $0.outlook(ofSchedule: item.schedule.id) }) else {
+        continue
+      }
+      let closed =
+        windows[job.queue] ?? Exclusions(job.queueWindows) { try? node.zones?.zone(named: $0) }
+      windows[job.queue] = closed
       let isBusy =
         item.due == item.schedule.next
         && node.readMachine { $0.skipsForOverlap(schedule: item.schedule.id) } == true
@@ -62,7 +68,7 @@ struct ForecastCall {
         ForecastResponse.Item(
           schedule: "\(job.name)/\(item.schedule.name)", job: job.name, dueTime: item.due,
           usualDuration: job.usualDuration,
-          note: ForecastCall.note(item, job, freezes, isHeld: isHeld, isBusy: isBusy),
+          note: ForecastCall.note(item, job, closed, isHeld: isHeld, isBusy: isBusy),
           skipped: item.isSkipped, zone: item.schedule.zone))
     }
     if hasMore, let last = items.last { response.nextPageToken = page.token(after: last.position) }
@@ -70,22 +76,29 @@ struct ForecastCall {
   }
 
   private static func note(
-    _ item: Forecast.Item, _ job: JobOutlook, _ freezes: [FreezeRecord], isHeld: Bool, isBusy: Bool
+    _ item: Forecast.Item, _ job: JobOutlook, _ closed: Exclusions, isHeld: Bool, isBusy: Bool
   ) -> String {
     var notes: [String] = []
     if item.isSkipped { notes.append("skipped on request") }
-    if item.schedule.isPaused { notes.append("will not run: the schedule is paused") }
+    if let cause = item.exclusion { notes.append("will not run: excluded by \(cause)") }
+    if item.schedule.isPaused, item.schedule.resumption == nil {
+      notes.append("will not run: the schedule is paused")
+    }
     if !item.schedule.isEnabled { notes.append("will not run: the schedule is disabled") }
     if !job.isEnabled { notes.append("will not run: the job is disabled") }
-    let covering = freezes.filter { item.due < ($0.pause?.untilTime ?? .distantFuture) }
-    if let freeze = covering.first(where: { $0.scope != .queues }) {
-      let isTimed = freeze.pause?.untilTime != nil
+    if item.due < job.frozenUntil {
+      let isTimed = job.frozenUntil != .distantFuture
       notes.append(isTimed ? "will not run: frozen" : "will not run: frozen until further notice")
     }
     if notes.isEmpty {
-      if !covering.isEmpty { notes.append("will wait: the queues are frozen") }
+      if item.due < job.runsFrozenUntil { notes.append("will wait: the queues are frozen") }
       if isHeld { notes.append("may not run: the cluster is held after a restore") }
-      if let queue = job.pausedQueue { notes.append("will wait: the queue \(queue) is paused") }
+      if item.due < job.queuePausedUntil {
+        notes.append("will wait: the queue \(job.queue) is paused")
+      }
+      if let cause = closed.stretch(from: item.due).cause {
+        notes.append("will wait: the queue \(job.queue) is closed by \(cause)")
+      }
       if isBusy { notes.append("may not run: an earlier execution has not ended") }
     }
     if !item.transition.isEmpty { notes.append(item.transition) }

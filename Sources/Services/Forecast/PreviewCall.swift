@@ -58,28 +58,33 @@ struct PreviewCall {
         "spread makes each of these times later by less than \(spread); the id decides by how much, "
           + "so preview the schedule once it is created")
     }
-    for (field, isSet) in [
-      ("exclusions", !message.exclusions.isEmpty), ("calendars", !message.calendars.isEmpty),
-    ] where isSet {
-      response.warnings.append(
-        "\(field) leave out none of these times: this release refuses a schedule that has them")
+    guard !message.exclusions.isEmpty || !message.calendars.isEmpty else {
+      return try finish(response, state)
     }
-    try finish(response, state)
+    try Checks(node).windows(message.exclusions, at: "definition.exclusions")
+    guard let whole = node.readMachine({ $0.excluding(message, from: state) }) else {
+      throw ServiceContext.busy
+    }
+    try finish(response, whole.mapError(\.clientFailure).get())
   }
 
   private func ofStored(_ message: Schedule) throws(Failure) {
     guard let id = RecordID(text: message.id), let state = node.readMachine({ $0.schedule(id) })
     else { throw Refusal.notFound(.schedule, name: request.schedule).clientFailure }
-    let ends = node.freezes.filter { $0.scope != .queues }.map { $0.pause?.untilTime }
-    let thaw = ends.compactMap { $0 }.max()
+    let job = node.readMachine { $0.outlook(ofSchedule: id) }
+    let thaw = job.flatMap {
+      [.epoch, .distantFuture].contains($0.frozenUntil) ? nil : $0.frozenUntil
+    }
     var response = try describe(state, message, isStored: true)
     if let thaw { response.warnings.append("a freeze leaves out the due times before \(thaw)") }
+    if let end = state.resumption {
+      response.warnings.append("a pause leaves out the due times before \(end)")
+    }
     let obstacles = [
-      (state.isPaused, "the schedule is paused"), (!state.isEnabled, "the schedule is disabled"),
-      (
-        node.readMachine { $0.outlook(ofJob: state.job) }?.isEnabled == false, "its job is disabled"
-      ),
-      (ends.contains(nil), "schedules are frozen"),
+      (state.isPaused && state.resumption == nil, "the schedule is paused"),
+      (!state.isEnabled, "the schedule is disabled"),
+      (job?.isEnabled == false, "its job is disabled"),
+      (job?.frozenUntil == .distantFuture, "schedules are frozen"),
       (node.heldSince != nil, "the cluster is held after a restore"),
     ]
     for (holds, text) in obstacles where holds {
@@ -114,12 +119,13 @@ struct PreviewCall {
     _ described: PreviewScheduleResponse, _ state: ScheduleState, frozenUntil: Instant = .epoch
   ) throws(Failure) {
     let zone = try Checks(node).zone(state.zone, at: "definition.zone")
-    let (now, position) = (node.wallClock, node.appliedPosition)
+    let (now, position, bundle) = (node.wallClock, node.appliedPosition, node.zones)
     let after = request.afterTime ?? now
     let count = request.count == 0 ? 10 : Int(request.count)
     let isAccepted = node.runOffLoop(bytes: ServiceContext.largeRequestSize) {
       let preview = SchedulePreview(
-        of: state, in: zone, after: after, count: count, now: now, frozenUntil: frozenUntil)
+        of: state, in: zone, after: after, count: count, now: now, frozenUntil: frozenUntil,
+        bundle: bundle)
       return described.adding(preview).encoded()
     } then: { bytes in
       call.respond(bytes, at: position)
@@ -137,6 +143,13 @@ extension PreviewScheduleResponse {
       Item(
         dueTime: $0.time.due, local: $0.time.wallText, note: $0.note,
         utcOffset: .seconds($0.time.offset))
+    }
+    if !preview.excluded.isEmpty {
+      let times = Findings.list(preview.excluded.map { "from \($0.due.shortText) by \($0.cause)" })
+      response.warnings.append("excluded, and not shown: \(times)")
+    }
+    if preview.isCutShort {
+      response.warnings.append("every further due time in sight is excluded")
     }
     if !preview.skipped.isEmpty {
       let times = Findings.list(preview.skipped.map(\.description))

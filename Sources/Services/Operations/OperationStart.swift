@@ -61,9 +61,32 @@ struct OperationStart {
   }
 
   func backfill(_ request: BackfillScheduleRequest) throws(Failure) {
+    guard !request.skip.isEmpty else { return try backfill(request, of: nil) }
+    guard request.range == nil else {
+      throw Refusal.exclusive("skip", other: "range").clientFailure
+    }
+    let list = ListSkipsRequest(pageSize: 100, schedule: request.schedule)
+    context.node.query(Query(.listSkips, list.encoded()), for: call) { answer in
+      guard case .success(let bytes) = answer.result else { return fail(answer) }
+      do throws(Failure) {
+        let skips = try ListSkipsResponse(decoding: bytes).skips
+        guard let skip = skips.first(where: { $0.id == request.skip }) else {
+          throw .notFound("skip", String(request.skip.prefix(64)))
+        }
+        var ranged = request
+        ranged.range = skip.range
+        try backfill(ranged, of: skip)
+      } catch {
+        fail(error)
+      }
+    }
+  }
+
+  private func backfill(_ request: BackfillScheduleRequest, of skip: Skip?) throws(Failure) {
     let node = context.node
     var spec = OperationSpec(.backfill)
     spec.backfill = try OperationRequests.backfill(request, now: node.wallClock)
+    spec.backfill.runsExcluded = skip?.reason == .excluded
     let get = GetScheduleRequest(schedule: request.schedule)
     node.query(Query(.getSchedule, get.encoded()), for: call) { answer in
       guard case .success(let bytes) = answer.result, let found = try? Schedule(decoding: bytes)
@@ -79,13 +102,23 @@ struct OperationStart {
       spec.backfill.schedule = id
       let range = spec.backfill
       // It takes about as long as the check of a request of this size.
-      context.checkOffLoop(bytes: 1 << 20, refused: { fail($0) }) { (count: UInt64) in
+      context.checkOffLoop(bytes: 1 << 20, refused: { fail($0) }) {
+        (found: (runs: UInt64, excluded: UInt64)?) in
+        guard let found else {
+          return fail(.field("range", .fieldInvalid, "it has too many windows to count: split it"))
+        }
+        let count = range.runsExcluded ? found.excluded : found.runs
+        if let failure = skip?.refusalOfBackfill(finding: count) { return fail(failure) }
         let most = OperationRequests.mostDueTimes
         guard count <= most else {
           return fail(
             .field("range", .fieldInvalid, "it has \(count) due times, at most \(most) may be"))
         }
-        let warnings = OperationRequests.warnings(about: range, of: schedule, count: count)
+        var warnings = OperationRequests.warnings(
+          about: range, of: schedule, count: found.runs + found.excluded)
+        if found.excluded > 0, skip == nil {
+          warnings.append("calendars and exclusions leave out \(found.excluded) of its due times")
+        }
         finish(
           StartOperationCommand(spec, Tally(complete: count)), isDryRun: request.validateOnly,
           warnings: AnswerWarnings(warnings, in: \Operation.warnings))
@@ -126,5 +159,17 @@ struct OperationStart {
     response.operation = context.worded(operation)
     if operation.state == .dryRun { response.wouldTouch = operation.total }
     return NodeAnswer(.success(response.encoded()), at: answer.position)
+  }
+}
+
+extension Skip {
+  /// A backfill of a skip never repeats a run. One of a range may.
+  fileprivate func refusalOfBackfill(finding found: UInt64) -> Failure? {
+    guard !madeUpBy.isEmpty || count != 0 && count != found else { return nil }
+    let why =
+      madeUpBy.isEmpty
+      ? "has \(count) due times and its range \(found), as others ran between or a definition changed"
+      : "is made up by \(madeUpBy)"
+    return Failure(.failedPrecondition, .fieldInvalid, "the skip \(why): give a range instead")
   }
 }

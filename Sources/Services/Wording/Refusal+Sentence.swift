@@ -14,6 +14,7 @@ extension Refusal {
     case .denied(let denial): denial.sentence
     case .flow(let refusal): refusal.sentence
     case .secret(let refusal): refusal.sentence
+    case .calendar(let refusal): refusal.sentence
     case .pool(let refusal): refusal.sentence
     case .foreignSession: "this session belongs to another principal: open one of your own"
     case .lastAdmin:
@@ -130,6 +131,8 @@ extension Refusal {
     case .notFound(let kind, let name): "there is no \(kind.name) \(quoted(name))"
     case .unknownReference(let field, let kind, let name) where field.hasPrefix("binding."):
       "there is no \(kind.name) \(quoted(name)): name one that 'clusterctl \(kind.name) list' shows"
+    case .unknownReference(_, .calendar, let name):
+      "there is no calendar \(quoted(name)): create it with 'clusterctl calendar create'"
     case .unknownReference(_, .pool, let name):
       "there is no pool \(quoted(name)): create it with 'clusterctl pool create'"
     case .unknownReference(_, let kind, let name):
@@ -299,6 +302,7 @@ extension Refusal {
       case .queue:
         "description, labels, concurrency, depth_limit, rate, weights, concurrency_per_key, "
           + "depth_limit_per_key, windows"
+      case .calendar: "description, zone, days, windows, labels"
       case .pool: "description, units, labels"
       case .settings:
         "payload_bytes, result_bytes, event_bytes, log_bytes_per_attempt, queue_depth, sessions, "

@@ -1,0 +1,104 @@
+import StateMachine
+import Units
+
+/// Tells runs from excluded due times. Each walk takes a step for a stretch, however many due times
+/// that has, and has a bound: windows may cover all time.
+extension DueCalendar {
+  /// The bounds of `work` for one walk: on the event loop, and on other threads.
+  static let maxWork = 10_000
+  static let maxWorkElsewhere = 1_000_000
+
+  /// The due times of a range.
+  struct Survey {
+    struct Part {
+      /// From the first to the last.
+      private(set) var times: ClosedRange<Instant>?
+      private(set) var count: UInt64 = 0
+
+      mutating func add(_ more: ClosedRange<Instant>, count: UInt64) {
+        times = (times ?? more).lowerBound...more.upperBound
+        self.count += count
+      }
+    }
+
+    var runs = Part()
+    var excluded = Part()
+    /// Of the first excluded one.
+    var cause: Exclusions.Cause?
+    /// The last due time that is counted, and the one after it. That is still inside the range if the
+    /// walk has reached its bound.
+    var last: Instant
+    var next: Instant
+  }
+
+  /// - Parameter first: a due time.
+  mutating func survey(
+    _ schedule: ScheduleState, from first: Instant, before bound: Instant, maxWork: Int
+  ) -> Survey {
+    var survey = Survey(last: first, next: first)
+    let limit = work + maxWork
+    while survey.next < bound, work < limit {
+      let due = survey.next
+      let stretch = stretch(of: schedule, from: due)
+      survey.last = max(due, last(of: schedule, before: min(stretch.end, bound)) ?? due)
+      survey.next = next(of: schedule, after: survey.last)
+      let count = 1 + count(of: schedule, after: due, through: survey.last)
+      if stretch.cause == nil {
+        survey.runs.add(due...survey.last, count: count)
+      } else {
+        survey.excluded.add(due...survey.last, count: count)
+        survey.cause = survey.cause ?? stretch.cause
+      }
+    }
+    return survey
+  }
+
+  /// The number of runs from the due time `first` up to and including `last`. Not for the event loop.
+  mutating func countRuns(of schedule: ScheduleState, from first: Instant, through last: Instant)
+    -> UInt64
+  {
+    survey(schedule, from: first, before: last + .microseconds(1), maxWork: Self.maxWorkElsewhere)
+      .runs.count
+  }
+
+  /// The first due time after `time` that is not excluded; `distantFuture` if the walk finds none.
+  mutating func nextRun(
+    of schedule: ScheduleState, after time: Instant, maxWork: Int = DueCalendar.maxWork
+  ) -> Instant {
+    var due = next(of: schedule, after: time)
+    let limit = work + maxWork
+    while due != .distantFuture, work < limit {
+      let stretch = stretch(of: schedule, from: due)
+      if stretch.cause == nil { return due }
+      due = next(of: schedule, after: stretch.end - .microseconds(1))
+    }
+    return .distantFuture
+  }
+
+  /// The last due time in `runs` that is neither excluded nor in `skipped`; the epoch if there is none.
+  mutating func lastRun(
+    of schedule: ScheduleState, in runs: ClosedRange<Instant>, without skipped: Set<Instant>
+  ) -> Instant {
+    var (due, newest) = (runs.lowerBound, Instant.epoch)
+    while due <= runs.upperBound {
+      let end = min(stretch(of: schedule, from: due).end, runs.upperBound + .microseconds(1))
+      var candidate = end
+      repeat {
+        candidate = last(of: schedule, before: candidate) ?? .epoch
+      } while candidate >= due && skipped.contains(candidate)
+      if candidate >= due { newest = candidate }
+      due = nextRun(of: schedule, after: end - .microseconds(1))
+    }
+    return newest
+  }
+
+  /// `NextDue.excludedUntil` for the due time `next`.
+  mutating func excludedUntil(_ schedule: ScheduleState, from next: Instant) -> Instant {
+    guard next != .distantFuture, stretch(of: schedule, from: next).cause != nil else {
+      return .epoch
+    }
+    // One walk serves all due times that it has passed.
+    if let known = schedule.nextRun, known > next { return known }
+    return nextRun(of: schedule, after: next)
+  }
+}
