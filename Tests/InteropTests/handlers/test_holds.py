@@ -35,7 +35,7 @@ class Holds(NodeCase):
         self.ctl(
             "module",
             "apply",
-            write(self.folder / "m", FILES | {"manifest.json": manifest(jobs, **keys)}),
+            write(self.folder / "m", FILES | {"module.json": manifest(jobs, **keys)}),
         )
         self.worker("w")
         ran = {name: self.first_attempt(name) for name in FILES}
