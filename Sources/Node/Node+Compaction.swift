@@ -1,3 +1,4 @@
+import GRPC
 public import Messages
 import NIOCore
 import NIOPosix

@@ -48,7 +48,7 @@ enum ExecutionText {
   /// What its request has set, beside queue, labels and payload.
   static func settings(_ execution: Execution) -> [String] {
     let isJSON = execution.contentType == "application/json"
-    let all = [
+    let all: [(String, String)] = [
       ("priority", "\(execution.priority)"),
       ("origin", execution.origin == .boot ? "the boot of its host" : ""),
       ("runs on", execution.placement?.required ?? ""),
