@@ -286,6 +286,13 @@ import Units
     #expect(worker.state.changes.isEmpty)
   }
 
+  @Test func failureWhoseResultIsRefusedStaysFinal() {
+    let failure = EndReport.Failure(outcome: .failed, error: "no", retryRequest: .final)
+    let report = EndReport(execution: "e", token: 5, failure: failure, result: Bytes("1".utf8))
+    let refusal = WorkerInput.Refusal(code: 12, reason: "", message: "", field: "fail.result")
+    #expect(report.reduced(after: refusal) == EndReport(execution: "e", token: 5, failure: failure))
+  }
+
   /// The request for a later retry was invalid. The error must say so, since the next attempt comes
   /// too soon.
   @Test func addsTheInvalidLineToTheExitCodesError() throws {
