@@ -43,8 +43,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 32, 0},
   {65534, 0, 0, 0, 0},
   {1, 3, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 0, 32, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 32, 0},
   {9, 0, 2, 32, 0},
@@ -70,9 +70,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 3, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 0, 3, 32, 0},
+  {9, 0, 1, 32, 0},
+  {9, 0, 0, 32, 0},
   {65534, 0, 0, 0, 0},
   {1, 17, 4, 0, 0},
   {1, 17, 4, 0, 0},
@@ -366,7 +366,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
-  {65535, 67, 4, 0, 0},
+  {9, 67, 4, 32, 0},
   {9, 13, 4, 33, 0},
   {9, 11, 4, 32, 0},
   {9, 12, 4, 32, 0},
@@ -386,6 +386,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {9, 16, 3, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 13, 3, 0, 0},
   {1, 0, 2, 4, 0},
@@ -434,11 +438,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 15, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
+  {9, 15, 3, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 0, 32, 0},
+  {9, 0, 0, 32, 0},
+  {9, 0, 3, 0, 0},
+  {9, 0, 1, 0, 0},
+  {9, 0, 0, 1, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -605,11 +613,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 92, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
+  {9, 0, 2, 32, 0},
+  {9, 0, 2, 32, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 8, 0},
@@ -1836,12 +1845,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 17, 0},
   {1, 0, 2, 8, 0},
   {9, 9, 4, 32, 0},
-  {65535, 10, 4, 0, 0},
+  {9, 10, 4, 32, 0},
   {1, 11, 4, 0, 0},
   {1, 12, 4, 0, 0},
   {1, 14, 4, 0, 0},
   {6, 0, 2, 32, 0},
-  {65535, 15, 4, 0, 0},
+  {9, 15, 4, 32, 0},
   {9, 16, 4, 32, 0},
   {9, 18, 4, 33, 0},
   {9, 13, 4, 33, 0},
@@ -2828,6 +2837,10 @@ const char *const carillon_field_names[] = {
   "step",
   "host",
   NULL,
+  NULL,
+  NULL,
+  "disposition",
+  NULL,
   "reason",
   "detail",
   "on",
@@ -2880,6 +2893,10 @@ const char *const carillon_field_names[] = {
   "note",
   "time",
   "expire_time",
+  "role",
+  "not_self",
+  "requesters",
+  "revision",
   NULL,
   "job",
   "payload",
@@ -3048,6 +3065,7 @@ const char *const carillon_field_names[] = {
   NULL,
   "execution",
   "note",
+  "revision",
   NULL,
   "execution",
   "note",
@@ -4894,12 +4912,12 @@ const carillon_message_rule carillon_message_rules[] = {
   {22, 8, 9, 0, 0}, /* carillon.v1.Timeouts */
   {30, 4, 9, 0, 0}, /* carillon.v1.Concurrency */
   {34, 5, 9, 0, 0}, /* carillon.v1.RateLimit */
-  {39, 4, 65535, 0, 0}, /* carillon.v1.Deduplication */
+  {39, 4, 9, 0, 0}, /* carillon.v1.Deduplication */
   {43, 3, 9, 0, 0}, /* carillon.v1.Placement */
   {46, 8, 9, 0, 0}, /* carillon.v1.Target */
   {54, 3, 9, 0, 0}, /* carillon.v1.PoolClaim */
   {57, 10, 1, 0, 0}, /* carillon.v1.ResourceLimits */
-  {67, 4, 65535, 0, 0}, /* carillon.v1.Approval */
+  {67, 4, 9, 0, 0}, /* carillon.v1.Approval */
   {71, 5, 9, 0, 0}, /* carillon.v1.Retention */
   {76, 4, 9, 0, 0}, /* carillon.v1.Retention.Rule */
   {80, 5, 9, 0, 0}, /* carillon.v1.SecretReference */
@@ -4946,327 +4964,327 @@ const carillon_message_rule carillon_message_rules[] = {
   {303, 5, 65535, 0, 0}, /* carillon.v1.ListOperationsResponse */
   {308, 2, 6, 0, 0}, /* carillon.v1.CancelOperationRequest */
   {310, 2, 65535, 0, 0}, /* carillon.v1.WaitOperationRequest */
-  {312, 72, 65535, 0, 0}, /* carillon.v1.Execution */
-  {384, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
-  {391, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
-  {415, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
-  {427, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
-  {431, 6, 65535, 0, 0}, /* carillon.v1.ApprovalState */
-  {437, 32, 65535, 0, 0}, /* carillon.v1.EnqueueRequest */
-  {469, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
-  {475, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
-  {477, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
-  {479, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
-  {483, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
-  {494, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
-  {499, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
-  {501, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
-  {506, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
-  {509, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
-  {516, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
-  {521, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
-  {528, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
-  {531, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
-  {536, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
-  {543, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
-  {550, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
-  {558, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
-  {563, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
-  {570, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
-  {573, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
-  {575, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
-  {582, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
-  {587, 12, 65535, 0, 0}, /* carillon.v1.FlowNode */
-  {599, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
-  {602, 3, 65535, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
-  {605, 3, 65535, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
-  {608, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
-  {665, 4, 1, 0, 0}, /* carillon.v1.Interval */
-  {669, 5, 7, 0, 0}, /* carillon.v1.Pause */
-  {674, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
-  {677, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
-  {679, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
-  {685, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
-  {690, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
-  {695, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
-  {699, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
-  {703, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
-  {705, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
-  {710, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
-  {714, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
-  {719, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
-  {724, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
-  {727, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
-  {735, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
-  {742, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
-  {747, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
-  {752, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
-  {757, 9, 65535, 0, 0}, /* carillon.v1.Skip */
-  {766, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
-  {772, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
-  {775, 21, 9, 0, 0}, /* carillon.v1.Calendar */
-  {796, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
-  {799, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
-  {801, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
-  {806, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
-  {809, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
-  {814, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
-  {818, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
-  {822, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
-  {827, 17, 9, 0, 0}, /* carillon.v1.Hello */
-  {844, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
-  {850, 10, 9, 0, 0}, /* carillon.v1.Launch */
-  {860, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
-  {873, 47, 65535, 0, 0}, /* carillon.v1.Lease */
-  {920, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
-  {930, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
-  {935, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
-  {938, 8, 65535, 0, 0}, /* carillon.v1.Complete */
-  {946, 16, 9, 0, 0}, /* carillon.v1.Fail */
-  {962, 4, 9, 0, 0}, /* carillon.v1.Hold */
-  {966, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
-  {973, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
-  {983, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
-  {985, 4, 1, 0, 0}, /* carillon.v1.Extend */
-  {989, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
-  {994, 13, 65535, 0, 0}, /* carillon.v1.WorkRequest */
-  {1007, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
-  {1009, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
-  {1011, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
-  {1014, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
-  {1022, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
-  {1028, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
-  {1033, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
-  {1035, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
-  {1038, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
-  {1041, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
-  {1045, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
-  {1047, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
-  {1049, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
-  {1053, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
-  {1057, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
-  {1063, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
-  {1067, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
-  {1071, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
-  {1073, 4, 65535, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
-  {1077, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
-  {1080, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
-  {1084, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
-  {1087, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
-  {1091, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
-  {1094, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
-  {1098, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1100, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1105, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1130, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1135, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1140, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1142, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1147, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1185, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1188, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1192, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1194, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1199, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1204, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1209, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1213, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1215, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1219, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1224, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1258, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1261, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1263, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1268, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1271, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1276, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1280, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1289, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1293, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1296, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1298, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1304, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1314, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1317, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1321, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1324, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1371, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1376, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1378, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1407, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1407, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1411, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1420, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1424, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1429, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1437, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1441, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1443, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1447, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1449, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1453, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1459, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1463, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1469, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1473, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1476, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1480, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1480, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1486, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1508, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1511, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1513, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1518, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1520, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1522, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1528, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1537, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1545, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1551, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1555, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1560, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1563, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1567, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1570, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1577, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1582, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1590, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1599, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1637, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1640, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1642, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1647, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1650, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1655, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1659, 43, 9, 0, 0}, /* carillon.v1.Consumer */
-  {1702, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1705, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1707, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1712, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1715, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1720, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1724, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1728, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1730, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1735, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1740, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1744, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1747, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1750, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1756, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1758, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1760, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1762, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1767, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1772, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1776, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1780, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1783, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1789, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1791, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1796, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1802, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1805, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1809, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1813, 62, 65535, 0, 0}, /* carillon.v1.Job */
-  {1875, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1880, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1883, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1886, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1889, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1891, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1897, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1902, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1910, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {1915, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {1938, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {1943, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {1946, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {1949, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {1957, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1962, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1967, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1970, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {1974, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {1986, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {1991, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {1993, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {1999, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2004, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2007, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2011, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2025, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2030, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2032, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2039, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2043, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2045, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2048, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2054, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2060, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2062, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2064, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2067, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2072, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2095, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2103, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2110, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2114, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2124, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2129, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2137, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2139, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2143, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2152, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2154, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2159, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2163, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2166, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2170, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2175, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2179, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2182, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2185, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2192, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2198, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2213, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2234, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2262, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2262, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2267, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2270, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2272, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2275, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2278, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2283, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2287, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2293, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2296, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2298, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2300, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2302, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2304, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2325, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2328, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2330, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2335, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2338, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2343, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2347, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2349, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2351, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2355, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2359, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2364, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2367, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2371, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2376, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2378, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2382, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2427, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2427, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2432, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2435, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {312, 76, 65535, 0, 0}, /* carillon.v1.Execution */
+  {388, 7, 65535, 0, 0}, /* carillon.v1.Waiting */
+  {395, 24, 65535, 0, 0}, /* carillon.v1.Attempt */
+  {419, 12, 65535, 0, 0}, /* carillon.v1.DueTime */
+  {431, 4, 65535, 0, 0}, /* carillon.v1.ExecutionProgress */
+  {435, 10, 9, 0, 0}, /* carillon.v1.ApprovalState */
+  {445, 32, 9, 0, 0}, /* carillon.v1.EnqueueRequest */
+  {477, 6, 65535, 0, 0}, /* carillon.v1.EnqueueResponse */
+  {483, 2, 9, 0, 0}, /* carillon.v1.EnqueueBatchRequest */
+  {485, 2, 65535, 0, 0}, /* carillon.v1.EnqueueBatchResponse */
+  {487, 4, 65535, 0, 0}, /* carillon.v1.GetExecutionRequest */
+  {491, 11, 65535, 0, 0}, /* carillon.v1.ListExecutionsRequest */
+  {502, 5, 65535, 0, 0}, /* carillon.v1.ListExecutionsResponse */
+  {507, 2, 65535, 0, 0}, /* carillon.v1.AwaitExecutionRequest */
+  {509, 5, 65535, 0, 0}, /* carillon.v1.CancelExecutionRequest */
+  {514, 3, 65535, 0, 0}, /* carillon.v1.DeleteExecutionRequest */
+  {517, 7, 1, 0, 0}, /* carillon.v1.RequeueExecutionsRequest */
+  {524, 5, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse */
+  {529, 7, 65535, 0, 0}, /* carillon.v1.RequeueExecutionsResponse.Item */
+  {536, 3, 6, 0, 0}, /* carillon.v1.DiscardExecutionsRequest */
+  {539, 5, 9, 0, 0}, /* carillon.v1.CancelExecutionsRequest */
+  {544, 7, 65535, 0, 0}, /* carillon.v1.LogLine */
+  {551, 7, 65535, 0, 0}, /* carillon.v1.ListLogsRequest */
+  {558, 8, 65535, 0, 0}, /* carillon.v1.ListLogsResponse */
+  {566, 5, 65535, 0, 0}, /* carillon.v1.FollowExecutionRequest */
+  {571, 7, 65535, 0, 0}, /* carillon.v1.FollowExecutionResponse */
+  {578, 3, 65535, 0, 0}, /* carillon.v1.ListOutcomesRequest */
+  {581, 2, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse */
+  {583, 7, 65535, 0, 0}, /* carillon.v1.ListOutcomesResponse.Minute */
+  {590, 5, 65535, 0, 0}, /* carillon.v1.GetFlowRequest */
+  {595, 12, 65535, 0, 0}, /* carillon.v1.FlowNode */
+  {607, 3, 65535, 0, 0}, /* carillon.v1.GetFlowResponse */
+  {610, 4, 9, 0, 0}, /* carillon.v1.ApproveExecutionRequest */
+  {614, 3, 9, 0, 0}, /* carillon.v1.RefuseExecutionRequest */
+  {617, 57, 65535, 0, 0}, /* carillon.v1.Schedule */
+  {674, 4, 1, 0, 0}, /* carillon.v1.Interval */
+  {678, 5, 7, 0, 0}, /* carillon.v1.Pause */
+  {683, 3, 65535, 0, 0}, /* carillon.v1.CreateScheduleRequest */
+  {686, 2, 65535, 0, 0}, /* carillon.v1.GetScheduleRequest */
+  {688, 6, 65535, 0, 0}, /* carillon.v1.ListSchedulesRequest */
+  {694, 5, 65535, 0, 0}, /* carillon.v1.ListSchedulesResponse */
+  {699, 5, 65535, 2, 1}, /* carillon.v1.UpdateScheduleRequest */
+  {704, 4, 1, 0, 0}, /* carillon.v1.DeleteScheduleRequest */
+  {708, 4, 9, 0, 0}, /* carillon.v1.PauseScheduleRequest */
+  {712, 2, 1, 0, 0}, /* carillon.v1.ResumeScheduleRequest */
+  {714, 5, 1, 0, 0}, /* carillon.v1.TriggerScheduleRequest */
+  {719, 4, 1, 0, 0}, /* carillon.v1.TriggerScheduleResponse */
+  {723, 5, 6, 0, 0}, /* carillon.v1.SkipDueTimesRequest */
+  {728, 5, 65535, 0, 0}, /* carillon.v1.ForecastRequest */
+  {733, 3, 65535, 0, 0}, /* carillon.v1.ForecastResponse */
+  {736, 8, 65535, 0, 0}, /* carillon.v1.ForecastResponse.Item */
+  {744, 7, 9, 0, 0}, /* carillon.v1.BackfillScheduleRequest */
+  {751, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleRequest */
+  {756, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse */
+  {761, 5, 65535, 0, 0}, /* carillon.v1.PreviewScheduleResponse.Item */
+  {766, 9, 65535, 0, 0}, /* carillon.v1.Skip */
+  {775, 6, 65535, 0, 0}, /* carillon.v1.ListSkipsRequest */
+  {781, 3, 65535, 0, 0}, /* carillon.v1.ListSkipsResponse */
+  {784, 21, 9, 0, 0}, /* carillon.v1.Calendar */
+  {805, 3, 9, 0, 0}, /* carillon.v1.CreateCalendarRequest */
+  {808, 2, 65535, 0, 0}, /* carillon.v1.GetCalendarRequest */
+  {810, 5, 65535, 0, 0}, /* carillon.v1.ListCalendarsRequest */
+  {815, 3, 65535, 0, 0}, /* carillon.v1.ListCalendarsResponse */
+  {818, 5, 9, 2, 1}, /* carillon.v1.UpdateCalendarRequest */
+  {823, 4, 9, 0, 0}, /* carillon.v1.DeleteCalendarRequest */
+  {827, 4, 1, 0, 0}, /* carillon.v1.HeldLease */
+  {831, 5, 1, 0, 0}, /* carillon.v1.HandlerName */
+  {836, 17, 9, 0, 0}, /* carillon.v1.Hello */
+  {853, 6, 9, 0, 0}, /* carillon.v1.Capabilities */
+  {859, 10, 9, 0, 0}, /* carillon.v1.Launch */
+  {869, 13, 65535, 0, 0}, /* carillon.v1.Welcome */
+  {882, 47, 65535, 0, 0}, /* carillon.v1.Lease */
+  {929, 10, 9, 0, 0}, /* carillon.v1.ChildResult */
+  {939, 5, 65535, 0, 0}, /* carillon.v1.ListChildResultsRequest */
+  {944, 3, 65535, 0, 0}, /* carillon.v1.ListChildResultsResponse */
+  {947, 8, 9, 0, 0}, /* carillon.v1.Complete */
+  {955, 16, 9, 0, 0}, /* carillon.v1.Fail */
+  {971, 4, 9, 0, 0}, /* carillon.v1.Hold */
+  {975, 7, 1, 0, 0}, /* carillon.v1.AttemptReport */
+  {982, 10, 1, 0, 0}, /* carillon.v1.LogChunk */
+  {992, 2, 65535, 0, 0}, /* carillon.v1.LogLines */
+  {994, 4, 1, 0, 0}, /* carillon.v1.Extend */
+  {998, 5, 1, 0, 0}, /* carillon.v1.ProgressReport */
+  {1003, 13, 9, 0, 0}, /* carillon.v1.WorkRequest */
+  {1016, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Credit */
+  {1018, 2, 1, 0, 0}, /* carillon.v1.WorkRequest.Beat */
+  {1020, 3, 1, 0, 0}, /* carillon.v1.WorkRequest.Goodbye */
+  {1023, 8, 65535, 0, 0}, /* carillon.v1.WorkResponse */
+  {1031, 6, 1, 0, 0}, /* carillon.v1.WorkResponse.Cancel */
+  {1037, 5, 65535, 0, 0}, /* carillon.v1.WorkResponse.Result */
+  {1042, 2, 65535, 0, 0}, /* carillon.v1.WorkResponse.Results */
+  {1044, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Beat */
+  {1047, 3, 9, 0, 0}, /* carillon.v1.WorkResponse.Drain */
+  {1050, 4, 65535, 0, 0}, /* carillon.v1.WorkResponse.Redirect */
+  {1054, 2, 9, 0, 0}, /* carillon.v1.OpenSessionRequest */
+  {1056, 2, 65535, 0, 0}, /* carillon.v1.OpenSessionResponse */
+  {1058, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveRequest */
+  {1062, 4, 65535, 0, 0}, /* carillon.v1.KeepAliveResponse */
+  {1066, 6, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsRequest */
+  {1072, 4, 65535, 0, 0}, /* carillon.v1.LeaseExecutionsResponse */
+  {1076, 4, 1, 0, 0}, /* carillon.v1.ExtendLeaseRequest */
+  {1080, 2, 1, 0, 0}, /* carillon.v1.ExtendLeaseResponse */
+  {1082, 4, 9, 0, 0}, /* carillon.v1.CompleteExecutionRequest */
+  {1086, 3, 1, 0, 0}, /* carillon.v1.CompleteExecutionResponse */
+  {1089, 4, 9, 0, 0}, /* carillon.v1.FailExecutionRequest */
+  {1093, 3, 1, 0, 0}, /* carillon.v1.FailExecutionResponse */
+  {1096, 4, 1, 0, 0}, /* carillon.v1.AppendLogsRequest */
+  {1100, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
+  {1103, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
+  {1107, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
+  {1109, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1114, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1139, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1144, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1149, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1151, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1156, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1194, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1197, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1201, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1203, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1208, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1213, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1218, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1222, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1224, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1228, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1233, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1267, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1270, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1272, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1277, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1280, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1285, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1289, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1298, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1302, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1305, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1307, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1313, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1323, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1326, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1330, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1333, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1380, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1385, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1387, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1416, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1416, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1420, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1429, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1433, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1438, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1446, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1450, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1452, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1456, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1458, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1462, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1468, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1472, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1478, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1482, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1485, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1489, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1489, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1495, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1517, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1520, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1522, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1527, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1529, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1531, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1537, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1546, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1554, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1560, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1564, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1569, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1572, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1576, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1579, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1586, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1591, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1599, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1608, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1646, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1649, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1651, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1656, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1659, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1664, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1668, 43, 9, 0, 0}, /* carillon.v1.Consumer */
+  {1711, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1714, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1716, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1721, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1724, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1729, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1733, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1737, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1739, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1744, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1749, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1753, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1756, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1759, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1765, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1767, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1769, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1771, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1776, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1781, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1785, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1789, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1792, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1798, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1800, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1805, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1811, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1814, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1818, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1822, 62, 65535, 0, 0}, /* carillon.v1.Job */
+  {1884, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1889, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1892, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1895, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1898, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1900, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1906, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1911, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1919, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {1924, 23, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {1947, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {1952, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {1955, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {1958, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {1966, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {1971, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {1976, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {1979, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {1983, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {1995, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2000, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2002, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2008, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2013, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2016, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2020, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2034, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2039, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2041, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2048, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2052, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2054, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2057, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2063, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2069, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2071, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2073, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2076, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2081, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2104, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2112, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2119, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2123, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2133, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2138, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2146, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2148, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2152, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2161, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2163, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2168, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2172, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2175, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2179, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2184, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2188, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2191, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2194, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2201, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2207, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2222, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2243, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2271, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2271, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2276, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2279, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2281, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2284, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2287, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2292, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2296, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2302, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2305, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2307, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2309, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2311, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2313, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2334, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2337, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2339, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2344, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2347, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2352, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2356, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2358, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2360, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2364, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2368, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2373, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2376, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2380, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2385, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2387, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2391, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2436, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2436, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2441, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2444, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5285,37 +5303,38 @@ const uint16_t carillon_value_rules[] = {
   9,
   0,
   1,
+  9,
+  9,
+  1,
+  9,
+  9,
+  0,
+  1,
+  9,
+  9,
+  0,
+  9,
+  9,
+  0,
+  9,
+  9,
+  9,
+  9,
+  9,
+  9,
+  0,
+  9,
+  9,
+  0,
+  6,
+  6,
+  6,
+  6,
+  6,
+  6,
+  9,
   65535,
   65535,
-  1,
-  65535,
-  65535,
-  0,
-  1,
-  9,
-  9,
-  0,
-  9,
-  9,
-  0,
-  9,
-  9,
-  9,
-  9,
-  9,
-  0,
-  9,
-  9,
-  0,
-  6,
-  6,
-  6,
-  6,
-  6,
-  6,
-  9,
-  65535,
-  65535,
   65535,
   0,
   6,
@@ -5351,7 +5370,7 @@ const uint16_t carillon_value_rules[] = {
   0,
   1,
   9,
-  65535,
+  9,
   1,
   1,
   1,
@@ -5379,17 +5398,17 @@ const uint16_t carillon_value_rules[] = {
   1,
   1,
   0,
-  65535,
-  65535,
-  65535,
-  65535,
+  9,
+  9,
+  9,
+  9,
   0,
   1,
   1,
-  65535,
-  65535,
-  65535,
-  65535,
+  9,
+  9,
+  9,
+  9,
   0,
   65535,
   65535,
@@ -5537,6 +5556,7 @@ const char *const carillon_value_names[] = {
   "RAN_TOO_LONG",
   "DID_NOT_START",
   "NO_SUCCESS",
+  "APPROVAL_WANTED",
   "OVERFLOW_UNSPECIFIED",
   "TRUNCATE",
   "FAIL",
@@ -5744,39 +5764,39 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {13, 7}, /* carillon.v1.Deduplication.Conflict */
   {20, 4}, /* carillon.v1.Target.Mode */
   {24, 3}, /* carillon.v1.Isolation.Mode */
-  {27, 6}, /* carillon.v1.NotifyPolicy.Kind */
-  {33, 3}, /* carillon.v1.LogPolicy.Overflow */
-  {36, 11}, /* carillon.v1.Operation.Kind */
-  {47, 6}, /* carillon.v1.Operation.State */
-  {53, 10}, /* carillon.v1.Execution.State */
-  {63, 4}, /* carillon.v1.Execution.ChildPolicy */
-  {67, 11}, /* carillon.v1.Execution.Origin */
-  {78, 21}, /* carillon.v1.Waiting.Reason */
-  {99, 9}, /* carillon.v1.Attempt.Outcome */
-  {108, 5}, /* carillon.v1.ApprovalState.Decision */
-  {113, 7}, /* carillon.v1.EnqueueResponse.Disposition */
-  {120, 4}, /* carillon.v1.LogLine.Stream */
-  {124, 7}, /* carillon.v1.Schedule.Overlap */
-  {131, 4}, /* carillon.v1.Schedule.CatchUp */
-  {135, 8}, /* carillon.v1.Interval.Unit */
-  {143, 11}, /* carillon.v1.Skip.Reason */
-  {154, 5}, /* carillon.v1.Hold.Scope */
-  {159, 3}, /* carillon.v1.LogChunk.Compression */
-  {162, 6}, /* carillon.v1.Worker.State */
-  {168, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {173, 8}, /* carillon.v1.ClusterMember.Role */
-  {181, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {185, 4}, /* carillon.v1.ClusterMember.Transport */
-  {189, 6}, /* carillon.v1.CertificateTerm.Use */
-  {195, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {199, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {203, 4}, /* carillon.v1.Consumer.Mode */
-  {207, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {211, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {216, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {220, 3}, /* carillon.v1.Module.State */
-  {223, 3}, /* carillon.v1.NoticeChannel.Format */
-  {226, 5}, /* carillon.v1.JobNotice.State */
+  {27, 7}, /* carillon.v1.NotifyPolicy.Kind */
+  {34, 3}, /* carillon.v1.LogPolicy.Overflow */
+  {37, 11}, /* carillon.v1.Operation.Kind */
+  {48, 6}, /* carillon.v1.Operation.State */
+  {54, 10}, /* carillon.v1.Execution.State */
+  {64, 4}, /* carillon.v1.Execution.ChildPolicy */
+  {68, 11}, /* carillon.v1.Execution.Origin */
+  {79, 21}, /* carillon.v1.Waiting.Reason */
+  {100, 9}, /* carillon.v1.Attempt.Outcome */
+  {109, 5}, /* carillon.v1.ApprovalState.Decision */
+  {114, 7}, /* carillon.v1.EnqueueResponse.Disposition */
+  {121, 4}, /* carillon.v1.LogLine.Stream */
+  {125, 7}, /* carillon.v1.Schedule.Overlap */
+  {132, 4}, /* carillon.v1.Schedule.CatchUp */
+  {136, 8}, /* carillon.v1.Interval.Unit */
+  {144, 11}, /* carillon.v1.Skip.Reason */
+  {155, 5}, /* carillon.v1.Hold.Scope */
+  {160, 3}, /* carillon.v1.LogChunk.Compression */
+  {163, 6}, /* carillon.v1.Worker.State */
+  {169, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {174, 8}, /* carillon.v1.ClusterMember.Role */
+  {182, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {186, 4}, /* carillon.v1.ClusterMember.Transport */
+  {190, 6}, /* carillon.v1.CertificateTerm.Use */
+  {196, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {200, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {204, 4}, /* carillon.v1.Consumer.Mode */
+  {208, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {212, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {217, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {221, 3}, /* carillon.v1.Module.State */
+  {224, 3}, /* carillon.v1.NoticeChannel.Format */
+  {227, 5}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -5796,68 +5816,68 @@ const char *const carillon_field_deprecations[] = {
   [329] = "Use `start_time`, `end_time` and the times of `attempts`.",
   [332] = "Executions have no versions: FollowExecution sends each change.",
   [369] = "Masking leaves a marker in the text itself.",
-  [390] = "It would be a guess: use `behind` and `until_time`.",
-  [403] = "The log of each attempt begins at 0.",
-  [417] = "Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.",
-  [423] = "ListSkips has the range, with this execution in `made_up_by`.",
-  [424] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
-  [425] = "Every run is a little late. Compare `fire_time` with `due_time`.",
-  [430] = "Use `Timeouts.progress` to end an attempt that shows none.",
-  [505] = "Executions have no versions, and their ids are never used again: leave it out.",
-  [508] = "Executions have no versions, and their ids are never used again: leave it out.",
-  [553] = "With `tail`, `next_page_token` leads backwards.",
-  [652] = "It would cost a write at the end of every run. Get `last_execution`.",
-  [659] = "PreviewSchedule has the expression in plain words.",
-  [661] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
-  [867] = "Send unanswered changes again: none is applied twice.",
-  [870] = "Pace logs by the results of their chunks.",
-  [903] = "Use the member `event` of a listener's payload.",
-  [1021] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1116] = "A session belongs to no node.",
-  [1120] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1122] = "Use `create_time` and the events `worker.*`.",
-  [1125] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1149] = "A queue is known by its `name`.",
-  [1159] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1166] = "A queue begins with its first use. ListAudit says who changed it.",
-  [1330] = "Clients use `address` too.",
-  [1347] = "Use `log_bytes` for the length of the log.",
-  [1348] = "Diagnose compares the clocks.",
-  [1350] = "Use the node's metrics.",
-  [1351] = "Use the node's metrics.",
-  [1352] = "Use the node's metrics.",
-  [1353] = "Use `log_bytes` for the length of the log.",
-  [1380] = "A cluster is known by its id in `cluster`.",
-  [1484] = "The event `zones.updated` has the time.",
-  [1505] = "Each stop is an event `listener.stopped`.",
-  [2085] = "Use `Job.isolation`.",
-  [2090] = "Use `Job.labels`.",
-  [2098] = "Use `Job.description`.",
-  [2389] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2390] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2391] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2392] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2406] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2411] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2412] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2413] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2415] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2416] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2417] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2418] = "Use `retention`.",
-  [2419] = "Use `retention`.",
-  [2423] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2438] = NULL,
+  [394] = "It would be a guess: use `behind` and `until_time`.",
+  [407] = "The log of each attempt begins at 0.",
+  [421] = "Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.",
+  [427] = "ListSkips has the range, with this execution in `made_up_by`.",
+  [428] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [429] = "Every run is a little late. Compare `fire_time` with `due_time`.",
+  [434] = "Use `Timeouts.progress` to end an attempt that shows none.",
+  [513] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [516] = "Executions have no versions, and their ids are never used again: leave it out.",
+  [561] = "With `tail`, `next_page_token` leads backwards.",
+  [661] = "It would cost a write at the end of every run. Get `last_execution`.",
+  [668] = "PreviewSchedule has the expression in plain words.",
+  [670] = "It would cost a write at the end of every run. List the COMPLETED executions of the schedule.",
+  [876] = "Send unanswered changes again: none is applied twice.",
+  [879] = "Pace logs by the results of their chunks.",
+  [912] = "Use the member `event` of a listener's payload.",
+  [1030] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
+  [1125] = "A session belongs to no node.",
+  [1129] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1131] = "Use `create_time` and the events `worker.*`.",
+  [1134] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1158] = "A queue is known by its `name`.",
+  [1168] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1175] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1339] = "Clients use `address` too.",
+  [1356] = "Use `log_bytes` for the length of the log.",
+  [1357] = "Diagnose compares the clocks.",
+  [1359] = "Use the node's metrics.",
+  [1360] = "Use the node's metrics.",
+  [1361] = "Use the node's metrics.",
+  [1362] = "Use `log_bytes` for the length of the log.",
+  [1389] = "A cluster is known by its id in `cluster`.",
+  [1493] = "The event `zones.updated` has the time.",
+  [1514] = "Each stop is an event `listener.stopped`.",
+  [2094] = "Use `Job.isolation`.",
+  [2099] = "Use `Job.labels`.",
+  [2107] = "Use `Job.description`.",
+  [2398] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2399] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2400] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2401] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2415] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2420] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2421] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2422] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2424] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2425] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2426] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2427] = "Use `retention`.",
+  [2428] = "Use `retention`.",
+  [2432] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2447] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
-  [44] = "Retention works all the time, and is no operation.",
-  [45] = "A deletion is no operation: it goes on by itself and cannot be stopped.",
-  [46] = "Making up is no operation: see `FreezeRecord.made_up`.",
-  [75] = "A replayed event has the origin EVENT, and `replayed` in its payload.",
-  [161] = "Send NONE; gRPC's gzip compresses whole messages.",
-  [166] = "The cluster does not judge workers: use DrainWorker.",
-  [167] = "A lost session is deleted, with an event.",
-  [178] = "A node outside the configuration is not listed.",
-  [231] = NULL,
+  [45] = "Retention works all the time, and is no operation.",
+  [46] = "A deletion is no operation: it goes on by itself and cannot be stopped.",
+  [47] = "Making up is no operation: see `FreezeRecord.made_up`.",
+  [76] = "A replayed event has the origin EVENT, and `replayed` in its payload.",
+  [162] = "Send NONE; gRPC's gzip compresses whole messages.",
+  [167] = "The cluster does not judge workers: use DrainWorker.",
+  [168] = "A lost session is deleted, with an event.",
+  [179] = "A node outside the configuration is not listed.",
+  [232] = NULL,
 };

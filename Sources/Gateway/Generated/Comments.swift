@@ -33,7 +33,9 @@ enum Comments {
     carillon.v1.RateLimit.period Absent is a second.
     carillon.v1.RateLimit.burst How many may start at once after a quiet time; 0 is what a tenth of a second brings, and at least 1. Only for jobs and queues.
     carillon.v1.RateLimit.key_pointer Where the key is in the payload: each has its own bucket. Only for jobs.
-    carillon.v1.Deduplication At most one live execution per key.
+    carillon.v1.Deduplication Of the executions of a job with one key, one runs at a time. An empty message is no rule.
+    carillon.v1.Deduplication.key_pointer Where the payload has the key, unless the request has a `dedup_key`.
+    carillon.v1.Deduplication.window For THROTTLE and DEBOUNCE, up to 31 days.
     carillon.v1.Placement Which workers may run it.
     carillon.v1.Placement.required Over worker labels: `rack = "b4" AND disk = "ssd"`. Each worker has the label `host`.
     carillon.v1.Placement.preferred Among the workers that may run it and have room, those that match this come first.
@@ -47,6 +49,10 @@ enum Comments {
     carillon.v1.ResourceLimits Per attempt; 0 is without limit of its own.
     carillon.v1.ResourceLimits.network Whether a handler in a sandbox has the host's network. Other handlers always have it.
     carillon.v1.ResourceLimits.strict Run only on a host that enforces all of these limits.
+    carillon.v1.Approval Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
+    carillon.v1.Approval.by OPERATOR, the default, or ADMIN.
+    carillon.v1.Approval.not_self Who asked for the execution cannot approve it. Without access control all callers are one.
+    carillon.v1.Approval.expires_after EXPIRED without a decision this long after its due time. Absent is never.
     carillon.v1.Retention How long finished executions are kept.
     carillon.v1.Retention.keep_last Of each job, so many of the newest completed, failed and cancelled executions stay whatever the rules say. If it is absent, 3 of each stay, but not against an age below an hour or the job's own count and bytes.
     carillon.v1.Retention.Rule The strictest of the three bounds applies.
@@ -151,6 +157,7 @@ enum Comments {
     carillon.v1.ExecutionService.DiscardExecutions Takes executions off the list of dead letters.
     carillon.v1.ExecutionService.FollowExecution State changes, progress and log lines from a position, without gap.
     carillon.v1.ExecutionService.ListOutcomes How many executions ended in each minute of the last day, by outcome.
+    carillon.v1.ExecutionService.RefuseExecution Ends an execution that waits for approval: CANCELLED, with the reason REFUSED.
     carillon.v1.Execution.attempt Attempts begun.
     carillon.v1.Execution.cancelling RUNNING, and asked to stop.
     carillon.v1.Execution.update_time Use `start_time`, `end_time` and the times of `attempts`.
@@ -164,6 +171,7 @@ enum Comments {
     carillon.v1.Execution.logs With `include_logs`: the newest attempt's log as one text, of a long one the end.
     carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
     carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
+    carillon.v1.Execution.disposition Only in the answer of ExecuteJob, if the deduplication of the job has acted.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
@@ -186,12 +194,16 @@ enum Comments {
     carillon.v1.DueTime.late Every run is a little late. Compare `fire_time` with `due_time`.
     carillon.v1.ExecutionProgress.percent 0 to 100.
     carillon.v1.ExecutionProgress.time Use `Timeouts.progress` to end an attempt that shows none.
+    carillon.v1.ApprovalState.role As the job had them when the execution was created.
+    carillon.v1.ApprovalState.requesters Who asked for the execution, and who last replaced its payload.
+    carillon.v1.ApprovalState.revision How often deduplication has replaced the payload.
     carillon.v1.EnqueueRequest.job Name or id.
     carillon.v1.EnqueueRequest.content_type Empty is `application/json`.
     carillon.v1.EnqueueRequest.queue Empty is the job's.
     carillon.v1.EnqueueRequest.priority 1 to 9; 0 is the job's.
     carillon.v1.EnqueueRequest.not_before_time Not before; at most one of this and `delay`.
     carillon.v1.EnqueueRequest.finish_by_time Instead of `timeouts.finish_within`.
+    carillon.v1.EnqueueRequest.deduplication What it leaves out is the job's.
     carillon.v1.EnqueueRequest.retry What it leaves out is the job's.
     carillon.v1.EnqueueRequest.timeouts What it leaves out is the job's.
     carillon.v1.EnqueueRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
@@ -232,6 +244,7 @@ enum Comments {
     carillon.v1.FlowNode.kept It completed before the flow was requeued.
     carillon.v1.FlowNode.skipped It was not reached: it has no id, and is CANCELLED.
     carillon.v1.GetFlowResponse.nodes Parents before children.
+    carillon.v1.ApproveExecutionRequest.revision `approval.revision` as the approver saw it. Another one is refused.
     carillon.v1.ScheduleService.Forecast What will run when, with usual durations.
     carillon.v1.ScheduleService.ListSkips What was skipped or missed, as ranges, newest first.
     carillon.v1.Schedule.at_time Once.
@@ -538,6 +551,7 @@ enum Comments {
     carillon.v1.Job.config JSON, handed to every execution.
     carillon.v1.Job.schedule The schedule named `default`: a cron expression; clearing it deletes that schedule.
     carillon.v1.Job.rate How often an attempt may start.
+    carillon.v1.Job.deduplication Without `key_pointer`, all executions that have no `dedup_key` share one key.
     carillon.v1.Job.payload_schema JSON Schema (2020-12) that each payload has to satisfy.
     carillon.v1.Job.retention What it leaves out comes from the cluster's settings.
     carillon.v1.Job.pools What each attempt takes, all or nothing; at most 8.
@@ -595,7 +609,7 @@ enum Comments {
     carillon.v1.UpdateJobRequest.expected_version ABORTED `VERSION_MISMATCH` where it is set and differs.
     carillon.v1.ExecuteJobRequest.wait Answer when the execution is terminal, or at the deadline with what it is then.
     carillon.v1.ExecuteJobRequest.placement `required` applies beside the job's, `preferred` instead of the job's.
-    carillon.v1.ExecuteJobRequest.force By this trigger the dedup key and the overlap rules do not count.
+    carillon.v1.ExecuteJobRequest.force The job's deduplication does not apply. Its limits and its approval do.
     carillon.v1.ApplyJobsRequest.prune Jobs of `owner` that are not named are deleted.
     carillon.v1.ApplyJobsRequest.owner Marks what this set owns: a module, or a name of one's own.
     carillon.v1.MaintenanceService.SaveSnapshot A backup of the node's state, with all that was acknowledged before the call: the header's `archive`, the chunks' data in order, and a trailer (docs/operations.md) make the file.

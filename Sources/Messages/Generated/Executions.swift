@@ -289,8 +289,10 @@ public struct Execution: WireMessage {
   /// The step of its parent that it is, or the host of its parent's target that it is for.
   public var step: String = ""
   public var host: String = ""
+  /// Only in the answer of ExecuteJob, if the deduplication of the job has acted.
+  public var disposition: EnqueueResponse.Disposition = .unspecified
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "") {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified) {
     self.id = id
     self.state = state
     self.job = job
@@ -352,6 +354,7 @@ public struct Execution: WireMessage {
     self.cancelReason = cancelReason
     self.step = step
     self.host = host
+    self.disposition = disposition
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -722,13 +725,24 @@ public struct ApprovalState: WireMessage {
   public var note: String = ""
   public var time: Instant?
   public var expireTime: Instant?
+  /// As the job had them when the execution was created.
+  public var role: Access.Role = .unspecified
+  public var notSelf: Bool = false
+  /// Who asked for the execution, and who last replaced its payload.
+  public var requesters: [String] = []
+  /// How often deduplication has replaced the payload.
+  public var revision: UInt64 = 0
 
-  public init(decision: ApprovalState.Decision = .unspecified, by: String = "", note: String = "", time: Instant? = nil, expireTime: Instant? = nil) {
+  public init(decision: ApprovalState.Decision = .unspecified, by: String = "", note: String = "", time: Instant? = nil, expireTime: Instant? = nil, role: Access.Role = .unspecified, notSelf: Bool = false, requesters: [String] = [], revision: UInt64 = 0) {
     self.decision = decision
     self.by = by
     self.note = note
     self.time = time
     self.expireTime = expireTime
+    self.role = role
+    self.notSelf = notSelf
+    self.requesters = requesters
+    self.revision = revision
   }
 
   public init() {}
@@ -754,6 +768,7 @@ public struct EnqueueRequest: WireMessage {
   public var startByTime: Instant?
   /// Instead of `timeouts.finish_within`.
   public var finishByTime: Instant?
+  /// What it leaves out is the job's.
   public var deduplication: Deduplication?
   /// What it leaves out is the job's.
   public var retry: RetryPolicy? {
@@ -823,9 +838,13 @@ public struct EnqueueResponse: WireMessage {
     case created
     /// The dedup key has a live execution: `execution` names it.
     case kept
+    /// `execution` had not started, and has this payload.
     case replaced
+    /// `execution` is new, and waits for the end of the one that has the key.
     case after
+    /// Nothing was created: `execution` began the window, and may have ended.
     case throttled
+    /// Like REPLACED, and its window begins again.
     case debounced
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
@@ -1371,10 +1390,13 @@ public struct GetFlowResponse: WireMessage {
 public struct ApproveExecutionRequest: WireMessage {
   public var execution: String = ""
   public var note: String = ""
+  /// `approval.revision` as the approver saw it. Another one is refused.
+  public var revision: UInt64 = 0
 
-  public init(execution: String = "", note: String = "") {
+  public init(execution: String = "", note: String = "", revision: UInt64 = 0) {
     self.execution = execution
     self.note = note
+    self.revision = revision
   }
 
   public init() {}
@@ -1508,6 +1530,7 @@ extension Execution: @unsafe Carried {
     if unsafe c.pointee.cancel_reason.len > 0 { self.cancelReason = try unsafe Reading.text(c.pointee.cancel_reason, "cancel_reason") }
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.disposition = EnqueueResponse.Disposition(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.disposition.rawValue))
   }
 
   @inline(never)
@@ -1686,6 +1709,7 @@ extension Execution: @unsafe Carried {
     if !host.isEmpty {
       unsafe c.pointee.host = Writing.bytes(host)
     }
+    unsafe c.pointee.disposition = .init(rawValue: .init(truncatingIfNeeded: disposition.rawValue))
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1756,6 +1780,7 @@ extension Execution: @unsafe Carried {
     writer.field("cancelReason", cancelReason)
     writer.field("step", step)
     writer.field("host", host)
+    writer.field("disposition", disposition)
     writer.endObject()
   }
 }
@@ -2118,6 +2143,12 @@ extension ApprovalState: @unsafe Carried {
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
     if unsafe c.pointee.expire_time != nil { self.expireTime = try unsafe Reading.instant(c.pointee.expire_time, "expire_time") }
+    self.role = Access.Role(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.role.rawValue))
+    self.notSelf = unsafe c.pointee.not_self != 0
+    if unsafe c.pointee.n_requesters > 0 {
+      self.requesters = try unsafe Reading.texts(c.pointee.n_requesters, c.pointee.requesters, "requesters")
+    }
+    self.revision = unsafe c.pointee.revision
   }
 
   @inline(never)
@@ -2136,6 +2167,13 @@ extension ApprovalState: @unsafe Carried {
     if let expireTime {
       unsafe c.pointee.expire_time = Writing.instant(expireTime)
     }
+    unsafe c.pointee.role = .init(rawValue: .init(truncatingIfNeeded: role.rawValue))
+    unsafe c.pointee.not_self = notSelf ? 1 : 0
+    if !requesters.isEmpty {
+      unsafe c.pointee.n_requesters = requesters.count
+      unsafe c.pointee.requesters = Writing.all(requesters)
+    }
+    unsafe c.pointee.revision = revision
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -2145,6 +2183,10 @@ extension ApprovalState: @unsafe Carried {
     writer.field("note", note)
     writer.field("time", time)
     writer.field("expireTime", expireTime)
+    writer.field("role", role)
+    writer.field("notSelf", notSelf)
+    writer.field("requesters", requesters)
+    writer.field("revision", revision)
     writer.endObject()
   }
 }
@@ -3725,6 +3767,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
     self.init()
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
+    self.revision = unsafe c.pointee.revision
   }
 
   @inline(never)
@@ -3736,12 +3779,14 @@ extension ApproveExecutionRequest: @unsafe Carried {
     if !note.isEmpty {
       unsafe c.pointee.note = Writing.bytes(note)
     }
+    unsafe c.pointee.revision = revision
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("execution", execution)
     writer.field("note", note)
+    writer.field("revision", revision)
     writer.endObject()
   }
 }

@@ -38,6 +38,7 @@ public struct Job: WireMessage {
     set { rateBox = newValue.map { Box($0) } }
   }
   private var rateBox: Box<RateLimit>?
+  /// Without `key_pointer`, all executions that have no `dedup_key` share one key.
   public var deduplication: Deduplication?
   public var placement: Placement?
   public var target: Target? {
@@ -587,7 +588,7 @@ public struct ExecuteJobRequest: WireMessage {
   public var target: Target?
   public var labels: [Label] = []
   public var validateOnly: Bool = false
-  /// By this trigger the dedup key and the overlap rules do not count.
+  /// The job's deduplication does not apply. Its limits and its approval do.
   public var force: Bool = false
 
   public init(job: String = "", payload: Bytes = [], contentType: String = "", wait: Bool = false, queue: String = "", priority: UInt32 = 0, placement: Placement? = nil, target: Target? = nil, labels: [Label] = [], validateOnly: Bool = false, force: Bool = false) {

@@ -237,12 +237,13 @@ public enum Methods {
       path: "/carillon.v1.ExecutionService/ApproveExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApproveExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:approve", body: "*")],
-      since: nil, requestRules: MessageRules(94), responseRules: MessageRules(62))
+      since: 9, requestRules: MessageRules(94), responseRules: MessageRules(62))
+    /// Ends an execution that waits for approval: CANCELLED, with the reason REFUSED.
     public static let refuseExecution = Method(
       path: "/carillon.v1.ExecutionService/RefuseExecution", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RefuseExecutionRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/executions/{execution}:refuse", body: "*")],
-      since: nil, requestRules: MessageRules(95), responseRules: MessageRules(62))
+      since: 9, requestRules: MessageRules(95), responseRules: MessageRules(62))
 
     public static let all: [Method] = [enqueue, enqueueBatch, getExecution, listExecutions, awaitExecution, cancelExecution, deleteExecution, requeueExecutions, discardExecutions, cancelExecutions, listLogs, followExecution, listOutcomes, getFlow, approveExecution, refuseExecution]
   }

@@ -235,7 +235,7 @@ public struct RateLimit: WireMessage {
   public init() {}
 }
 
-/// At most one live execution per key.
+/// Of the executions of a job with one key, one runs at a time. An empty message is no rule.
 public struct Deduplication: WireMessage {
   public enum Conflict: WireEnum {
     case unspecified
@@ -296,7 +296,9 @@ public struct Deduplication: WireMessage {
   }
 
   public var conflict: Deduplication.Conflict = .unspecified
+  /// Where the payload has the key, unless the request has a `dedup_key`.
   public var keyPointer: String = ""
+  /// For THROTTLE and DEBOUNCE, up to 31 days.
   public var window: Timeout?
 
   public init(conflict: Deduplication.Conflict = .unspecified, keyPointer: String = "", window: Timeout? = nil) {
@@ -434,9 +436,13 @@ public struct ResourceLimits: WireMessage {
   public init() {}
 }
 
+/// Each execution is BLOCKED until somebody approves it. An empty message asks for no approval.
 public struct Approval: WireMessage {
+  /// OPERATOR, the default, or ADMIN.
   public var by: Access.Role = .unspecified
+  /// Who asked for the execution cannot approve it. Without access control all callers are one.
   public var notSelf: Bool = false
+  /// EXPIRED without a decision this long after its due time. Absent is never.
   public var expiresAfter: Timeout?
 
   public init(by: Access.Role = .unspecified, notSelf: Bool = false, expiresAfter: Timeout? = nil) {
@@ -572,6 +578,7 @@ public struct NotifyPolicy: WireMessage {
     case ranTooLong
     case didNotStart
     case noSuccess
+    case approvalWanted
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -583,6 +590,7 @@ public struct NotifyPolicy: WireMessage {
       case 3: self = .ranTooLong
       case 4: self = .didNotStart
       case 5: self = .noSuccess
+      case 6: self = .approvalWanted
       default: self = .unrecognized(rawValue)
       }
     }
@@ -595,6 +603,7 @@ public struct NotifyPolicy: WireMessage {
       case .ranTooLong: 3
       case .didNotStart: 4
       case .noSuccess: 5
+      case .approvalWanted: 6
       case .unrecognized(let value): value
       }
     }
@@ -607,11 +616,12 @@ public struct NotifyPolicy: WireMessage {
       case .ranTooLong: "RAN_TOO_LONG"
       case .didNotStart: "DID_NOT_START"
       case .noSuccess: "NO_SUCCESS"
+      case .approvalWanted: "APPROVAL_WANTED"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess]
+    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted]
   }
 
   /// Mail addresses, and names of channels.

@@ -396,7 +396,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[66] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[67] =
 {
   {
     "id",
@@ -1190,6 +1190,18 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "disposition",
+    75,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, disposition),
+    &carillon__v1__enqueue_response__disposition__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1209,6 +1221,7 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   18,   /* field[18] = creator */
   27,   /* field[27] = dead_letter */
   28,   /* field[28] = dedup_key */
+  66,   /* field[66] = disposition */
   35,   /* field[35] = due */
   20,   /* field[20] = due_time */
   23,   /* field[23] = duration */
@@ -1259,11 +1272,12 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   59,   /* field[59] = warnings */
   25,   /* field[25] = worker */
 };
-static const ProtobufCIntRange carillon__v1__execution__number_ranges[2 + 1] =
+static const ProtobufCIntRange carillon__v1__execution__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
-  { 0, 66 }
+  { 75, 66 },
+  { 0, 67 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1273,10 +1287,10 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  66,
+  67,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
-  2,  carillon__v1__execution__number_ranges,
+  3,  carillon__v1__execution__number_ranges,
   (ProtobufCMessageInit) carillon__v1__execution__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
@@ -2077,7 +2091,7 @@ const ProtobufCEnumDescriptor carillon__v1__approval_state__decision__descriptor
   carillon__v1__approval_state__decision__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descriptors[9] =
 {
   {
     "decision",
@@ -2139,18 +2153,70 @@ static const ProtobufCFieldDescriptor carillon__v1__approval_state__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "role",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApprovalState, role),
+    &carillon__v1__access__role__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "not_self",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApprovalState, not_self),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "requesters",
+    8,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_BYTES,
+    offsetof(Carillon__V1__ApprovalState, n_requesters),
+    offsetof(Carillon__V1__ApprovalState, requesters),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "revision",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApprovalState, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__approval_state__field_indices_by_name[] = {
   1,   /* field[1] = by */
   0,   /* field[0] = decision */
   4,   /* field[4] = expire_time */
+  6,   /* field[6] = not_self */
   2,   /* field[2] = note */
+  7,   /* field[7] = requesters */
+  8,   /* field[8] = revision */
+  5,   /* field[5] = role */
   3,   /* field[3] = time */
 };
 static const ProtobufCIntRange carillon__v1__approval_state__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 9 }
 };
 const ProtobufCMessageDescriptor carillon__v1__approval_state__descriptor =
 {
@@ -2160,7 +2226,7 @@ const ProtobufCMessageDescriptor carillon__v1__approval_state__descriptor =
   "Carillon__V1__ApprovalState",
   "carillon.v1",
   sizeof(Carillon__V1__ApprovalState),
-  5,
+  9,
   carillon__v1__approval_state__field_descriptors,
   carillon__v1__approval_state__field_indices_by_name,
   1,  carillon__v1__approval_state__number_ranges,
@@ -4681,7 +4747,7 @@ const ProtobufCMessageDescriptor carillon__v1__get_flow_response__descriptor =
   (ProtobufCMessageInit) carillon__v1__get_flow_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__field_descriptors[2] =
+static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__field_descriptors[3] =
 {
   {
     "execution",
@@ -4707,15 +4773,28 @@ static const ProtobufCFieldDescriptor carillon__v1__approve_execution_request__f
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "revision",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__ApproveExecutionRequest, revision),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__approve_execution_request__field_indices_by_name[] = {
   0,   /* field[0] = execution */
   1,   /* field[1] = note */
+  2,   /* field[2] = revision */
 };
 static const ProtobufCIntRange carillon__v1__approve_execution_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 2 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descriptor =
 {
@@ -4725,7 +4804,7 @@ const ProtobufCMessageDescriptor carillon__v1__approve_execution_request__descri
   "Carillon__V1__ApproveExecutionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__ApproveExecutionRequest),
-  2,
+  3,
   carillon__v1__approve_execution_request__field_descriptors,
   carillon__v1__approve_execution_request__field_indices_by_name,
   1,  carillon__v1__approve_execution_request__number_ranges,

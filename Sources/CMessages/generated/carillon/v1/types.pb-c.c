@@ -1701,7 +1701,7 @@ const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor =
   (ProtobufCMessageInit) carillon__v1__masking_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[6] =
+static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[7] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED", 0 },
   { "FAILED", "CARILLON__V1__NOTIFY_POLICY__KIND__FAILED", 1 },
@@ -1709,12 +1709,14 @@ static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_b
   { "RAN_TOO_LONG", "CARILLON__V1__NOTIFY_POLICY__KIND__RAN_TOO_LONG", 3 },
   { "DID_NOT_START", "CARILLON__V1__NOTIFY_POLICY__KIND__DID_NOT_START", 4 },
   { "NO_SUCCESS", "CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS", 5 },
+  { "APPROVAL_WANTED", "CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED", 6 },
 };
 static const ProtobufCIntRange carillon__v1__notify_policy__kind__value_ranges[] = {
-{0, 0},{0, 6}
+{0, 0},{0, 7}
 };
-static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[6] =
+static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[7] =
 {
+  { "APPROVAL_WANTED", 6 },
   { "DID_NOT_START", 4 },
   { "FAILED", 1 },
   { "KIND_UNSPECIFIED", 0 },
@@ -1729,9 +1731,9 @@ const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
   "Kind",
   "Carillon__V1__NotifyPolicy__Kind",
   "carillon.v1",
-  6,
+  7,
   carillon__v1__notify_policy__kind__enum_values_by_number,
-  6,
+  7,
   carillon__v1__notify_policy__kind__enum_values_by_name,
   1,
   carillon__v1__notify_policy__kind__value_ranges,

@@ -242,10 +242,11 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData cancel_reason;
   ProtobufCBinaryData step;
   ProtobufCBinaryData host;
+  Carillon__V1__EnqueueResponse__Disposition disposition;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED }
 
 
 struct  Carillon__V1__Waiting
@@ -346,10 +347,15 @@ struct  Carillon__V1__ApprovalState
   ProtobufCBinaryData note;
   Google__Protobuf__Timestamp *time;
   Google__Protobuf__Timestamp *expire_time;
+  Carillon__V1__Access__Role role;
+  protobuf_c_boolean not_self;
+  size_t n_requesters;
+  ProtobufCBinaryData *requesters;
+  uint64_t revision;
 };
 #define CARILLON__V1__APPROVAL_STATE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__approval_state__descriptor) \
-    , CARILLON__V1__APPROVAL_STATE__DECISION__DECISION_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, NULL }
+    , CARILLON__V1__APPROVAL_STATE__DECISION__DECISION_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, NULL, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, 0, 0,NULL, 0 }
 
 
 struct  Carillon__V1__EnqueueRequest__LabelsEntry
@@ -763,10 +769,11 @@ struct  Carillon__V1__ApproveExecutionRequest
   ProtobufCMessage base;
   ProtobufCBinaryData execution;
   ProtobufCBinaryData note;
+  uint64_t revision;
 };
 #define CARILLON__V1__APPROVE_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__approve_execution_request__descriptor) \
-    , {0,NULL}, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__RefuseExecutionRequest
