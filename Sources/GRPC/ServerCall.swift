@@ -74,8 +74,8 @@ public struct ServerCall: Hashable {
   /// Whether the last request message came compressed.
   package var wasCompressed: Bool { stream.wasCompressed }
 
-  /// Says whether the next messages are compressed, if the client accepts gzip. The first call has to come
-  /// before anything is sent.
+  /// Says whether the next messages are compressed, if the client accepts gzip. The first call has to
+  /// come before anything is sent.
   package func setCompression(_ isOn: Bool) { stream.compresses = isOn }
 
   /// Ends the call after the queued messages.

@@ -19,7 +19,7 @@ import NIOPosix
         .listen(Address(host: "127.0.0.1", port: Int(port)))
     }.wait()
     print(address)
-    unsafe fflush(nil)
+    fflush(nil)
     while true { pause() }
   }
 }

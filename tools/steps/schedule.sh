@@ -18,7 +18,7 @@ run_schedule() {
   fi
   stop_on_failure
 
-  alone target filter unit
+  alone target filter unit fuzz swift-library
 
   # The other tests mostly wait, so the simulator's release build takes the processor time that they leave.
   if is_selected simulator; then

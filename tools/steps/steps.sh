@@ -126,6 +126,19 @@ step_power_cuts() {
 describe python "a stock Python gRPC client through every node"
 step_python() { tests Tests/InteropTests/run --bin $bin; }
 
+describe fuzz "300 mutated inputs for each of our parsers" "20,000"
+step_fuzz() {
+  local inputs=300
+  [ "$full" = no ] || inputs=20000
+  tests tools/fuzz --bin $bin --seed 1 --inputs $inputs
+}
+
+describe swift-library "nothing" "a package outside the checkout that depends on the library by a git URL"
+step_swift_library() {
+  [ "$full" = yes ] || { echo "left out: only --full and --step swift-library run it"; return; }
+  tests Tests/PackageTests/swift-library $bin
+}
+
 describe rest "the REST API of real nodes, and schemathesis against its OpenAPI document"
 step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
 

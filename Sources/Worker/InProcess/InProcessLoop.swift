@@ -33,7 +33,8 @@ package final class InProcessLoop {
   private var onFinish: ((Failure?) -> Void)?
 
   package init(
-    _ hello: Hello, handlers: [String: InProcessAttempt.Handler], channel: ClusterChannel, logger: Logger
+    _ hello: Hello, handlers: [String: InProcessAttempt.Handler], channel: ClusterChannel,
+    logger: Logger
   ) {
     self.hello = hello
     self.handlers = handlers
@@ -103,7 +104,9 @@ package final class InProcessLoop {
   private func step() {
     guard onFinish != nil else { return }
     if state.blockedSlots == 0, supervisor.blockedSlots > 0 {
-      logger.warning("over \(TaskSupervisor.maxAbandoned) cancelled handlers have not returned: fewer jobs are taken")
+      logger.warning(
+        "over \(TaskSupervisor.maxAbandoned) cancelled handlers have not returned: fewer jobs are taken"
+      )
     }
     state.blockedSlots = supervisor.blockedSlots
     let (now, wall) = (BootClock.now, HostFiles.wallClock())
@@ -112,7 +115,8 @@ package final class InProcessLoop {
       let actions = state.step(input, now: now, wall: wall, hasNext: place + 1 < batch.count)
       // Before the first credit, so that the cluster grants with them in mind.
       if state.link == .open, let known = knownCapabilities.take(), known != Self.capabilities {
-        server.send(WorkRequest(lastGrant: state.lastGrant, message: .capabilities(Self.capabilities)))
+        server.send(
+          WorkRequest(lastGrant: state.lastGrant, message: .capabilities(Self.capabilities)))
       }
       actions.forEach(perform)
     }
@@ -159,14 +163,17 @@ package final class InProcessLoop {
 
   private func start(_ grant: Grant, _ deadline: Monotonic) {
     guard let lease = leases[grant.token], let handler = handlers[lease.handler] else {
-      return feed(.report(.refused(attempt: grant.token, message: "this worker has no such handler")))
+      return feed(
+        .report(.refused(attempt: grant.token, message: "this worker has no such handler")))
     }
     secrets.resolve(lease, session: state.session, until: deadline) { [self] result in
       switch result {
       case .success(let values):
-        supervisor.start(handler, lease, grant, session: state.session, secrets: values, deadline: deadline)
+        supervisor.start(
+          handler, lease, grant, session: state.session, secrets: values, deadline: deadline)
         if !values.isEmpty { wake(at: supervisor.wakeUp) }
-      case .failure(let refusal): feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
+      case .failure(let refusal):
+        feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
       }
     }
   }
@@ -186,7 +193,7 @@ extension WorkerMessage {
     guard case .change(.end(var report)) = body else { return self }
     report.usage.cpu = nil
     report.failure?.exitCode = nil
-    report.failure?.error.trimPrefix(/line \d+ on descriptor 4: /)
+    report.failure?.error.trimPrefix(#/line \d+ on descriptor 4: /#)
     return WorkerMessage(sequence: sequence, lastGrant: lastGrant, body: .change(.end(report)))
   }
 }

@@ -40,7 +40,8 @@ extension FuzzTarget {
   static func schemas() -> FuzzTarget {
     let seeds = utf8(
       ##"""
-      [{"type":"object","required":["a"],"properties":{"a":{"items":{"$ref":"#/$defs/n"},"uniqueItems":true}},
+      [{"type":"object","required":["a"],
+      "properties":{"a":{"items":{"$ref":"#/$defs/n"},"uniqueItems":true}},
       "patternProperties":{"^c":{"maxProperties":2}},"additionalProperties":{"enum":["text",1.0]},
       "$defs":{"n":{"anyOf":[{"minimum":1},{"$ref":"#"}]}}},\##(document)]
       """##,
@@ -132,6 +133,8 @@ extension FuzzTarget {
       isJSON: true
     ) { input in
       let text = ManifestText.strict(input, name: "folder")
+      // A node refuses NUL characters before it reads a manifest.
+      let hasNUL = text.contains(Bytes(#"\u0000"#.utf8))
       // An upgrade replays entries of earlier versions.
       _ = ManifestCheck(text, at: 1 + UInt32(input.count) % StateMachine.newestVersion)
       let check = ManifestCheck(text)
@@ -141,7 +144,7 @@ extension FuzzTarget {
       let again = ManifestCheck(Bytes(try JSON(parsing: text).encoded.utf8))
       require(again.definitions.count == check.definitions.count, "the layout means nothing")
       require(
-        (try? check.module.map { try Module(decoding: $0.encoded()) }) != nil,
+        hasNUL || (try? check.module.map { try Module(decoding: $0.encoded()) }) != nil,
         "a module can be read")
       return .accepted("\(input.count)")
     }

@@ -43,8 +43,10 @@ extension FuzzTarget {
 
   static func crontabs() -> FuzzTarget {
     let seeds = utf8(
-      "MAILTO=a@example.com\nPATH = \"/bin\"\n# Backup\n*/5 1-3 * jan sun root tar c /x >/dev/null 2>&1\n",
-      "CRON_TZ=UTC\n@reboot root cd / && flock -n /l run\n0 0 1,15 * 1-7/2 root mail -s 'a\\%b' x%one%two\n"
+      "MAILTO=a@example.com\nPATH = \"/bin\"\n# Backup\n"
+        + "*/5 1-3 * jan sun root tar c /x >/dev/null 2>&1\n",
+      "CRON_TZ=UTC\n@reboot root cd / && flock -n /l run\n"
+        + "0 0 1,15 * 1-7/2 root mail -s 'a\\%b' x%one%two\n"
     )
     let words = tokens(
       #"% \ " ' = $ ` ; | && ( ) SHELL HOME TZ RANDOM_DELAY PASSWORD run-parts nice env"#)
@@ -76,7 +78,8 @@ extension FuzzTarget {
     )
     let words = tokens(
       #"""
-      * .. , - / ~ : = % %I %h \ \u \7 " ' $ ; @ + weekly Sun infinity y us T Unit User Nice TasksMax UMask
+      * .. , - / ~ : = % %I %h \ \u \7 " ' $ ; @ + weekly Sun infinity y us T Unit User Nice
+      TasksMax UMask
       ExecStartPre EnvironmentFile WorkingDirectory RuntimeMaxSec RestartSec LimitNOFILE SuccessExitStatus
       """#)
     return FuzzTarget(seeds: seeds, words: words) { input in
