@@ -15,7 +15,8 @@ struct Clusterctl: AsyncParsableCommand {
       """,
     version: Control.version,
     subcommands: [
-      StatusCommand.self, JobCommand.self, ScheduleCommand.self, ExecutionCommand.self,
+      StatusCommand.self, JobCommand.self, ScheduleCommand.self, CalendarCommand.self,
+      ExecutionCommand.self,
       QueueCommand.self, PoolCommand.self, HoldCommand.self, FreezeCommand.self,
       UnfreezeCommand.self, OperationCommand.self,
       EventCommand.self, ConsumerCommand.self, NoticeCommand.self, ModuleCommand.self,

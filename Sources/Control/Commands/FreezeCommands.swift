@@ -12,6 +12,8 @@ struct FreezeCommand: ClusterCommand {
       Examples:
         clusterctl freeze --until 06:00 --note 'the array is being replaced'
         clusterctl freeze --for 2h --scope schedules
+        clusterctl freeze --filter 'labels.site = berlin' --dry-run
+        clusterctl freeze --scope modules --filter 'name = billing'
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -22,22 +24,16 @@ struct FreezeCommand: ClusterCommand {
   var until: String?
   @Option(name: .customLong("for"), help: "How long it lasts, as 90m or 2h.") var span: String?
   @Option(help: "Why; everybody who looks at the cluster sees it.") var note = ""
-  @Option(help: "What it stops: everything, schedules or queues.") var scope = "everything"
+  @Option(help: "What it stops: everything, schedules, queues or modules.") var scope = "everything"
+  @Option(help: "Only these schedules, queues or modules; with everything, only these jobs.")
+  var filter = ""
   @Flag(help: "Say what it would stop, and change nothing.") var dryRun = false
 
   func request(_ moments: MomentText) throws(Problem) -> FreezeRequest {
-    guard until == nil || span == nil else {
-      throw Problem("give one of --until and --for, not both", status: .usage)
-    }
-    var request = FreezeRequest(note: note, validateOnly: dryRun)
-    request.scope = try ChoiceText.read(scope, "scope", among: [.everything, .schedules, .queues])
-    if let until { request.untilTime = try moments.read(until, "--until").local }
-    if let span {
-      guard let length = SpanText.parse(span), length > .zero else {
-        throw Problem("--for '\(span)' is no time span", hint: "as in 90m or 2h", status: .usage)
-      }
-      request.untilTime = try moments.read(span, "--for").local
-    }
+    var request = FreezeRequest(filter: filter, note: note, validateOnly: dryRun)
+    request.untilTime = try moments.end(until: until, for: span)
+    request.scope = try ChoiceText.read(
+      scope, "scope", among: [.everything, .schedules, .queues, .modules])
     return request
   }
 
@@ -53,17 +49,35 @@ struct FreezeCommand: ClusterCommand {
   }
 }
 
+extension MomentText {
+  /// The end that `--until` or `--for` gives.
+  func end(until: String?, for span: String?) throws(Problem) -> Instant? {
+    guard until == nil || span == nil else {
+      throw Problem("give one of --until and --for, not both", status: .usage)
+    }
+    if let until { return try read(until, "--until").local }
+    guard let span else { return nil }
+    guard let length = SpanText.parse(span), length > .zero else {
+      throw Problem("--for '\(span)' is no time span", hint: "as in 90m or 2h", status: .usage)
+    }
+    return try read(span, "--for").local
+  }
+}
+
 struct UnfreezeCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "unfreeze", abstract: "End a freeze. Due times that it left out do not run.",
+    commandName: "unfreeze",
+    abstract: "End a freeze. Due times that it left out run only with --make-up.",
     discussion: """
       Examples:
         clusterctl unfreeze
-        clusterctl unfreeze 0000000AK0001
+        clusterctl unfreeze 0000000AK0001 --make-up
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Which one, if several are in force.") var id: String?
+  @Flag(help: "Each schedule makes up what was left out, as its --catch-up says.") var makeUp =
+    false
 
   func run(on cluster: Cluster) async throws {
     var others = try await cluster.read(
@@ -80,10 +94,12 @@ struct UnfreezeCommand: ClusterCommand {
       return Printer(format: cluster.output).object(Empty(), name: "") { ["nothing is frozen"] }
     }
     let freeze: FreezeRecord = try await cluster.write(
-      Methods.QueueService.unfreeze, UnfreezeRequest(freeze: chosen))
+      Methods.QueueService.unfreeze, UnfreezeRequest(freeze: chosen, makeUp: makeUp))
     others.removeAll { $0.id == freeze.id }
+    let madeUp = makeUp ? ", made up by \(NumberText.count(freeze.madeUp, "run")) so far" : ""
     Printer(format: cluster.output).object(freeze, name: freeze.id) {
-      ["freeze \(freeze.id) has ended; it left out \(NumberText.count(freeze.leftOut, "due time"))"]
+      let leftOut = NumberText.count(freeze.leftOut, "due time")
+      return ["freeze \(freeze.id) has ended; it left out \(leftOut)\(madeUp)"]
         + others.map { FreezeText.line($0, now: now) }
     }
   }
@@ -102,14 +118,18 @@ enum FreezeText {
     let end = freeze.pause?.untilTime.map {
       "\(TimeText.minute($0)), \(TimeText.span(max(.zero, $0 - now))) from now"
     }
-    return "\(ChoiceText.name(freeze.scope)) until \(end ?? "further notice")"
+    let scope = ChoiceText.name(freeze.scope)
+    let some = "\(freeze.scope == .everything ? "jobs" : scope) with \(freeze.filter)"
+    return "\(freeze.filter.isEmpty ? scope : some) until \(end ?? "further notice")"
   }
 
   static func touched(_ freeze: FreezeRecord) -> String {
     switch freeze.scope {
     case .schedules: NumberText.count(freeze.touches, "schedule")
     case .queues: NumberText.count(freeze.touches, "queue")
-    default: "schedules and queues: \(NumberText.grouped(freeze.touches))"
+    case .everything where freeze.filter.isEmpty:
+      "schedules and queues: \(NumberText.grouped(freeze.touches))"
+    default: "schedules and jobs: \(NumberText.grouped(freeze.touches))"
     }
   }
 }

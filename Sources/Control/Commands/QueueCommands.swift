@@ -63,6 +63,7 @@ enum QueueOptions: FlagTable {
       "depth_limit_per_key", "depth-limit-per-key",
       "Like --depth-limit, for each fairness key; 0 is no limit."),
     LimitFlags.weights,
+    .windows("windows", "window", "A time in which nothing starts"),
     FlagRow("description", "description", "What it is for."),
     FlagRow("labels", "label", "A label of the queue; may be repeated.", clearFlag: "no-labels"),
   ]

@@ -8,7 +8,8 @@ struct ScheduleCommand: AsyncParsableCommand {
     subcommands: [
       ScheduleList.self, ScheduleGet.self, ScheduleCreate.self, ScheduleUpdate.self,
       SchedulePreview.self, SchedulePause.self, ScheduleResume.self, ScheduleTrigger.self,
-      ScheduleForecast.self, ScheduleSkip.self, ScheduleBackfill.self, ScheduleDelete.self,
+      ScheduleForecast.self, ScheduleSkip.self, ScheduleSkips.self, ScheduleBackfill.self,
+      ScheduleDelete.self,
     ], defaultSubcommand: ScheduleList.self, aliases: ["schedules"])
 }
 
@@ -40,17 +41,25 @@ enum ScheduleText {
     time.map { TimeText.moment($0, now: now) + (isSkipped ? " (skipped)" : "") }
   }
 
+  static func end(of pause: Pause?) -> String {
+    pause?.untilTime.map { " until \(TimeText.minute($0))" } ?? ""
+  }
+
   /// The fields that `lines` words by itself. It shows all others by their names.
   private static let ownLines: Set = [
     "name", "job", "cron", "interval.every", "interval.unit", "at_time", "zone", "enabled",
-    "description",
+    "description", "exclusions",
   ]
 
   static func lines(_ schedule: Schedule) -> [String] {
     var lines = table([schedule], wide: true).lines
     if !schedule.description.isEmpty { lines.append(schedule.description) }
-    if !schedule.words.isEmpty { lines.append("\"\(schedule.words)\"") }
     lines += FieldValues(of: schedule).lines(of: ScheduleOptions.type, except: ownLines)
+    lines += FieldLine.windows("exclusions", schedule.exclusions)
+    if let pause = schedule.pause {
+      let note = pause.note.isEmpty ? "" : ": \(pause.note)"
+      lines.append(FieldLine.text("paused", "by \(pause.author)\(end(of: pause))\(note)"))
+    }
     if let text = ScheduleSkip.text(schedule, now: TimeText.now()) { lines.append("skips \(text)") }
     return lines + schedule.warnings.map { "warning: \($0)" }
   }
@@ -262,23 +271,32 @@ struct SchedulePreview: ClusterCommand {
 
 struct SchedulePause: ClusterCommand {
   static let configuration = CommandConfiguration(
-    commandName: "pause", abstract: "Pause a schedule until it is resumed.",
+    commandName: "pause", abstract: "Pause a schedule until a time, or until it is resumed.",
     discussion: """
       Examples:
         clusterctl schedule pause nightly --note 'stocktaking'
-        clusterctl schedule pause sync-inventory/default
+        clusterctl schedule pause sync-inventory/default --for 2h
       """)
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Id, name, or job/name.", completion: Completion.schedules)
   var schedule: String
   @Option(help: "Why, for whoever finds it stopped.") var note = ""
+  @Option(
+    help: ArgumentHelp(
+      "When it resumes: the next 06:00 on this machine, or as 2027-03-27T06:00:00Z.",
+      valueName: "time"))
+  var until: String?
+  @Option(name: .customLong("for"), help: "How long it pauses, as 90m or 2h.") var span: String?
 
   func run(on cluster: Cluster) async throws {
     let paused: Schedule = try await cluster.write(
-      Methods.ScheduleService.pauseSchedule, PauseScheduleRequest(schedule: schedule, note: note))
+      Methods.ScheduleService.pauseSchedule,
+      PauseScheduleRequest(
+        schedule: schedule, note: note,
+        untilTime: try MomentText.local(.future).end(until: until, for: span)))
     Printer(format: cluster.output).object(paused, name: paused.id) {
-      ["schedule \(paused.name) of \(paused.job) paused"]
+      ["schedule \(paused.name) of \(paused.job) paused\(ScheduleText.end(of: paused.pause))"]
     }
   }
 }

@@ -25,6 +25,15 @@ enum ScheduleOptions: FlagTable {
     FlagRow("zone", "zone", "An IANA zone (default: UTC).", valueName: "zone"),
     FlagRow("start_time", "start", "Nothing is due before this time."),
     FlagRow("end_time", "end", "Nothing is due after this time."),
+    FlagRow(
+      "calendars", "calendar", "It does not fire on the days of this calendar; may be repeated.",
+      valueName: "name", completion: Calendar.completion, clearFlag: "no-calendars"),
+    .windows("exclusions", "exclude", "A time in which it does not fire"),
+    FlagRow("pause_on_failure", "pause-on-failure", "Whether a failed run pauses it."),
+    FlagRow(
+      "queue", "queue", "Of its runs (default: the job's).", valueName: "queue",
+      completion: Completion.queues),
+    FlagRow("priority", "priority", "Of its runs, 1 to 9 (default: the job's)."),
     FlagRow("max_runs", "max-runs", "The most runs; 0 is no limit."),
     FlagRow("jitter", "jitter", "Each run is later by a random part of this."),
     FlagRow("spread", "spread", "Each due time is later by the same part of this."),
@@ -118,7 +127,9 @@ struct ScheduleUpdate: ClusterCommand {
       time: ScheduleOptions.time(in: settings.given["zone"] ?? stored.zone, on: cluster)
     )
     let changed: Schedule = try await cluster.write(Methods.ScheduleService.updateSchedule, request)
-    let moves = request.updateMask.contains { $0 == "zone" || ScheduleOptions.timings.contains($0) }
+    let moves = request.updateMask.contains {
+      ["zone", "calendars", "exclusions"].contains($0) || ScheduleOptions.timings.contains($0)
+    }
     let meaning = moves ? await ScheduleMeaning.text(changed, on: cluster) : nil
     let name = "schedule \(changed.name) of \(changed.job)"
     let fields = request.updateMask.joined(separator: ", ")

@@ -200,18 +200,29 @@ struct ReleaseCommand: ClusterCommand {
 
       Examples:
         clusterctl release --yes
-        clusterctl release --yes -o json
+        clusterctl release --dry-run
+        clusterctl release --yes --make-up nothing
       """)
 
   @OptionGroup var global: GlobalOptions
   @OptionGroup var confirmation: Confirmation
+  @Option(help: "Instead of each schedule's catch-up policy: nothing, latest or each.") var makeUp:
+    String?
+  @Flag(help: "Say what ran and what is due, and change nothing.") var dryRun = false
 
   func run(on cluster: Cluster) async throws {
-    try confirmation.ask("let the cluster fire what is due and run what waits")
-    let answer: ReleaseResponse = try await cluster.write(
-      Methods.ClusterService.release, ReleaseRequest(rerunRunning: true))
-    Printer(format: cluster.output).object(answer, name: "released") {
-      [answer.snapshotTime.map { "released; the backup was of \($0)" } ?? "it was not held"]
+    var request = ReleaseRequest(validateOnly: dryRun, rerunRunning: true)
+    if let makeUp { request.makeUp = try ChoiceText.read(makeUp, "way to make up") }
+    if !dryRun { try confirmation.ask("let the cluster fire what is due and run what waits") }
+    let answer: ReleaseResponse = try await cluster.write(Methods.ClusterService.release, request)
+    let state = answer.held ? "held" : "released"
+    Printer(format: cluster.output).object(answer, name: state) {
+      guard let time = answer.snapshotTime else { return ["it was not held"] }
+      return ["\(state); the backup was of \(time)"]
+        + FieldLine.all([
+          "since then": answer.range == nil ? "" : NumberText.count(answer.dueTimes, "due time"),
+          "ran then": answer.running.joined(separator: " "),
+        ])
     }
   }
 }

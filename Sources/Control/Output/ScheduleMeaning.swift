@@ -38,6 +38,13 @@ enum ScheduleMeaning {
         else { continue }
         var schedule = Schedule(zone: (item["timezone"] ?? handler["timezone"])?.text ?? "")
         schedule.timing = .cron(cron)
+        if item["calendars"] != nil || item["exclusions"] != nil {
+          let stored: Schedule? = try? await cluster.read(
+            Methods.ScheduleService.getSchedule, GetScheduleRequest(schedule: "\(job)/\(name)"))
+          (schedule.calendars, schedule.exclusions) = (
+            stored?.calendars ?? [], stored?.exclusions ?? []
+          )
+        }
         guard let text = await text(schedule, on: cluster) else { continue }
         lines.append("\(name == "default" ? job : "\(job)/\(name)") runs \(text)")
       }

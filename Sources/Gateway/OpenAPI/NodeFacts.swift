@@ -24,7 +24,8 @@ enum NodeFacts {
 
   /// By method, the fields of its resource that it needs and other methods do not.
   private static let requiredInResource: [Substring: [String]] = [
-    "CreateJob": ["name"], "CreateSchedule": ["job"], "CreatePool": ["name", "units"],
+    "CreateJob": ["name"], "CreateSchedule": ["job"], "CreateCalendar": ["name"],
+    "CreatePool": ["name", "units"],
     "CreateBinding": ["principal", "role"], "CreateConsumer": ["name"], "CreateEventType": ["name"],
     "CreateSecret": ["name", "value"], "CreateNoticeChannel": ["name"],
   ]

@@ -61,11 +61,19 @@ struct PreviewCall {
     guard !message.exclusions.isEmpty || !message.calendars.isEmpty else {
       return try finish(response, state)
     }
-    try Checks(node).windows(message.exclusions, at: "definition.exclusions")
     guard let whole = node.readMachine({ $0.excluding(message, from: state) }) else {
       throw ServiceContext.busy
     }
-    try finish(response, whole.mapError(\.clientFailure).get())
+    var shown = state
+    do throws(Failure) {
+      try Checks(node).windows(message.exclusions, at: "definition.exclusions")
+      shown = try whole.mapError(\.clientFailure).get()
+    } catch {
+      // Release 0.2.0 previews such a definition, so it is not refused.
+      response.warnings.append(
+        "calendars and exclusions leave out none of these times: \(error.message)")
+    }
+    try finish(response, shown)
   }
 
   private func ofStored(_ message: Schedule) throws(Failure) {

@@ -13,6 +13,7 @@ extension StateMachine {
     guard var message = request.schedule else {
       throw .required("schedule")
     }
+    if version < .functions { ScheduleState.Options().fill(&message) }
     let slot = try job(message.job, "schedule.job")
     if version >= .functions, message.zone.isEmpty, ["", "default"].contains(message.name) {
       message.zone = jobs[version: jobs[job: slot].current].definition.message.zone
@@ -42,6 +43,7 @@ extension StateMachine {
     var merged = try ScheduleReading.merge(
       Rendering.schedule(self, place), message, request.updateMask, at: version)
     merged.name = schedules[place].name
+    if version < .functions { ScheduleState.Options().fill(&merged) }
     let definition = try ScheduleReading.definition(merged, settings, "schedule")
     try checkReferences(of: definition)
     let isEnabledByOmission =

@@ -27,7 +27,13 @@ extension Queue {
   func lines(now: Instant) -> [String] {
     var lines = ["\(name)   version \(version)"]
     lines += FieldLine.all(["about": description, "paused": pauseText])
-    lines += FieldValues(of: self).lines(of: QueueOptions.type, except: ["name", "description"])
+    lines += FieldValues(of: self).lines(
+      of: QueueOptions.type, except: ["name", "description", "windows"])
+    lines += FieldLine.windows("window", windows)
+    if let start = nextWindow?.startTime, let end = nextWindow?.endTime {
+      let from = start > now ? "from \(TimeText.minute(start)) " : ""
+      lines.append(FieldLine.text("closed", "\(from)until \(TimeText.minute(end))"))
+    }
     lines += FieldLine.all(["workers": "\(workers)", "running": NumberText.grouped(running)])
     return lines
       + depths.map { depth in

@@ -1,0 +1,26 @@
+public import Messages
+import Units
+
+/// A window on one line, as `clusterctl` and the console take it.
+extension ExclusionWindow {
+  public static let example = "0 22 * * * for 8h in Europe/Berlin # night"
+
+  /// Zone and note are optional. The cluster checks the expression and the zone.
+  public init?(text: String) {
+    let parts = text.split(separator: " # ", maxSplits: 1, omittingEmptySubsequences: false)
+    let words = (parts.first ?? "").split(whereSeparator: \.isWhitespace)
+    guard let mark = words.firstIndex(of: "for"), mark > 0 else { return nil }
+    let rest = Array(words[(mark + 1)...])
+    guard rest.count == 1 || rest.count == 3 && rest[1] == "in", let span = Timeout(text: rest[0])
+    else { return nil }
+    self.init(
+      cron: words[..<mark].joined(separator: " "), span: span,
+      zone: rest.count == 3 ? String(rest[2]) : "", note: parts.count == 2 ? String(parts[1]) : "")
+  }
+
+  public var text: String {
+    let remark = note.split(whereSeparator: \.isNewline).joined(separator: " ")
+    return "\(cron) for \((span ?? .zero).exactText)" + (zone.isEmpty ? "" : " in \(zone)")
+      + (remark.isEmpty ? "" : " # \(remark)")
+  }
+}
