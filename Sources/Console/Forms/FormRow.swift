@@ -12,6 +12,8 @@ struct FormRow<Record: WireMessage>: Sendable {
   let read: @Sendable (FormValues, inout Record) throws(Failure) -> Void
   /// For a row whose flag takes the lines of its field one by one.
   private var clearFlag: String?
+  /// Finds the values of such a flag in the text, if they are not its lines.
+  private var items: (@Sendable (String) -> [String])?
   /// Whether spaces around its text count.
   private var isExact = false
 
@@ -28,9 +30,9 @@ struct FormRow<Record: WireMessage>: Sendable {
     return row
   }
 
-  func repeated(clearedBy flag: String) -> FormRow {
+  func repeated(clearedBy flag: String, items: (@Sendable (String) -> [String])? = nil) -> FormRow {
     var row = self
-    row.clearFlag = flag
+    (row.clearFlag, row.items) = (flag, items)
     return row
   }
 
@@ -53,7 +55,7 @@ struct FormRow<Record: WireMessage>: Sendable {
     let text = isExact ? values[path] : values.text(path)
     if let clearFlag {
       guard !text.isEmpty else { return command.flag(named: clearFlag) }
-      return values.lines(path).reduce(command) { $0.option(named: flag, $1) }
+      return (items?(text) ?? values.lines(path)).reduce(command) { $0.option(named: flag, $1) }
     }
     switch (path, field(Record()).kind) {
     case (_, .checkbox): return command.flag(named: values.flag(path) ? flag : "no-\(flag)")

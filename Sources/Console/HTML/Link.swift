@@ -59,6 +59,7 @@ extension Link {
   static let notices = Link("notices")
   static let noticeChannels = Link("notices", "channels")
   static let queues = Link("queues")
+  static let calendars = Link("calendars")
   static let pools = Link("pools")
   static let holds = Link("holds")
   static let workers = Link("workers")

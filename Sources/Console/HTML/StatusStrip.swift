@@ -49,7 +49,7 @@ enum StatusStrip {
     pause?.startTime = nil
     return .callout(
       .paused,
-      "<b>\(FreezePages.verdict(freeze.scope))\(end)</b> \(HTML.author(of: pause, bytes: 120))",
+      "<b>\(FreezePages.verdict(freeze))\(end)</b> \(HTML.author(of: pause, bytes: 120))",
       actions: visit.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"))
   }
 }

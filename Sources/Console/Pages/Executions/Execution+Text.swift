@@ -10,6 +10,8 @@ extension Waiting {
   func html(bytes most: Int) -> HTML {
     switch reason {
     case .notBefore where untilTime != nil: "not before \(HTML.time(untilTime))"
+    case .window where untilTime != nil:
+      "<code>WINDOW</code> its queue is closed until \(HTML.time(untilTime))"
     case .frozen:
       "<code>FROZEN</code> until \(untilTime.map { HTML.time($0) } ?? "somebody unfreezes it")"
     default: "\(HTML.code(reason.word)) \(HTML.excerpt(detail, bytes: most))"

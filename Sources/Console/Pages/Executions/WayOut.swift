@@ -28,6 +28,7 @@ enum WayOut {
     case .queueLimit: return overQueue.button("Change the limit…", queue / "edit")
     case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
     case .behind: return overQueue.button("Queue", queue, for: .viewer)
+    case .window: return overQueue.button("Change the windows…", queue / "edit")
     case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
     case .keyLimit, .rate:
       return execution.waiting?.detail.contains("queue '") == true

@@ -96,7 +96,7 @@ extension JSON {
   private static let spanKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
     "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
-    "finishWithin", "killGrace", "period",
+    "finishWithin", "killGrace", "span", "period",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",
@@ -107,6 +107,8 @@ extension JSON {
     switch self {
     case .object(let members) where !JSON.userKeys.contains(key):
       return .object(members.map { Member($0.key, $0.value.withTypedSpans(key: $0.key)) })
+    case .array(let items) where key == "exclusions":
+      return .array(items.map { $0.withTypedSpans() })
     case .string(let text) where JSON.spanKeys.contains(key):
       let parts: [String] = text.dropLast().split(separator: ".").map(String.init) + ["0", "0"]
       let span = Timeout(text: "\(parts[0])s\((parts[1] + "00000").prefix(6))us")

@@ -7,9 +7,16 @@ enum FreezePages {
     visit.overCluster.button("Freeze…", .freezes / "-" / "new")
   }
 
-  static func verdict(_ scope: FreezeRequest.Scope) -> String {
-    scope == .schedules
-      ? "Schedules are frozen" : scope == .queues ? "Queues are frozen" : "Everything is frozen"
+  static func verdict(_ freeze: FreezeRecord) -> HTML {
+    if freeze.scope == .everything, freeze.filter.isEmpty { return "Everything is frozen" }
+    let nouns: [FreezeRequest.Scope: String] = [
+      .schedules: "Schedules", .queues: "Queues", .modules: "Modules",
+    ]
+    return "\(nouns[freeze.scope] ?? "Jobs")\(selection(of: freeze)) are frozen"
+  }
+
+  private static func selection(of freeze: FreezeRecord) -> HTML {
+    freeze.filter.isEmpty ? "" : " with <code>\(HTML.excerpt(freeze.filter, bytes: 120))</code>"
   }
 
   static func list(_ visit: Visit) async throws -> Page {
@@ -27,15 +34,21 @@ enum FreezePages {
     for freeze in list.freezes {
       let isOver = freeze.endTime != nil
       let end = HTML.time(freeze.endTime ?? freeze.pause?.untilTime)
+      let ending = Link.freezes / freeze.id / "unfreeze"
+      let makeUp: HTML =
+        freeze.madeUp > 0
+        ? "made up by \(freeze.madeUp.of("run"))"
+        : freeze.leftOut > 0
+          ? visit.overCluster.button("Make up…", ending.with("ended", "true")) : ""
       table.add(
         freeze.id,
         [
           isOver ? Badge.html("ENDED", .quiet) : Badge.html("IN FORCE", .paused),
-          .text(freeze.scope.word.lowercased()),
+          "\(freeze.scope.word.lowercased())\(selection(of: freeze))",
           .author(of: freeze.pause),
           "\(end)\(if: !freeze.endedBy.isEmpty, " by \(HTML.excerpt(freeze.endedBy))")",
           .text(freeze.leftOut.of("due time")),
-          isOver ? "" : visit.overCluster.button("Unfreeze…", .freezes / freeze.id / "unfreeze"),
+          isOver ? makeUp : visit.overCluster.button("Unfreeze…", ending),
         ])
     }
     return Page(
@@ -49,12 +62,15 @@ enum FreezePages {
   static func freeze(_ visit: Visit) async throws -> Form {
     let scopes = [
       ("EVERYTHING", "Everything"), ("SCHEDULES", "Only schedules: due times are skipped"),
-      ("QUEUES", "Only queues: executions wait"),
+      ("QUEUES", "Only queues: executions wait"), ("MODULES", "The jobs of modules"),
     ]
     let fields = [
       Field("until_time", "Until", .moment, hint: "Empty is until somebody unfreezes it.")
         .suggesting("morning"),
       .note, Field("scope", "What", .choice(scopes), "EVERYTHING"),
+      Field(
+        "filter", "Only",
+        hint: "A filter, such as name = billing. With “Everything” it selects jobs. Empty is all."),
     ]
     var form = Form("Freeze", fields, visit, back: .overview)
     form.about = """
@@ -70,24 +86,32 @@ enum FreezePages {
       } ?? ""
     form.command = Command("freeze").option("until", end?.stamp ?? "").option("note", form["note"])
       .option("scope", form["scope"] == "EVERYTHING" ? "" : form["scope"].lowercased())
+      .option("filter", form["filter"])
     return form.submits("Freeze", done: "") { values in
       try await visit.perform(
         Methods.QueueService.freeze,
         FreezeRequest(
-          scope: values.choice("scope"), note: values.text("note"),
+          scope: values.choice("scope"), filter: values.text("filter"), note: values.text("note"),
           untilTime: try values.moment("until_time")))
     }
   }
 
   static func unfreeze(_ visit: Visit) async throws -> Form {
-    var form = Form("Unfreeze", [], visit, back: .freezes)
-    form.about = """
-      What waits starts at once, and schedules fire from their next due time on. A schedule's \
-      page offers to make up what was skipped.
-      """
-    form.command = Command("unfreeze", visit.name)
-    return form.submits("Unfreeze", done: "The freeze has ended.") { _ in
-      try await visit.perform(Methods.QueueService.unfreeze, UnfreezeRequest(freeze: visit.name))
+    let isOver = visit.input["ended"] == "true"
+    let verb = isOver ? "Make up" : "Unfreeze"
+    let rule = "Each schedule runs what it would after an outage: once for all, each, or nothing."
+    let box = Field("make_up", "Make up what was left out", .checkbox, hint: rule)
+    var form = Form(verb, [isOver ? .hidden("ended", "true") : box], visit, back: .freezes)
+    form.about =
+      isOver
+      ? .text(rule) : "What waits starts at once, and schedules fire from their next due time on."
+    form.command = Command("unfreeze", visit.name).flag(
+      "make-up", if: isOver || form.values.flag("make_up"))
+    return form.submits(verb, done: isOver ? "It is being made up." : "The freeze has ended.") {
+      values in
+      try await visit.perform(
+        Methods.QueueService.unfreeze,
+        UnfreezeRequest(freeze: visit.name, makeUp: isOver || values.flag("make_up")))
     }
   }
 }

@@ -11,6 +11,7 @@ enum QueueForms {
       "depth_limit", \.depthLimit, "depth-limit", "Holds at most",
       hint: "Further executions are refused."),
     .rate(\.rate), .burst(\.rate.orEmpty.burst),
+    .windows("windows", \.windows, "window", "Nothing starts in"),
     .text("description", \.description, "description", "Description", .lines(2)),
   ]
 

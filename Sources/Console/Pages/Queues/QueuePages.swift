@@ -104,6 +104,8 @@ enum QueuePages {
 
   private static func limits(_ queue: Queue) -> HTML {
     let facts: [(String, HTML?)] = [
+      ("Windows", CalendarPages.windows(queue.windows)),
+      ("Closed", CalendarPages.closure(of: queue)),
       ("Rate", queue.rate.map { .text($0.summary) }),
       (
         "Running with one key",

@@ -10,11 +10,16 @@ extension ForecastResponse.Item {
   /// A filter for all other schedules.
   var others: String { "NOT (\(FilterText.term("job", job)) AND \(FilterText.term("name", name)))" }
 
+  private var isExcluded: Bool { note.hasPrefix("will not run: excluded") }
+
   var badge: HTML {
-    skipped ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .coming : .warning)
+    if isExcluded { return Badge.html("EXCLUDED", .quiet) }
+    return skipped
+      ? Badge.html("SKIPPED", .quiet) : Badge.html("DUE", note.isEmpty ? .coming : .warning)
   }
 
   func skipButton(_ visit: Visit) -> HTML {
+    if isExcluded { return "" }
     let target = (Link.schedule(job, name) / "skip").with("due", dueTime?.stamp ?? "")
     return skipped
       ? visit.post("Unskip", target.with("undo", "true"))

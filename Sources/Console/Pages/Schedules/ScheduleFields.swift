@@ -41,9 +41,20 @@ struct ScheduleFields: Sendable {
       "buffer_limit", \.bufferLimit, "buffer-limit", "Waiting at most",
       hint: "For “Run each afterwards”."),
   ]
+  private static let exclusions: [Row] = [
+    Row.lines(
+      "calendars", \.calendars, "calendar", "Calendars",
+      hint: "Their names, one a line. It does not fire on their days.", text: { $0 },
+      parse: { $0.trimmed }
+    ).repeated(clearedBy: "no-calendars"),
+    .windows("exclusions", \.exclusions, "exclude", "Excluded times"),
+  ]
   private static let contents: [Row] = [
     .json("payload", \.payload, "payload", "Payload", 4),
     .text("content_type", \.contentType, "content-type", "Content type", hint: "Empty is JSON."),
+    .text("queue", \.queue, "queue", "Queue", hint: "Empty is the job's."),
+    .number("priority", \.priority, "priority", "Priority", hint: "1 to 9. Empty is the job's."),
+    .flag("pause_on_failure", \.pauseOnFailure, "pause-on-failure", "Pause when a run fails"),
     .text("description", \.description, "description", "Description", .lines(2)),
     .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
     .flag("enabled", \.isEnabled, "enable", "Enabled"),
@@ -66,6 +77,7 @@ struct ScheduleFields: Sendable {
         && ($0.path != "labels" || FormValues.canEdit(base.labels))
     }
     return Self.limits.under(Self.limitsTitle) + Self.policies.under("Missed and waiting due times")
+      + Self.exclusions.under("Holidays and windows")
       + contents.under("Payload and more")
   }
 

@@ -8,13 +8,18 @@ enum ScheduleForms {
   }
 
   static func pause(_ visit: Visit) async throws -> Form {
-    var form = form("Pause", [.note], visit)
+    let until = Field("until_time", "Until", .moment, hint: "Empty is until somebody resumes it.")
+      .suggesting("morning")
+    var form = form("Pause", [.note, until], visit)
     form.about = "It does not fire until it is resumed. Its live executions go on."
     form.command = Command("schedule pause", visit.schedulePath).option("note", form["note"])
+      .option("until", form.values.stamp("until_time"))
     return form.submits("Pause", done: "\(visit.schedulePath) is paused.") { values in
       try await visit.perform(
         Methods.ScheduleService.pauseSchedule,
-        PauseScheduleRequest(schedule: visit.schedulePath, note: values.text("note")))
+        PauseScheduleRequest(
+          schedule: visit.schedulePath, note: values.text("note"),
+          untilTime: try values.moment("until_time")))
     }
   }
 
@@ -87,6 +92,7 @@ enum ScheduleForms {
   }
 
   static func backfill(_ visit: Visit) async throws -> Form {
+    guard visit.input["skip"].isEmpty else { return try await runExcluded(visit) }
     let range = [
       Field("range.start_time", "From", .moment, FormValues.text(of: visit.now - .hours(24)))
         .required,
@@ -106,6 +112,19 @@ enum ScheduleForms {
       return try await visit.write(
         Methods.ScheduleService.backfillSchedule,
         BackfillScheduleRequest(schedule: visit.schedulePath, range: range, validateOnly: isDryRun))
+    }
+  }
+
+  /// A backfill of their range would leave them out again.
+  private static func runExcluded(_ visit: Visit) async throws -> Form {
+    let skip = visit.input["skip"]
+    var form = form("Backfill", [.hidden("skip", skip)], visit)
+    form.about = "Runs the due times that were left out, one after the other."
+    form.command = Command("schedule backfill", visit.schedulePath).option("skip", skip)
+    return try await BulkForms.counted(form, "Run", of: "due time", visit) { _, isDryRun in
+      try await visit.write(
+        Methods.ScheduleService.backfillSchedule,
+        BackfillScheduleRequest(schedule: visit.schedulePath, validateOnly: isDryRun, skip: skip))
     }
   }
 

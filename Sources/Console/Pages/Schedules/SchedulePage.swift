@@ -112,9 +112,16 @@ enum SchedulePage {
     let skips: ListSkipsResponse? = try await visit.readIfServed(
       Methods.ScheduleService.listSkips, ListSkipsRequest(pageSize: mostPast, schedule: schedule.id)
     )
+    var backfills: [String] = []
+    if skips?.skips.contains(where: { !$0.madeUpBy.isEmpty }) == true {
+      let list: ListOperationsResponse? = try await visit.readIfServed(
+        Methods.OperationService.listOperations,
+        ListOperationsRequest(pageSize: 100, filter: FilterText.term("subject", schedule.path)))
+      backfills = list?.operations.map(\.id) ?? []
+    }
     let all =
       try await visit.withReasons(runs.executions).map(decision)
-      + (skips?.skips ?? []).map { decision($0, of: schedule, visit) }
+      + (skips?.skips ?? []).map { decision($0, of: schedule, backfills: backfills, visit) }
     return Array(all.sorted { $0.time > $1.time }.prefix(Int(mostPast)))
   }
 
@@ -133,7 +140,9 @@ enum SchedulePage {
     return Decision(key: execution.id, time: due, badge: execution.badge, story: story)
   }
 
-  static func decision(_ skip: Skip, of schedule: Schedule, _ visit: Visit) -> Decision {
+  static func decision(
+    _ skip: Skip, of schedule: Schedule, backfills: [String] = [], _ visit: Visit
+  ) -> Decision {
     let start = skip.range?.startTime ?? .epoch
     let end = skip.range?.endTime ?? start
     let because: HTML =
@@ -144,22 +153,29 @@ enum SchedulePage {
       case .paused: "the schedule was paused, until \(HTML.time(end))"
       case .missed: "the cluster could not decide it in time"
       case .frozen: "of a \(HTML.link("freeze", .freezes))"
+      case .excluded where skip.on.isEmpty: "one of its windows excludes it"
+      case .excluded: "of a \(HTML.link("calendar", .calendars / skip.on))"
       case .asked: "somebody asked for it"
       case .disabled: "the job was disabled"
       case .held: "the cluster was held after a restore"
       default: .code(skip.reason.word)
       }
     let last = end - .microseconds(1)
+    let maker: HTML =
+      backfills.contains(skip.madeUpBy)
+      ? .id(skip.madeUpBy, .operation(skip.madeUpBy)) : .execution(skip.madeUpBy)
     let story = HTML.line(
       "because \(because)",
       skip.count > 1
         ? "\(skip.count.of("due time")), up to \(HTML.time(last))" : nil,
-      skip.madeUpBy.isEmpty ? nil : "made up by \(HTML.execution(skip.madeUpBy))")
+      skip.madeUpBy.isEmpty ? nil : "made up by \(maker)")
     // Where each missed due time is made up, the range of the rest encloses those that ran.
     let isWhollyOpen =
       skip.madeUpBy.isEmpty && (skip.reason != .missed || schedule.catchUp != .each)
-    let backfill = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
+    let range = (schedule.link / "backfill").with("range.start_time", FormValues.text(of: start))
       .with("range.end_time", FormValues.text(of: last + .seconds(1)))
+    let backfill =
+      skip.reason == .excluded ? (schedule.link / "backfill").with("skip", skip.id) : range
     return Decision(
       key: "skip \(start.stamp)", time: start,
       badge: skip.reason == .missed
@@ -172,6 +188,11 @@ enum SchedulePage {
     return .facts([
       ("Expression", .code(schedule.expression)), ("Once at", .time(schedule.onceTime)),
       ("Time zone", .text(schedule.zone)), ("Counted from", .time(schedule.anchorTime)),
+      ("Calendars", CalendarPages.links(schedule.calendars)),
+      ("Excluded times", CalendarPages.windows(schedule.exclusions)),
+      ("Queue", schedule.queue.isEmpty ? nil : .link(schedule.queue, .queue(schedule.queue))),
+      ("Priority", schedule.priority == 0 ? nil : .text(schedule.priority.grouped)),
+      ("If a run fails", schedule.pauseOnFailure ? .text("It pauses") : nil),
       ("If still running", .text(ScheduleFields.label(of: schedule.overlap))),
       (
         "Waiting at most",

@@ -7,7 +7,8 @@ extension Schedule {
 
   /// Why it does not fire; empty if it does.
   var standstill: HTML {
-    if pause != nil { return "\(Badge.html(state: "PAUSED")) \(HTML.author(of: pause))" }
+    let end: HTML = pause?.untilTime.map { " until \(HTML.time($0))" } ?? ""
+    if pause != nil { return "\(Badge.html(state: "PAUSED"))\(end) \(HTML.author(of: pause))" }
     return enabled == false ? Badge.html(state: "DISABLED") : ""
   }
 }
@@ -110,9 +111,14 @@ enum SchedulesPage {
     let isForecast = visit.here.segments == Link.forecast.segments
     let new = visit.button("New schedule…", .schedules / "-" / "new", isMain: true)
     return .heading("Schedules", actions: [FreezePages.button(visit), new])
-      + .tabs(
-        "Views",
-        [("All schedules", .schedules, !isForecast), ("Next 24 hours", .forecast, isForecast)])
+      + tabs(isForecast ? .forecast : .schedules)
+  }
+
+  static func tabs(_ current: Link) -> HTML {
+    let views: [(String, Link)] = [
+      ("All schedules", .schedules), ("Next 24 hours", .forecast), ("Calendars", .calendars),
+    ]
+    return .tabs("Views", views.map { ($0, $1, $1 == current) })
   }
 
   static func table(_ schedules: [Schedule], _ visit: Visit, jobs: [String: JobSummary] = [:])

@@ -1,0 +1,70 @@
+import Client
+import Messages
+import Units
+
+extension Calendar: EditableResource {
+  static let noun = "calendar"
+  static let home = Link.calendars
+  static let nameHint = "Lower-case letters, digits, dots, dashes and underscores."
+
+  var deletion: HTML { "This is refused while a schedule names it." }
+  var editing: HTML { "A change acts at once on every schedule that names it." }
+
+  static func rows(for stored: Calendar?) -> [FormRow<Calendar>] {
+    [
+      daysRow, .windows("windows", \.windows, "window", "Windows"),
+      .text("zone", \.zone, "zone", "Time zone", hint: "Empty is that of each schedule."),
+      .text("description", \.description, "description", "Description", .lines(2)),
+      .labels("labels", \.labels, "label", "Labels", hint: "KEY=VALUE, one a line."),
+    ]
+  }
+
+  private static var daysRow: FormRow<Calendar> {
+    let hint = """
+      One a line: 2027-12-24, 12-24 for every year, or 12-24..01-02, with a name if you like. Or \
+      paste a CSV or iCalendar file.
+      """
+    let field: @Sendable (Calendar) -> Field = {
+      Field("days", "Days", .lines(10), $0.days.joined(separator: "\n"), hint: hint)
+    }
+    return FormRow("days", "day", field) { values, calendar throws(Failure) in
+      do { calendar.days = try HolidayList.days(in: values["days"]) } catch {
+        throw Failure.field("days", .fieldInvalid, "\(error)")
+      }
+    }.repeated(clearedBy: "no-days") { (try? HolidayList.days(in: $0)) ?? [] }
+  }
+
+  static func find(_ visit: Visit) async throws -> Calendar {
+    try await visit.read(
+      Methods.ScheduleService.getCalendar, GetCalendarRequest(calendar: visit.name))
+  }
+
+  func create(_ visit: Visit) async throws {
+    try await visit.perform(
+      Methods.ScheduleService.createCalendar, CreateCalendarRequest(calendar: self))
+  }
+
+  func update(_ mask: [String], version: UInt64, _ visit: Visit) async throws {
+    try await visit.perform(
+      Methods.ScheduleService.updateCalendar,
+      UpdateCalendarRequest(calendar: self, updateMask: mask, expectedVersion: version))
+  }
+
+  func delete(version: UInt64, _ visit: Visit) async throws {
+    try await visit.perform(
+      Methods.ScheduleService.deleteCalendar,
+      DeleteCalendarRequest(calendar: name, expectedVersion: version))
+  }
+}
+
+extension FormRow {
+  static func windows(
+    _ path: String, _ value: any Path<[ExclusionWindow]>, _ flag: String, _ label: String
+  ) -> FormRow {
+    lines(
+      path, value, flag, label,
+      hint: "One a line, as “\(ExclusionWindow.example)”. Zone and note are optional.",
+      text: { $0.text }, parse: { ExclusionWindow(text: $0) }
+    ).repeated(clearedBy: "no-\(path)")
+  }
+}
