@@ -63,6 +63,8 @@ enum ClientEvent {
   case arrival
   /// An operator freezes the queues for a moment.
   case freeze
+  /// An operator sets up or freezes `QuietJob`.
+  case keepQuiet
   /// An operator changes what happens to the workload's job when its worker is silent.
   case restrictWork
   /// The importer sends a large batch.
@@ -102,6 +104,7 @@ extension Simulation {
     beginWorkload()
     restrictWork()
     if mix.consumes { beginConsumers() }
+    if seed % 8 == 6 { queue.add(.client(.keepQuiet), at: now) }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
   }
@@ -141,6 +144,7 @@ extension Simulation {
     case .process(let place): act(process: place)
     case .arrival: arrive()
     case .freeze: freeze()
+    case .keepQuiet: keepQuiet()
     case .restrictWork: restrictWork()
     case .batch: sendBatch()
     case .consumers(let event): handle(event)

@@ -51,6 +51,7 @@ extension Simulation {
       fail("only \(completed) of \(created) executions were completed by workers")
     }
     compareStores(with: leader)
+    checkQuietTimes(leader)
     recordFinalState(leader)
     runCheckers(leader)
   }
