@@ -32,10 +32,17 @@ enum EveryField {
     case .json: (#"{"a":7}"#, .object([.init("a", .number("7"))]))
     case .labels: ("a=b", .object([.init("a", .string("b"))]))
     case .numbers: ("7", .array([.number("7")]))
+    case .texts where leaf.path == "days": ("12-24", .array([.string("12-24")]))
     case .texts: ("seven", .array([.string("seven")]))
     case .choices(let all): (FieldValue.word(all[2].name), .array([.string(all[2].name)]))
     case .list(SecretReference.typeName):
       ("a=file:B", .array([.object([.init("name", .string("a")), .init("file", .string("B"))])]))
+    // With tabs, since the tests split commands at spaces.
+    case .list(ExclusionWindow.typeName):
+      (
+        "@daily\tfor\t7m",
+        .array([.object([.init("cron", .string("@daily")), .init("span", .string("420s"))])])
+      )
     case .list(PoolClaim.typeName):
       ("a=7", .array([.object([.init("pool", .string("a")), .init("units", .number("7"))])]))
     case .list:

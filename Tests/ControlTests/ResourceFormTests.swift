@@ -41,6 +41,10 @@ import Units
     try await checkEveryField(of: NoticeChannel(name: "r"), except: ["name"])
   }
 
+  @Test func calendar() async throws {
+    try await checkEveryField(of: Messages.Calendar(name: "r"), except: ["name"])
+  }
+
   @Test func pool() async throws {
     try await checkEveryField(of: Pool(name: "r", units: 1), except: ["name"])
   }

@@ -22,9 +22,10 @@ import Units
     spec.backfill.end = time("2026-03-01T00:00:00Z")
     spec.backfill.overlap = overlap
     spec.backfill.spacing = spacing
-    let count = Scheduler.countDueTimes(
-      of: schedule, from: spec.backfill.start, before: spec.backfill.end,
-      zones: leader.machine.zones)
+    let count =
+      Scheduler.countDueTimes(
+        of: schedule, from: spec.backfill.start, before: spec.backfill.end,
+        zones: leader.machine.zones)?.runs ?? 0
     #expect(count == 300)
     let body = StartOperationCommand(spec, Tally(complete: count)).encoded()
     leader.apply([Command(CommandHeader(.startBackfill, principal: "test"), body: body)], at: now)

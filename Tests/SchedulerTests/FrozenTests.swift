@@ -21,7 +21,7 @@ extension SchedulingLeader {
     return try Answer(decoding: bytes)
   }
 
-  fileprivate var skips: [Skip] {
+  var skips: [Skip] {
     get throws {
       let query = Query(.listSkips, ListSkipsRequest(schedule: "work/s").encoded())
       return try (answer(query) as ListSkipsResponse).skips
@@ -29,7 +29,7 @@ extension SchedulingLeader {
   }
 
   /// `FROZEN 2-4 ×3`, in hours, newest first.
-  fileprivate var history: [String] {
+  var history: [String] {
     get throws {
       func hours(_ time: Instant?) -> Int64 {
         ((time ?? .epoch) - hour(0)).milliseconds / 3_600_000
@@ -41,7 +41,7 @@ extension SchedulingLeader {
     }
   }
 
-  fileprivate var freezes: [FreezeRecord] {
+  var freezes: [FreezeRecord] {
     get throws {
       let query = Query(.listFreezes, ListFreezesRequest(includeEnded: true).encoded())
       return try (answer(query) as ListFreezesResponse).freezes

@@ -15,9 +15,9 @@ import Units
     var job = Job(name: "a", handler: "run")
     job.schedule = "0 * * * *"
     try await cluster.accepts(Methods.JobService.createJob, CreateJobRequest(job: job))
-    for request in [FreezeRequest(scope: .modules), FreezeRequest(filter: "name = a")] {
-      #expect(try await cluster.call(0, Queues.freeze, request).code == .unimplemented)
-    }
+    #expect(
+      try await cluster.call(0, Queues.freeze, FreezeRequest(filter: "a =")).code
+        == .invalidArgument)
     let now = try #require(try await cluster.status(0).time)
     let range = TimeRange(startTime: now + .hours(1), endTime: now + .hours(4))
     var ids: [String] = []
@@ -31,8 +31,6 @@ import Units
       forecast.items.map(\.note) == [
         "will not run: frozen", "will wait: the queues are frozen", "",
       ])
-    let makeUp = UnfreezeRequest(freeze: ids[0], makeUp: true)
-    #expect(try await cluster.call(0, Queues.unfreeze, makeUp).code == .unimplemented)
 
     let soon = try #require(try await cluster.status(0).time) + .seconds(2)
     try await cluster.accepts(Queues.freeze, FreezeRequest(untilTime: soon))

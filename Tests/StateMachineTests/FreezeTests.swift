@@ -66,7 +66,8 @@ extension SingleNode {
       (FreezeRequest(untilTime: node.clock), "until_time"),
       (FreezeRequest(untilTime: node.clock + .hours(24 * 367)), "until_time"),
       (FreezeRequest(note: String(repeating: "x", count: 1_025)), "note"),
-      (FreezeRequest(scope: .modules), "scope"),
+      (FreezeRequest(scope: .unrecognized(9)), "scope"),
+      (FreezeRequest(scope: .queues, filter: "module = a"), "filter"),
     ] {
       #expect(node.send(.freeze, request).failure?.violations.first?.field == field)
     }

@@ -33,6 +33,7 @@ import Units
       (.route, "A route: an item of `capabilities.routes`"),
       (.dedup, "Repeats: `dedup` of a route"),
       (.schedule, "A schedule: an item of `schedules`"),
+      (.window, "A window: an item of `exclusions`"),
       (.retry, "Waits between attempts: `retry` of a job or a listener"),
       (.retention, "History: `retention` of a job or a listener"),
       (.retentionRule, "A rule: `completed`, `failed` or `cancelled` of `retention`"),

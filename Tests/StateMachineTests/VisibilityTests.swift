@@ -55,6 +55,8 @@ import Units
     case .getConsumer, .listConsumers, .listDeadEvents, .deliveryPlan, .eventOffsets: []
     // `TroubleTests` has these.
     case .getNoticeSettings, .getNoticeChannel, .listNoticeChannels, .listNotices: []
+    // `CalendarTests` has these.
+    case .getCalendar, .listCalendars: []
     // `PoolRequestTests` has these.
     case .getPool, .listPools, .listHolds: []
     // `EventTypeTests` has these.

@@ -147,8 +147,8 @@ SCHEDULES: list[Case] = [
         "name": "x", "job": "due-~", "cron": "@daily", "overlap": 17}}),
     ("ScheduleService.CreateSchedule", "PAYLOAD_TOO_LARGE", {"schedule": {
         "name": "x", "job": "due-~", "cron": "@daily", "payload": HUGE}}),
-    ("ScheduleService.CreateSchedule", "UNIMPLEMENTED?", {"schedule": {
-        "name": "y", "job": "due-~", "cron": "@daily", "calendars": ["holidays"]}}),
+    ("ScheduleService.CreateSchedule", "NOT_FOUND|UNIMPLEMENTED", {"schedule": {
+        "name": "y", "job": "due-~", "cron": "@daily", "calendars": ["none-~"]}}),
     ("ScheduleService.UpdateSchedule", "", {
         "schedule": {"job": "due-~", "name": "hours", "interval": {"every": 2, "unit": "DAY"}},
         "update_mask": "interval", "expected_version": 1}),
@@ -161,7 +161,7 @@ SCHEDULES: list[Case] = [
     ("ScheduleService.PauseSchedule", "", {"schedule": "due-~/hours", "note": "again"}),
     ("ScheduleService.PauseSchedule", "FIELD_INVALID", {"schedule": "due-~/hours", "note": LONG}),
     ("ScheduleService.PauseSchedule", "NOT_FOUND", {"schedule": "due-~/none"}),
-    ("ScheduleService.PauseSchedule", "UNIMPLEMENTED?", {"schedule": "due-~/hours", "until_time": NEVER}),
+    ("ScheduleService.PauseSchedule", "FIELD_INVALID|UNIMPLEMENTED", {"schedule": "due-~/hours", "until_time": NEVER}),
     ("ScheduleService.ResumeSchedule", "", {"schedule": "due-~/hours"}),
     ("ScheduleService.ResumeSchedule", "NOT_FOUND", {"schedule": "due-~/none"}),
     ("ScheduleService.TriggerSchedule", "", {"schedule": "due-~/hours", "payload": Json(by="hand")}),
@@ -644,6 +644,27 @@ NOTICES: list[Case] = [
     ("NoticeService.DiscardNotices", "", {"recipient": "ops@example.org"}),
 ]
 
+NIGHTS = [{"cron": "0 22 * * *", "span": "3600s", "zone": "Europe/Berlin"}]
+
+CALENDARS: list[Case] = [
+    ("ScheduleService.UpdateCalendar", "NOT_FOUND|UNIMPLEMENTED", {"calendar": {"name": "none-~"}}),
+    ("ScheduleService.DeleteCalendar", "NOT_FOUND|UNIMPLEMENTED", {"calendar": "none-~"}),
+    ("QueueService.UpdateQueue", "|UNIMPLEMENTED", {"queue": {"name": "closing-~", "windows": NIGHTS}}),
+    ("ScheduleService.CreateCalendar", "|UNIMPLEMENTED", {"calendar": {"name": "days-~"}}, {"c": "id?"}),
+    ("ScheduleService.UpdateCalendar", "FIELD_INVALID", {"calendar": {"name": "days-~", "days": ["02-30"]}}),
+    ("JobService.CreateJob", "", {"job": {"name": "resting-~", "handler": "h"}}),
+    ("ScheduleService.CreateSchedule", "", {"schedule": {
+        "job": "resting-~", "cron": "0 0 29 2 *", "calendars": ["days-~"], "exclusions": NIGHTS,
+        "queue": "closing-~", "priority": 2, "pause_on_failure": True}}),
+    ("ScheduleService.UpdateCalendar", "", {"calendar": {"name": "days-~", "days": ["12-24"]}}),
+    ("ScheduleService.PauseSchedule", "", {"schedule": "resting-~", "until_time": TOMORROW}),
+    ("QueueService.Freeze", "", {"filter": "name = resting-~"}, {"f": "id"}),
+    ("QueueService.Unfreeze", "", {"freeze": "$f", "make_up": True}),
+    ("ScheduleService.DeleteCalendar", "FIELD_INVALID", {"calendar": "$c"}),
+    ("JobService.DeleteJob", "", {"job": "resting-~"}),
+    ("ScheduleService.DeleteCalendar", "", {"calendar": "$c"}),
+]
+
 POOL = {"name": "pool-~", "units": 3}
 CLAIMING = {"name": "claiming-~", "handler": "h", "pools": [{"pool": "pool-~", "units": 2}]}
 
@@ -744,5 +765,5 @@ BLOCKS = {
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
     "notices": NOTICES,
-    "secrets": SECRETS, "pools": POOLS,
+    "secrets": SECRETS, "pools": POOLS, "calendars": CALENDARS,
 }

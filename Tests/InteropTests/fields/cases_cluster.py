@@ -321,5 +321,6 @@ method(
     "UpdateZones", lambda w: {}, {"bundle": Guards(encoded("x")), "validate_only": Tested(CLUSTER)}
 )
 method("CheckConsistency", lambda w: {}, {"full": Acts(True)})
-method("Release", lambda w: {"rerun_running": True}, {"rerun_running": Acts()})
+RELEASE = Tested("SchedulerTests/MakeUpTests.swift:aReleaseChoosesWhatIsMadeUp")
+method("Release", lambda w: {"rerun_running": True}, {"rerun_running": Acts(), "validate_only": RELEASE, **values("make_up", RELEASE, "NOTHING LATEST EACH")})
 method("Diagnose", lambda w: {}, {"node": Guards("n9")})

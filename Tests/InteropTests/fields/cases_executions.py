@@ -20,6 +20,7 @@ from .cases import (
 from .cases_jobs import CHILD_POLICY, PLACEMENT, TARGET
 from .cases_workers import logged
 from .limits import EXECUTION_LIMITS, QUEUE_LIMITS
+from .windows import MAKE_UP, next_window, windows
 from .world import in_days
 
 
@@ -206,6 +207,7 @@ method(
         "queue.depth_limit": Acts(1, then=filled),
         "queue.labels": LABELS,
         **under("queue", QUEUE_LIMITS),
+        **windows("queue.windows", next_window),
         "update_mask": Acts("labels"),
         "expected_version": STALE,
         "validate_only": Acts(True),
@@ -252,6 +254,8 @@ method(
     {
         "scope=SCHEDULES": Acts(),
         "scope=QUEUES": Acts(),
+        "scope=MODULES": Acts(),
+        "filter": Acts("name = other"),
         "scope=EVERYTHING": Same(),
         "note": Shown(),
         "until_time": Tested("SchedulerTests/FrozenTests.swift:idleLeaderWakesForTheEnd"),
@@ -262,7 +266,7 @@ method(
 method(
     "Unfreeze",
     lambda w: {"freeze": w.api("Freeze", note="why")["id"]},
-    {"freeze": Acts()},
+    {"freeze": Acts(), "make_up": Tested(MAKE_UP + "aFreezeIsMadeUpOnceByTheCatchUpPolicy")},
 )
 method(
     "ListFreezes",

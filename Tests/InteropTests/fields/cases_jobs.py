@@ -23,6 +23,7 @@ from .cases import (
     values,
 )
 from .limits import EVEN_RATE, JOB_LIMITS
+from .windows import MAKE_UP, calendar, windows
 from .world import YEARLY, in_days
 
 
@@ -286,9 +287,14 @@ TIMING = {
     "start_time": Acts(FAR),
     "end_time": Acts("2040-02-01T00:00:00Z", given={"start_time": FAR}),
     "spread": Acts("86400s"),
+    "calendars": Acts(lambda w: [calendar(w)]),
 }
 OVERLAPS = "ALLOW BUFFER_ONE BUFFER_ALL CANCEL_OTHER TERMINATE_OTHER"
 SCHEDULE = TIMING | {
+    **windows("exclusions"),
+    "queue": Acts(lambda w: w.other_job, then=triggered),
+    "priority": Acts(2, then=triggered),
+    "pause_on_failure": Tested("StateMachineTests/CalendarTests.swift:onlyAFailurePausesAndItEmptiesTheBuffer"),
     "name": Acts(),
     "job": Acts(),
     "enabled": Acts(False),
@@ -364,7 +370,8 @@ method(
     {"schedule": Acts(), "expected_version": STALE, "validate_only": DRY},
     then=due,
 )
-method("PauseSchedule", named, {"schedule": Acts(), "note": Shown("why")})
+UNTIL = Tested(MAKE_UP + "aPauseEndsAtItsTimeEvenInAnOutage")
+method("PauseSchedule", named, {"schedule": Acts(), "note": Shown("why"), "until_time": UNTIL})
 method("ResumeSchedule", paused, {"schedule": Acts()})
 method(
     "TriggerSchedule",
@@ -404,6 +411,7 @@ method(
             "ALLOW SKIP BUFFER_ALL",
         ),
         **values("overlap", Guards(), "BUFFER_ONE CANCEL_OTHER TERMINATE_OTHER"),
+        "skip": Tested("InteropTests/console/test_calendars.py:test_excluded_times_are_made_up"),
         "rate.permits": SPACING,
         "rate.period": SPACING,
         **EVEN_RATE,
@@ -454,8 +462,7 @@ method(
         "count": Acts(1),
         "definition.max_runs": Acts(1),
         "definition.spread": Acts("60s"),
-        "definition.calendars": Acts(["holidays"]),
-        **{f"definition.exclusions.{path}": Acts(...) for path in ("cron", "span", "zone", "note")},
+        **windows("definition.exclusions", note=Acts),
     },
     reads=True,
 )

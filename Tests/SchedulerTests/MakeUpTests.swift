@@ -1,0 +1,77 @@
+import Messages
+import StateMachine
+import TestKit
+import Testing
+import Units
+
+@testable import Scheduler
+
+/// What runs after a freeze, a restore and a pause.
+@Suite struct MakeUpTests {
+  @Test(arguments: [(Schedule.CatchUp.latest, [Int64(4)]), (.each, [1, 2, 3]), (.nothing, [])])
+  func aFreezeIsMadeUpOnceByTheCatchUpPolicy(catchUp: Schedule.CatchUp, hours: [Int64]) throws {
+    var leader = SchedulerTests.hourly { ($0.catchUp, $0.catchUpLimit) = (catchUp, 3) }
+    leader.send(.freeze, FreezeRequest(scope: .schedules, filter: "job = work"))
+    leader.send(.freeze, FreezeRequest())
+    leader.run(1...1)
+    leader.runUntilIdle(at: hour(4) + .minutes(30))
+    let ids = try leader.freezes.map(\.id)
+    leader.send(.unfreeze, UnfreezeRequest(freeze: ids[0], makeUp: true))
+    #expect(leader.fired.isEmpty)
+    for id in [ids[1], ids[0], ids[1]] {
+      leader.send(.unfreeze, UnfreezeRequest(freeze: id, makeUp: true))
+    }
+    #expect(
+      try leader.firedHours == hours && leader.freezes.map(\.madeUp) == [0, UInt64(hours.count)])
+  }
+
+  @Test func manySchedulesAreMadeUpOverSeveralEntries() throws {
+    var leader = SchedulingLeader()
+    for number in 0..<250 {
+      leader.schedule(.cron("0 * * * *"), at: hour(0)) { $0.name = "s\(number)" }
+    }
+    leader.send(.freeze, FreezeRequest(untilTime: hour(2)))
+    leader.run(1...1)
+    leader.send(.unfreeze, UnfreezeRequest(freeze: try leader.freezes[0].id, makeUp: true))
+    #expect(leader.fired.count == 100)
+    for second in Int64(1)...3 { leader.runUntilIdle(at: hour(1) + .seconds(second)) }
+    #expect(Set(leader.creationRecords.map(\.schedule)).count == 250 && leader.fired.count == 250)
+  }
+
+  @Test func aFreezeOfOthersDoesNotSplitAnOutage() {
+    var leader = SchedulerTests.hourly()
+    leader.send(.freeze, FreezeRequest(filter: "name != work", untilTime: hour(3)))
+    leader.runUntilIdle(at: hour(5) + .minutes(30))
+    #expect(leader.fired == ["\(hour(5)) for 5"])
+  }
+
+  @Test(arguments: [
+    (ReleaseRequest.MakeUp.nothing, [Int64(5)]), (.latest, [3, 5]), (.each, [1, 2, 3, 5]),
+    (.unspecified, [2, 3, 5]),
+  ])
+  func aReleaseChoosesWhatIsMadeUp(choice: ReleaseRequest.MakeUp, hours: [Int64]) {
+    var leader = SchedulerTests.hourly()
+    let recover = RecoverCommand(
+      .restore, from: ClusterID(high: 1, low: 1), index: LogIndex(3), term: Term(1),
+      member: MemberRecord(node: NodeID(4), name: "n4", address: "x:4"), done: hour(0), note: "",
+      holds: true)
+    leader.apply([Command(CommandHeader(.recover), body: recover.encoded())], at: hour(0))
+    let now = hour(3) + .seconds(5)
+    leader.send(.release, ReleaseRequest(validateOnly: true, makeUp: choice), at: now)
+    #expect(leader.machine.heldSince != nil && leader.refusals.isEmpty)
+    let count = leader.scheduler.countUndecided(of: [leader.state], now: now, zones: ZoneState())
+    leader.send(.release, ReleaseRequest(makeUp: choice, rerunRunning: true))
+    leader.runUntilIdle(at: now + .seconds(1))
+    leader.runUntilIdle(at: hour(5) + .minutes(30))
+    #expect(count == 3 && leader.firedHours == hours)
+  }
+
+  @Test func aPauseEndsAtItsTimeEvenInAnOutage() throws {
+    var leader = SchedulerTests.hourly { $0.catchUp = .each }
+    leader.send(.pauseSchedule, PauseScheduleRequest(schedule: "s", untilTime: hour(3)))
+    #expect(leader.machine.soonestWakeUp == hour(3))
+    #expect(try leader.forecast(from: hour(1), until: hour(5)).map(\.due) == [hour(3), hour(4)])
+    leader.runUntilIdle(at: hour(4) + .minutes(30))
+    #expect(try leader.firedHours == [3, 4] && leader.history == ["PAUSED 1-3 ×0"])
+  }
+}
