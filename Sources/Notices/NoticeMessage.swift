@@ -8,6 +8,7 @@ public struct NoticeContent: Hashable, Sendable {
     case ranTooLong = "ran_too_long"
     case didNotStart = "did_not_start"
     case noSuccess = "no_success"
+    case approvalWanted = "approval_wanted"
     case recovered
     case test
   }

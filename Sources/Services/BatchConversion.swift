@@ -29,7 +29,11 @@ enum BatchConversion {
       try check(request, place)
       warnings.add(request, at: place)
       // Earlier machine versions ignore these, and their builds cannot read a command that has them.
-      if version < .functions { (request.target, request.childPolicy) = (nil, .unspecified) }
+      if version < .functions {
+        (request.target, request.childPolicy) = (nil, .unspecified)
+        let refuses = request.deduplication?.conflict == .refuse && !request.dedupKey.isEmpty
+        request.deduplication = refuses ? Deduplication(conflict: .refuse) : nil
+      }
       if !request.children.isEmpty {
         try Checks.children(of: request, at: "requests[\(place)].")
         jobs.formUnion(request.withDescendants.map(\.job))

@@ -20,6 +20,8 @@ struct ExecutionService {
     context.registerRead(&router, Method.listLogs, .listLogs)
     context.registerRead(&router, Method.getFlow, .getFlow)
     context.registerRead(&router, Method.listOutcomes, .listOutcomes)
+    context.registerWrite(&router, Method.approveExecution, .approveExecution)
+    context.registerWrite(&router, Method.refuseExecution, .refuseExecution)
     context.registerWrite(&router, Method.cancelExecution, .cancelExecution)
     delete(&router, Method.deleteExecution)
     let node = context.node

@@ -40,7 +40,14 @@ struct JobService {
           guard case .success(let bytes) = answer.result,
             let made = try? Execution(decoding: bytes)
           else { return call.finish(answer) }
-          Waiter.await(made.id, call, context, warnings: warnings)
+          guard made.disposition != .unspecified else {
+            return Waiter.await(made.id, call, context, warnings: warnings)
+          }
+          let additions = AnswerWarnings(Execution.self) {
+            $0.disposition = made.disposition
+            $0.warnings += request.idleFieldWarnings()
+          }
+          Waiter.await(made.id, call, context, warnings: additions)
         }
       } catch {
         call.fail(error, at: node.appliedPosition)

@@ -193,7 +193,7 @@ struct ServiceContext {
   ) {
     let check = if let payloads { stateCheck(of: payloads) } else { stateCheck(of: command) }
     switch command.header.kind {
-    case .executeJob, .cancelExecution:
+    case .executeJob, .cancelExecution, .approveExecution:
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }

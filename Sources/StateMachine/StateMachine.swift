@@ -64,6 +64,9 @@ public struct StateMachine: Sendable {
   var outcomes = OutcomeMinute()
   /// By hash of job and dedup key: the live execution that holds the key.
   var dedup = PartitionedDictionary<Hash128, RecordID>()
+  /// By the same hash: the executions that wait for the key.
+  var successors: [Hash128: SortedDeque<RecordID>] = [:]
+  var throttles = ThrottleWindows()
   /// Deleted jobs whose executions are still to be cancelled.
   var sweeps: [Sweep] = []
   /// Accepted batches that still have executions to create.

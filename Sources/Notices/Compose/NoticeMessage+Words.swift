@@ -62,6 +62,7 @@ extension NoticeContent.Kind {
     case .ranTooLong: "ran too long"
     case .didNotStart: "did not start"
     case .noSuccess: "had no success"
+    case .approvalWanted: "asked for approval"
     case .test: "test"
     }
   }

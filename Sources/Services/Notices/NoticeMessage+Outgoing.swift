@@ -34,6 +34,7 @@ extension JobNotice {
     case .ranTooLong: .ranTooLong
     case .didNotStart: .didNotStart
     case .noSuccess: .noSuccess
+    case .approvalWanted: .approvalWanted
     default: .failed
     }
   }
@@ -63,6 +64,7 @@ extension JobNotice {
       return "the cluster missed a due time and does not make up for it"
     case (.didNotStart, "QUEUE_FULL"): return "a due time was skipped because its queue is full"
     case (.didNotStart, _): return "it was still waiting after \(span)"
+    case (.approvalWanted, _): return "to let it run: clusterctl execution approve \(execution)"
     case (.noSuccess, _):
       let last = lastSuccessTime.map { "since \(Instant(seconds: $0.seconds))" } ?? "yet"
       return "no success \(last), and one is expected every \(span)"

@@ -43,11 +43,9 @@ extension HasIdleFields {
 extension IdleField {
   /// A request's target without a mode changes that of its job.
   fileprivate static func ofTarget(_ target: @escaping @Sendable (Message) -> Target?) -> [Self] {
-    [
-      Self("target", "with the mode ONE an execution runs once, on one worker") {
-        target($0).map { $0.mode == .one && $0.concernsSeveralHosts } ?? false
-      }
-    ]
+    Target.spreadFields.map { path, isSet in
+      Self(path, Target.runsOnce) { target($0).map { $0.mode == .one && isSet($0) } ?? false }
+    }
   }
 }
 
@@ -55,6 +53,9 @@ extension Job: HasIdleFields {
   static let idleFields: [IdleField<Job>] = [
     IdleField("concurrency.key_pointer", "the job has no concurrency.limit_per_key") {
       $0.concurrency?.keyPointer.isEmpty == false && $0.concurrency?.limitPerKey == 0
+    },
+    IdleField("approval", "it is empty, so executions start without one: set approval.by") {
+      $0.approval == Approval()
     },
     IdleField("retry.max_delay", "retry.delay is longer, and every wait is that long") {
       guard let delay = $0.retry?.delay, let most = $0.retry?.maxDelay else { return false }
@@ -67,8 +68,13 @@ extension Job: HasIdleFields {
 extension EnqueueRequest: HasIdleFields {
   static let idleFields: [IdleField<EnqueueRequest>] =
     IdleField.ofTarget { $0.target } + [
-      IdleField("deduplication.conflict", "the request has no dedup_key") {
-        $0.dedupKey.isEmpty && $0.deduplication?.conflict ?? .unspecified != .unspecified
+      IdleField(
+        "deduplication.conflict", "the request has no dedup_key, unless its job gives it one"
+      ) {
+        guard let rule = $0.deduplication, $0.dedupKey.isEmpty, rule.keyPointer.isEmpty else {
+          return false
+        }
+        return rule.conflict == .keep || rule.conflict == .refuse
       }
     ]
 }
@@ -86,10 +92,7 @@ extension EnqueueRequest {
 extension ExecuteJobRequest: HasIdleFields {
   static let idleFields: [IdleField<ExecuteJobRequest>] =
     IdleField.ofTarget { $0.target } + [
-      IdleField("force", "no dedup key or overlap rule holds back a manual run, and limits stay") {
-        $0.force
-      },
-      IdleField("wait", "validate_only starts nothing") { $0.wait && $0.validateOnly },
+      IdleField("wait", "validate_only starts nothing") { $0.wait && $0.validateOnly }
     ]
 }
 

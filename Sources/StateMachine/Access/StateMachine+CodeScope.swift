@@ -26,13 +26,15 @@ extension StateMachine {
   /// The modules that the caller must be able to apply; a job that moves has two.
   func codeItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
     guard version >= .functions else { return [] }
+    let approval = approvalItems(from: old, to: new)
     let new = namingModule(new)
     let old = old ?? Job(module: new.module)
-    guard old.code != new.code || new.isLessProtected(than: old) else { return [] }
-    return [old.module, new.module].map {
-      CommandScope.Item(
-        kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false)
-    }
+    guard old.code != new.code || new.isLessProtected(than: old) else { return approval }
+    return approval
+      + [old.module, new.module].map {
+        CommandScope.Item(
+          kind: .module, name: $0, target: AccessTarget(module: $0), isLookedUp: false)
+      }
   }
 }
 

@@ -50,6 +50,8 @@ extension StateMachine {
     case .enqueueItems:
       let shapes = try command.decode(EnqueueItemsCommand.init).shapes
       items = shapes.flatMap { running($0.job, in: $0.queue) }
+    case .approveExecution: return scope(deciding: try read(ApproveExecutionRequest.self).execution)
+    case .refuseExecution: return scope(deciding: try read(RefuseExecutionRequest.self).execution)
     case .cancelExecution:
       let text = try read(CancelExecutionRequest.self).execution
       // What is not live gets the same refusal whoever asks, and whether it ever existed or not.

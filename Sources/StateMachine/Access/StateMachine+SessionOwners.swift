@@ -60,18 +60,32 @@ extension StateMachine {
   func checkJobs(of followUps: [FollowUp], _ command: Invocation) throws(Refusal) {
     let rights = access.rights(of: command.principal)
     guard !rights.hasEverywhere(.worker) else { return }
-    for followUp in followUps {
-      guard let slot = jobs.slot(nameOrID: followUp.job) else { continue }
-      let job = jobs[version: jobs[job: slot].current].definition
+    func check(job name: String, in queue: String = "") throws(Refusal) {
+      guard let slot = jobs.slot(nameOrID: name) else { return }
+      var job = jobs[version: jobs[job: slot].current].definition
+      if !queue.isEmpty { job.queue = queue }
       guard
         rights.serves(queue: job.queue, module: job.module, handler: job.handler)
           || rights.has(.operator, over: job.target)
       else {
         throw .denied(
           Denial(
-            command.principal, rights, method: "Enqueue", needs: .worker, for: .job,
-            named: followUp.job))
+            command.principal, rights, method: "Enqueue", needs: .worker, for: .job, named: name))
       }
+    }
+    for followUp in followUps {
+      try check(job: followUp.job)
+      if !followUp.queue.isEmpty { try check(job: followUp.job, in: followUp.queue) }
+    }
+    guard version >= .functions else { return }
+    for item in flowItems(of: followUps.map(\.job), followUps.compactMap { $0.draft?.options.flow })
+    {
+      // A parent may run in another queue than its job's.
+      let parent = item.kind == .execution ? RecordID(text: item.name) : nil
+      let queue = parent.flatMap { executions.slot(of: $0) }.map {
+        queues[executions[$0].queue].name
+      }
+      try check(job: item.target.name, in: queue ?? item.target.queue)
     }
   }
 }

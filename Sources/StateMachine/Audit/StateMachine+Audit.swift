@@ -29,6 +29,8 @@ extension StateMachine {
     guard version >= .functions else { return "" }
     let note: String =
       switch command.kind {
+      case .approveExecution: try (command.request() as ApproveExecutionRequest).note
+      case .refuseExecution: try (command.request() as RefuseExecutionRequest).note
       case .cancelExecution: try (command.request() as CancelExecutionRequest).reason
       case .startCancel: try command.decode(StartOperationCommand.init).spec.reason
       case .closeSession: try (command.request() as CloseSessionRequest).reason

@@ -91,7 +91,7 @@ extension StateMachine {
     listener.reenter = consumers[index].definition.message.reenter
     guard let execution = start(listener, for: event, isReplay: item.origin == .replay, &output)
     else {
-      // Its chain of causes forbids it, and `listener.stopped` has recorded that.
+      // It is a duplicate, or its chain of causes forbids it, which `listener.stopped` has recorded.
       return consumers.change(index) { $0.remove(item, &output) }
     }
     item.execution = execution

@@ -9,7 +9,7 @@ extension FieldTable<Job> {
   static let job = FieldTable(
     [
       general, retry, timeouts, concurrency, timing, resources, payloads, retention, launch, flows,
-      startLimits, attemptRules,
+      startLimits, attemptRules, requestRules,
     ].flatMap { $0 })
 
   static let maxSpan = Timeout.hours(24 * 30)

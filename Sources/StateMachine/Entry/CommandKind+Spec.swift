@@ -31,6 +31,8 @@ extension CommandKind {
       Spec(
         "EnqueueBatch", .operator, EnqueueBatchResponse.rules,
         [.grows, .floods, .namesNewExecutions])
+    case .approveExecution: Spec("ApproveExecution", .operator, Execution.rules, [])
+    case .refuseExecution: Spec("RefuseExecution", .operator, Execution.rules, [])
     case .cancelExecution: Spec("CancelExecution", .operator, Execution.rules, [])
     case .deleteExecution: Spec("DeleteExecution", .operator, nil, [])
     case .requeue: Spec("RequeueExecutions", .operator, RequeueExecutionsResponse.rules, .grows)

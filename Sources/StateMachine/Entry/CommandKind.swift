@@ -171,6 +171,10 @@ public enum CommandKind: UInt16, Hashable, Sendable, CaseIterable {
   case deletePool = 282
   case releaseHold = 283
 
+  // Approval.
+  case approveExecution = 290
+  case refuseExecution = 291
+
   // Calendars and windows.
   case createCalendar = 300
   case updateCalendar = 301

@@ -25,6 +25,8 @@ struct EntryContext: Sendable {
   var prefixes: NewExecutionPrefixes?
   /// The state of the execution that ended last.
   var lastState = ExecutionState.completed
+  /// The principal of the current command, if that triggers a schedule.
+  var triggeredBy = ""
   var audit = EntryAudit()
 
   /// How many more record ids the entry has.

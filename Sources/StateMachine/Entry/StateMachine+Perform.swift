@@ -44,7 +44,7 @@ extension StateMachine {
     case .deleteSchedule: try deleteSchedule(command.request(), command, &output)
     case .pauseSchedule: try pauseSchedule(command.request(), command, &output)
     case .resumeSchedule: try resumeSchedule(command.request(), command, &output)
-    case .triggerSchedule: try triggerSchedule(command.request(), &output)
+    case .triggerSchedule: try triggerSchedule(command.request(), command, &output)
     case .skipDueTimes: try skipDueTimes(command.request(), command, &output)
     case .fire: fire(try command.decode(FireCommand.init), &output)
     case .setNextDue: setNextDue(try command.decode(NextDueCommand.init), &output)
@@ -53,6 +53,8 @@ extension StateMachine {
     case .enqueueBatch: try enqueueBatch(command, &output)
     case .enqueueItems:
       try enqueueItems(command.decode(EnqueueItemsCommand.init), command, &output)
+    case .approveExecution: try approveExecution(command.request(), command, &output)
+    case .refuseExecution: try refuseExecution(command.request(), command, &output)
     case .cancelExecution: try cancelExecution(command.request(), command, &output)
     case .deleteExecution: try deleteExecution(command.decode(RetainCommand.init), &output)
     case .requeue: try requeueExecutions(command.decode(RequeueCommand.init), command, &output)

@@ -2,7 +2,8 @@ public import Units
 
 /// What waits for the stamped time. An entry handles them in this order, which is part of the digest.
 private enum TimerSource: CaseIterable {
-  case freezes, delays, deadlines, steps, keys, signIns, hookCalls, delayedEvents, consumers,
+  case freezes, delays, deadlines, steps, keys, signIns, hookCalls, throttles, delayedEvents,
+    consumers,
     notices, gates, queuePauses, timeLimits, flows, windows, schedulePauses, makeUp
 
   static let ordered = allCases
@@ -42,7 +43,7 @@ extension StateMachine {
     case .flows: soonestFlowWork
     case .keys: keyCleanupTime
     // These count for nothing once they have ended, so their removal waits for the next entry.
-    case .signIns, .hookCalls: nil
+    case .signIns, .hookCalls, .throttles: nil
     case .delayedEvents: heldSince == nil ? delayedEvents.soonest : nil
     case .consumers: heldSince == nil ? consumers.timers.first?.when : nil
     case .notices: heldSince == nil ? soonestNoticeCheck : nil
@@ -72,6 +73,7 @@ extension StateMachine {
       case .keys: removeExpiredKeys(&output)
       case .signIns: removeEndedSignIns(&output)
       case .hookCalls: hookCalls.removeEnded(at: time, &output)
+      case .throttles: throttles.removeEnded(at: time, &output)
       case .delayedEvents: publishDueEvents(&output)
       case .consumers: advanceConsumers(&output)
       case .notices: advanceWatches(&output)
@@ -101,6 +103,10 @@ extension StateMachine {
   /// Attempts exceed their timeout, and executions that did not start in time expire.
   private mutating func enforceDeadlines(_ output: inout ApplyOutput) {
     for _ in 0..<StateMachine.endsPerEntry {
+      // Stale timers must not count, because a node that has restarted lacks them.
+      while version >= .functions, let item = deadlines.first, !executions.isDue(item) {
+        deadlines.removeFirst()
+      }
       guard let item = deadlines.first, item.when <= time, entry.room > 1_024 else { break }
       deadlines.removeFirst()
       guard executions.isDue(item) else { continue }

@@ -11,7 +11,8 @@ enum RuntimeCatalog {
 
   private static let recovery = "from_cluster from_index from_term node name done_time held? note?"
   private static let consumer = "consumer version offset"
-  private static let execution = "execution job state attempt reason?"
+  private static let execution = "execution job state attempt parent? reason?"
+  private static let decision = "execution job principal? note?"
   private static let freeze = "freeze scope filter? note? until_time? principal?"
   private static let job = "job id version principal?"
   private static let module = "module id version module_version principal?"
@@ -31,11 +32,14 @@ enum RuntimeCatalog {
     ("consumer.paused", "A consumer was paused", consumer),
     ("consumer.resumed", "A consumer's pause ended", consumer),
     ("consumer.updated", "A consumer's definition changed", consumer),
+    ("execution.approval_wanted", "An execution waits for approval", "execution job principal?"),
+    ("execution.approved", "An execution was approved", decision),
     ("execution.cancelled", "An execution was cancelled", execution),
     ("execution.completed", "An execution succeeded", execution),
     ("execution.expired", "An execution did not start in time", execution),
     ("execution.failed", "An execution failed and is not retried", execution),
     ("execution.late", "An execution has not ended by its finish_by_time", execution),
+    ("execution.refused", "An execution was refused its approval", decision),
     ("execution.timeout", "An execution timed out and is not retried", execution),
     ("freeze.ended", "A freeze ended", "\(freeze) left_out"),
     ("freeze.started", "A freeze began", freeze),

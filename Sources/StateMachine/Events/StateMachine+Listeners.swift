@@ -3,7 +3,7 @@ import Units
 
 extension StateMachine {
   /// Starts a listener's handler for an event that it matches. Takes at most one record id.
-  /// - Returns: the execution; nil if the listener was stopped, or has coalesced the event.
+  /// - Returns: the execution; nil if the listener was stopped, or the event was coalesced or a duplicate.
   @discardableResult
   mutating func start(
     _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput
@@ -16,6 +16,14 @@ extension StateMachine {
       if !coalesce(event, isReplay: isReplay, behind: holder, &output) {
         recordStop(listener, event, "COALESCING_FULL", &output)
       }
+    } else if hasRequestRules(job), !coalesces, !isReplay {
+      var new = execution(of: job, for: event, isReplay: false, count: nil)
+      let decision = deduplicate(&new)
+      guard decision.creates, let refusal = checkCapacity(job) else {
+        let id = carryOut(decision, for: new, &output)
+        return decision.creates ? id : nil
+      }
+      recordStop(listener, event, refusal.reason.rawValue, &output)
     } else if let refusal = checkCapacity(job) {
       recordStop(listener, event, refusal.reason.rawValue, &output)
     } else {
@@ -43,6 +51,7 @@ extension StateMachine {
     new.cause = event.id
     new.root = event.root
     new.chain = event.chain + [jobs[job: job].id]
+    if tracksRequester(of: job) { new.principal = event.principal }
     if count != nil { new.dedupKey = event.dedupKey }
     return new
   }

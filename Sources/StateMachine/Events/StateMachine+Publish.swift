@@ -51,7 +51,8 @@ extension StateMachine {
           "follow_ups[\(place)].payload", bytes: UInt64(followUp.payload.count),
           most: settings.payloadLimit)
       }
-      if let refusal = checkCapacity(job, count: followUps.count) { return refusal }
+      let queue = followUp.draft.flatMap { queues.slot(named: $0.queue) }
+      if let refusal = checkCapacity(job, queue: queue, count: followUps.count) { return refusal }
       needs.records += 1
     }
     if !followUps.isEmpty && UInt64(chain.count) >= settings.chainDepth {

@@ -9,7 +9,7 @@ public import Units
 /// shape: job text | queue text | content type text | priority u8, 0 for the job's
 ///        | labels blob, as in a record | [placement, if the priority has `placementMark`]
 /// item:  shape | mask u8 | [dedup key text] | [not before] | [delay] | [start by] | [cause, root]
-///        | payload blob
+///        | [options] | payload blob
 /// ```
 public struct EnqueueItemsCommand: Sendable {
 
@@ -37,6 +37,7 @@ public struct EnqueueItemsCommand: Sendable {
     var startBy = Instant.epoch
     var cause = RecordID.none
     var root = RecordID.none
+    var options = ExecutionOptions()
     var payload: ArraySlice<UInt8> = []
 
     /// - Parameter time: the time of the request.
@@ -51,6 +52,7 @@ public struct EnqueueItemsCommand: Sendable {
     static let delay = Mask(rawValue: 8)
     static let startBy = Mask(rawValue: 16)
     static let chain = Mask(rawValue: 32)
+    static let options = Mask(rawValue: 64)
   }
 
   private(set) var shapes: [Shape] = []
@@ -114,6 +116,7 @@ public struct EnqueueItemsCommand: Sendable {
         item.cause = record.id()
         item.root = record.id()
       }
+      if mask.contains(.options) { item.options = ExecutionOptions(from: &record) }
       item.payload = record.slice(record.count())
       if !(0..<shapes).contains(item.shape) { record.fail() }
       guard !record.isDamaged else { return nil }
@@ -126,6 +129,34 @@ public struct EnqueueItemsCommand: Sendable {
   }
 
   var cursor: Cursor { Cursor(start, count: count, shapes: shapes.count) }
+
+  var flowOptions: [FlowOptions] {
+    var (cursor, found) = (cursor, [FlowOptions]())
+    while let item = cursor.next() {
+      if let flow = item.options.flow { found.append(flow) }
+    }
+    return found
+  }
+
+  /// - Parameter time: the time of the request.
+  @inline(__always)
+  func execution(_ item: Item, of job: Int32, at time: Instant) -> NewExecution {
+    let shape = shapes[item.shape]
+    var new = NewExecution(job: job)
+    new.created = time
+    new.notBefore = item.due(from: time)
+    new.startBy = item.startBy
+    new.cause = item.cause
+    new.root = item.root
+    new.dedupKey = item.dedupKey
+    new.options = item.options
+    new.priority = shape.priority == 0 ? nil : shape.priority
+    new.contentType = shape.contentType
+    new.encodedLabels = shape.labels
+    new.placement = shape.placement
+    new.payload = Bytes(item.payload)
+    return new
+  }
 
   /// Builds the command from the requests of a batch.
   public struct Writer {
@@ -197,6 +228,12 @@ public struct EnqueueItemsCommand: Sendable {
       if draft.delay != nil { mask.insert(.delay) }
       if draft.startBy != .epoch { mask.insert(.startBy) }
       if draft.root != .none { mask.insert(.chain) }
+      var options = draft.options
+      // The mask says this in a form that every machine version reads.
+      if draft.refusesDuplicate, options.deduplication == Deduplication(conflict: .refuse) {
+        options.deduplication = nil
+      }
+      if !options.isEmpty { mask.insert(.options) }
       items.byte(mask.rawValue)
       if mask.contains(.dedupKey) { items.text(draft.dedupKey) }
       if let time = draft.notBefore { items.time(time) }
@@ -206,6 +243,7 @@ public struct EnqueueItemsCommand: Sendable {
         items.id(draft.cause)
         items.id(draft.root)
       }
+      if mask.contains(.options) { options.write(to: &items) }
     }
 
     /// The command's body.

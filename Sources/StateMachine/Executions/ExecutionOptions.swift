@@ -7,8 +7,13 @@ struct ExecutionOptions: Sendable, Hashable {
     var limits: LimitOptions?
     var attempts: Boxed<AttemptOptions>?
     var flow: Boxed<FlowOptions>?
+    var deduplication: Boxed<Deduplication>?
+    var approval: Boxed<ApprovalState>?
 
-    var mask: UInt8 { (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) }
+    var mask: UInt8 {
+      (limits == nil ? 0 : 1) | (attempts == nil ? 0 : 2) | (flow == nil ? 0 : 4) | requestMask
+    }
+    private var requestMask: UInt8 { (deduplication == nil ? 0 : 8) | (approval == nil ? 0 : 16) }
   }
 
   private var sections: Boxed<Sections>?
@@ -19,6 +24,7 @@ struct ExecutionOptions: Sendable, Hashable {
     if let limits = try LimitOptions(request, path) { self.limits = limits }
     if let attempts = try AttemptOptions(request, path) { self.attempts = attempts }
     if let flow = try FlowOptions(request, path) { self.flow = flow }
+    if let rule = request.deduplication { deduplication = rule }
   }
 
   @inline(__always)
@@ -39,6 +45,18 @@ struct ExecutionOptions: Sendable, Hashable {
     set { change { $0.flow = newValue.map(Boxed.init) } }
   }
 
+  /// The rule of its request. The creation removes it.
+  var deduplication: Deduplication? {
+    get { sections?.value.deduplication?.value }
+    set { change { $0.deduplication = newValue.map(Boxed.init) } }
+  }
+
+  /// Only in the live record, so that no requeue inherits it.
+  var approval: ApprovalState? {
+    get { sections?.value.approval?.value }
+    set { change { $0.approval = newValue.map(Boxed.init) } }
+  }
+
   private mutating func change(_ body: (inout Sections) -> Void) {
     var changed = sections?.value ?? Sections()
     body(&changed)
@@ -49,6 +67,7 @@ struct ExecutionOptions: Sendable, Hashable {
     limits?.fill(&execution)
     attempts?.fill(&execution)
     flow?.fill(&execution)
+    if let approval { execution.approval = approval }
   }
 
   func write(to record: inout RecordWriter) {
@@ -56,6 +75,8 @@ struct ExecutionOptions: Sendable, Hashable {
     limits?.write(to: &record)
     attempts?.write(to: &record)
     flow?.write(to: &record)
+    if let deduplication { record.blob(deduplication.encoded()) }
+    if let approval { record.blob(approval.encoded()) }
   }
 
   init(from record: inout RecordReader) {
@@ -63,5 +84,8 @@ struct ExecutionOptions: Sendable, Hashable {
     if mask & 1 != 0 { limits = LimitOptions(from: &record) }
     if mask & 2 != 0 { attempts = AttemptOptions(from: &record) }
     if mask & 4 != 0 { flow = FlowOptions(from: &record) }
+    if mask & 8 != 0 { deduplication = try? Deduplication(decoding: record.blob()) }
+    if mask & 16 != 0 { approval = try? ApprovalState(decoding: record.blob()) }
+    if mask != sections?.value.mask ?? 0 { record.fail() }
   }
 }

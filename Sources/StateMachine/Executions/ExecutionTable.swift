@@ -73,6 +73,11 @@ struct ExecutionTable: Sendable {
     return slot
   }
 
+  mutating func refreshLabels(of slot: Int32) {
+    let (hashes, place) = (self[slot].labelHashes, Int(slot) & (ExecutionTable.size - 1))
+    chunks[Int(slot) >> ExecutionTable.bits].summary.setLabels(hashes, at: place)
+  }
+
   mutating func remove(_ slot: Int32) {
     if let rule = self[slot].placement { placements.remove(rule) }
     places.remove(self[slot].id)
@@ -173,7 +178,8 @@ extension ExecutionTable {
     guard holds(item.slot, item.id) else { return false }
     switch self[item.slot].phase {
     case .free: return false
-    case .waiting: return self[item.slot].startBy == item.when
+    case .waiting:
+      return self[item.slot].startBy == item.when || self[item.slot].approvalEnd == item.when
     case .running: return self[item.slot].end == item.when
     }
   }

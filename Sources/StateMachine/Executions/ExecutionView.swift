@@ -115,6 +115,7 @@ extension Rendering {
     execution.endTime = ended.ended
     if ended.isIndexed { execution.priority = UInt32(ended.priority) }
     execution.endReason = ended.reason
+    execution.approval = ended.approval?.value
     execution.cancelReason = ended.cancelNote
     execution.deadLetter = ended.isDeadLetter
     execution.resultBytes = ended.resultSize

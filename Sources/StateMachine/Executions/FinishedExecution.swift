@@ -1,3 +1,4 @@
+import Messages
 public import Units
 
 /// How an execution ended. The record never changes.
@@ -16,6 +17,7 @@ public struct FinishedExecution: Hashable, Sendable {
   public var isDeadLetter = false
   var cancelNote = ""
   var flow: Boxed<FlowEnd>?
+  var approval: Boxed<ApprovalState>?
   public var progress: UInt8 = 0
   public var progressMessage = ""
   static let inlineLimit = 4_096
@@ -44,8 +46,10 @@ public struct FinishedExecution: Hashable, Sendable {
     record.number(UInt64(used))
     record.number(UInt64(last.number))
     if last.number > 0 { last.write(to: &record) }
-    record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2) | (flow == nil ? 0 : 64))
+    let parts: UInt8 = (approval == nil ? 0 : 32) | (flow == nil ? 0 : 64)
+    record.byte((isDeadLetter ? 1 : 0) | (cancelNote.isEmpty ? 0 : 2) | parts)
     if !cancelNote.isEmpty { record.text(cancelNote) }
+    if let approval { record.blob(approval.value.encoded()) }
     flow?.value.write(to: &record)
     record.byte(progress)
     record.text(progressMessage)
@@ -83,6 +87,7 @@ public struct FinishedExecution: Hashable, Sendable {
     let marks = record.byte()
     isDeadLetter = marks & 1 != 0
     if marks & 2 != 0 { cancelNote = record.text() }
+    if marks & 32 != 0 { approval = (try? ApprovalState(decoding: record.blob())).map(Boxed.init) }
     if marks & 64 != 0 { flow = Boxed(FlowEnd(from: &record)) }
     progress = record.byte()
     progressMessage = record.text()

@@ -9,6 +9,12 @@ struct PendingBatch: Sendable {
     var queue: Int32
   }
 
+  /// What deduplication has made of an item. The job's rule may change before the item is created.
+  struct Key: Sendable {
+    var text: String
+    var due: Instant
+  }
+
   /// Id of the first execution. The others follow it, in the order of their places.
   let first: RecordID
   let time: Instant
@@ -18,6 +24,8 @@ struct PendingBatch: Sendable {
   let targets: [Target]
   /// Places of items that create nothing, because another execution holds their dedup key.
   let duplicates: Set<Int>
+  /// By place; empty unless the items were planned one by one.
+  var keys: [Int: Key] = [:]
   let command: EnqueueItemsCommand
   /// When the last executions of it were created.
   var advanced: Instant
@@ -53,22 +61,10 @@ struct PendingBatch: Sendable {
   }
 
   private func execution(_ item: EnqueueItemsCommand.Item, at place: Int) -> NewExecution {
-    let shape = command.shapes[item.shape]
-    var new = NewExecution(job: targets[item.shape].job)
+    var new = command.execution(item, of: targets[item.shape].job, at: time)
     new.id = id(at: place)
-    new.created = time
-    new.due = item.due(from: time)
-    new.notBefore = new.due
-    new.startBy = item.startBy
-    new.cause = item.cause
-    new.root = item.root
-    new.dedupKey = item.dedupKey
     new.queue = targets[item.shape].queue
-    new.priority = shape.priority == 0 ? nil : shape.priority
-    new.contentType = shape.contentType
-    new.encodedLabels = shape.labels
-    new.placement = shape.placement
-    new.payload = Bytes(item.payload)
+    if !keys.isEmpty, let key = keys[place] { (new.dedupKey, new.notBefore) = (key.text, key.due) }
     new.principal = principal
     new.trace = trace
     return new
@@ -94,6 +90,11 @@ struct PendingBatch: Sendable {
     record.number(duplicates.count)
     for place in duplicates.sorted() { record.number(place) }
     record.blob(body)
+    for (place, key) in keys.sorted(by: { $0.key < $1.key }) {
+      record.number(place)
+      record.text(key.text)
+      record.time(key.due)
+    }
     return record.bytes
   }
 
@@ -116,6 +117,10 @@ struct PendingBatch: Sendable {
     for _ in 0..<record.items() { duplicates.insert(record.count()) }
     self.duplicates = duplicates
     let body = record.slice(record.count())
+    while !record.isDamaged, !record.isAtEnd {
+      let place = record.count()
+      keys[place] = Key(text: record.text(), due: record.time())
+    }
     guard !record.isDamaged, let command = EnqueueItemsCommand(body),
       command.shapes.count == targets.count
     else { return nil }

@@ -13,12 +13,10 @@ extension StateMachine {
   ) throws(Refusal) -> CommandOutcome {
     try executions.placements.checkRoom(for: command.shapes.compactMap(\.placement))
     let (jobs, tally) = try validate(command, &output)
-    var targets: [PendingBatch.Target] = []
-    for (shape, job) in zip(command.shapes, jobs) {
-      let own = self.jobs[version: self.jobs[job: job].current].queue
-      let queue = shape.queue.isEmpty ? own : queue(named: shape.queue, &output)
-      targets.append(PendingBatch.Target(job: job, queue: queue))
+    if version >= .functions, tally.hasOptions || jobs.contains(where: { needsPlan($0) }) {
+      return try enqueuePlanned(command, shapeJobs: jobs, invocation, &output)
     }
+    let targets = targets(of: command, jobs, &output)
     let first = entry.reserve(command.count)
     var duplicates: Set<Int> = []
     var response = BatchAnswer(expecting: output.wantsAnswers ? command.count : 0)
@@ -50,11 +48,23 @@ extension StateMachine {
     return .success(response.bytes)
   }
 
+  /// Creates the queues that are new.
+  mutating func targets(
+    of command: EnqueueItemsCommand, _ shapeJobs: [Int32], _ output: inout ApplyOutput
+  ) -> [PendingBatch.Target] {
+    zip(command.shapes, shapeJobs).map { shape, job in
+      let own = jobs[version: jobs[job: job].current].queue
+      return PendingBatch.Target(
+        job: job, queue: shape.queue.isEmpty ? own : queue(named: shape.queue, &output))
+    }
+  }
+
   /// What the check of a batch has found out, so that its items need not be read again.
   private struct BatchTally {
     /// For each shape, the number of its items.
     var counts: [Int]
     var hasKeys = false
+    var hasOptions = false
   }
 
   /// Makes every check that can refuse a batch. Returns the jobs of its shapes.
@@ -70,6 +80,7 @@ extension StateMachine {
       let place = cursor.place - 1
       if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
       tally.counts[item.shape] += 1
+      if !item.options.isEmpty { tally.hasOptions = true }
       let job: Int32
       if let known = jobs[item.shape] {
         job = known

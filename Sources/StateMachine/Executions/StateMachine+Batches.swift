@@ -84,8 +84,9 @@ extension StateMachine {
       let place = cursor.place - 1
       guard batch.duplicates.isEmpty || !batch.duplicates.contains(place) else { continue }
       counts[item.shape] += 1
-      if !item.dedupKey.isEmpty {
-        dedup[dedupHash(batch.targets[item.shape].job, item.dedupKey)] = batch.id(at: place)
+      let key = batch.keys[place]?.text ?? item.dedupKey
+      if !key.isEmpty {
+        claim(key: dedupHash(batch.targets[item.shape].job, key), for: batch.id(at: place))
       }
     }
     return counts

@@ -94,13 +94,15 @@ extension StateMachine {
       new.options.limits = limitOptions(new.options.limits, job: new.job, payload: new.payload)
     }
     if !new.options.isEmpty || jobs[version: current].definition.policy.attempts != nil {
+      if new.options.deduplication != nil { new.options.deduplication = nil }
       setTimeLimits(of: &live, &new)
     }
     live.options = new.options
     live.blocks = new.blocks
+    if hasRequestRules(new.job) { applyRequestRules(to: &live, &new, &output) }
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
-      dedup[live.dedup] = id
+      if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }
     }
     if version >= .lists {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
@@ -200,7 +202,10 @@ extension StateMachine {
     let execution = executions[slot]
     jobs[job: execution.job].live += 1
     jobs[version: execution.version].live += 1
-    if !execution.options.isEmpty { setLimitTimer(slot) }
+    if !execution.options.isEmpty {
+      setLimitTimer(slot)
+      setApprovalTimer(slot)
+    }
     if execution.root != execution.id {
       roots[execution.root, default: RootTable.Root()].live += 1
     }

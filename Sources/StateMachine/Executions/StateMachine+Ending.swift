@@ -25,7 +25,7 @@ extension StateMachine {
       if before.root != before.id { roots[before.root]?.live -= 1 }
       touch(root: before.root)
     }
-    if before.dedup != .zero { dedup[before.dedup] = nil }
+    if before.dedup != .zero { release(key: before.dedup, of: before.id, &output) }
 
     var ended = FinishedExecution()
     ended.job = job
@@ -35,6 +35,7 @@ extension StateMachine {
     if before.root != before.id { ended.root = before.root }
     ended.ended = time
     ended.used = before.used
+    if !before.options.isEmpty { ended.keepApproval(of: before) }
     if let last { ended.last = last }
     ended.cancelNote = before.cancelNote ?? ""
     ended.progress = before.progress

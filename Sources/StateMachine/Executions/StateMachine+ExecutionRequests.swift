@@ -17,6 +17,7 @@ extension StateMachine {
     let draft = try ExecutionDraft(request, path)
     if let rule = draft.placement { try executions.placements.checkRoom(for: [rule]) }
     new.apply(draft, at: time)
+    if !new.options.isEmpty { try checkDedupRule(of: new, path) }
     if !draft.queue.isEmpty { new.queue = queues.slot(named: draft.queue) }
     if !command.item.principal.isEmpty { new.principal = command.principal }
     if !command.item.trace.isEmpty { new.trace = command.trace }
@@ -50,21 +51,20 @@ extension StateMachine {
   mutating func enqueue(
     _ request: EnqueueRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
-    let new = try plan(request, command, path: "")
-    if let holder = holder(of: new) {
-      delayAnswer(naming: holder, &output)
-      try refuseDuplicate(request, holder)
-      return answer(output) { keptResponse(holder).encoded() }
+    var new = try plan(request, command, path: "")
+    let decision = deduplicate(&new)
+    guard decision.creates else {
+      try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
+      return answer(output) { response(naming: decision.other, decision.disposition).encoded() }
     }
-    if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
-    if !request.queue.isEmpty && new.queue == nil { try checkLimits(queues: [request.queue]) }
+    try checkCreation(of: new, in: request.queue)
     if request.validateOnly { return answer(output) { EnqueueResponse().encoded() } }
-    let id =
-      request.queue.isEmpty
-      ? createExecution(new, &output)
-      : createExecution(resolveQueue(of: new, named: request.queue, &output), &output)
+    if !request.queue.isEmpty { new = resolveQueue(of: new, named: request.queue, &output) }
+    let id = carryOut(decision, for: new, &output)
+    let children = new.options.isEmpty ? [] : createChildren(of: id, &output)
     return answer(output) {
-      var response = createdResponse(id)
+      var response = response(naming: id, decision.disposition)
+      response.children = children
       if let rule = new.placement, let slot = executions.slot(of: id),
         let warning = Rendering.placementWarning(
           ofJob: new.job, queue: executions[slot].queue, rule, in: self)
@@ -75,16 +75,36 @@ extension StateMachine {
     }
   }
 
-  func createdResponse(_ id: RecordID) -> EnqueueResponse {
-    let state = liveState(of: id) ?? .pending
-    return EnqueueResponse(
-      execution: id.text, disposition: .created, state: Rendering.state(state))
+  /// Handles a call that creates nothing, because its dedup key is taken.
+  mutating func absorb(
+    _ new: NewExecution, as decision: DedupDecision, isDryRun: Bool, _ output: inout ApplyOutput
+  ) throws(Refusal) {
+    delayAnswer(naming: decision.other, &output)
+    if decision.isRefused { throw .duplicateExecution(decision.other) }
+    if decision.replaces, !isDryRun { replacePayload(as: decision, by: new, &output) }
   }
 
-  func keptResponse(_ id: RecordID) -> EnqueueResponse {
-    let state = liveState(of: id) ?? .pending
-    return EnqueueResponse(execution: id.text, disposition: .kept, state: Rendering.state(state))
+  func checkCreation(of new: NewExecution, in queue: String) throws(Refusal) {
+    if let refusal = checkCapacity(new.job, queue: new.queue) { throw refusal }
+    if !queue.isEmpty && new.queue == nil { try checkLimits(queues: [queue]) }
+    guard mayHaveFlow(new) || jobs[job: new.job].limits != nil, version >= .functions else {
+      return
+    }
+    try checkLimits(of: [new])
+    try checkFlows(of: [new])
   }
+
+  /// The execution that began a throttle's window may have ended, and apply does not know how.
+  func response(naming id: RecordID, _ disposition: EnqueueResponse.Disposition) -> EnqueueResponse
+  {
+    let unknown: Execution.State = disposition == .throttled ? .unspecified : .pending
+    let state = liveState(of: id).map { Rendering.state($0) } ?? unknown
+    return EnqueueResponse(execution: id.text, disposition: disposition, state: state)
+  }
+
+  func createdResponse(_ id: RecordID) -> EnqueueResponse { response(naming: id, .created) }
+
+  func keptResponse(_ id: RecordID) -> EnqueueResponse { response(naming: id, .kept) }
 
   // MARK: Existing executions
 

@@ -104,11 +104,13 @@ extension StateMachine {
   }
 
   mutating func replaceFlowPayload(
-    _ id: RecordID, _ payload: Bytes, contentType: String, _ output: inout ApplyOutput
+    _ id: RecordID, by new: NewExecution, _ output: inout ApplyOutput
   ) {
     guard var source = flows[id]?.source, source.kind != .children else { return }
-    source.isTooLarge = !flows.hasRoom(for: FlowSize(bytes: payload.count - source.payload.count))
-    (source.payload, source.contentType) = (source.isTooLarge ? [] : payload, contentType)
+    source.isTooLarge = !flows.hasRoom(
+      for: FlowSize(bytes: new.payload.count - source.payload.count))
+    source.inherit(from: new, at: time)
+    if source.isTooLarge { source.payload = [] }
     flows.put(source, of: id, &output)
   }
 

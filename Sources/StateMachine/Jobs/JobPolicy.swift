@@ -14,6 +14,7 @@ public struct JobPolicy: Hashable, Sendable {
   public var masking: MaskingPolicy?
   var flow: Boxed<FlowDefinition>?
   var attempts: Boxed<AttemptPolicy>?
+  var requests: Boxed<RequestRules>?
 
   init() {}
 
@@ -26,5 +27,6 @@ public struct JobPolicy: Hashable, Sendable {
     masking = job.masking
     flow = FlowDefinition(job).map(Boxed.init)
     attempts = AttemptPolicy.of(job)
+    requests = RequestRules(job).map(Boxed.init)
   }
 }

@@ -131,6 +131,8 @@ enum JobReading {
     if job.masking == MaskingPolicy() { job.masking = nil }
     if job.logs == LogPolicy() { job.logs = nil }
     if job.notify == NotifyPolicy() { job.notify = nil }
+    if job.deduplication == Deduplication() { job.deduplication = nil }
+    if job.approval == Approval() { job.approval = nil }
     if job.rate == RateLimit() { job.rate = nil }
     return job
   }

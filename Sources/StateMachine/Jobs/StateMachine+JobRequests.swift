@@ -177,13 +177,23 @@ extension StateMachine {
     enqueue.priority = request.priority
     enqueue.labels = request.labels
     enqueue.placement = request.placement
-    let planned = try plan(enqueue, command, path: "")
-    if let refusal = checkCapacity(planned.job, queue: planned.queue) { throw refusal }
-    try checkLimits(queues: [request.queue])
-    if request.validateOnly { return answer(output) { Execution().encoded() } }
-    var new = planned
+    if version >= .functions { enqueue.target = request.target }
+    var new = try plan(enqueue, command, path: "")
     new.origin = .manual
-    let id = createExecution(resolveQueue(of: new, named: request.queue, &output), &output)
-    return answer(output) { Rendering.live(self, id).encoded() }
+    let decision = request.force ? DedupDecision() : deduplicate(&new)
+    var id = decision.other
+    if decision.creates {
+      try checkCreation(of: new, in: request.queue)
+      if request.validateOnly { return answer(output) { Execution().encoded() } }
+      id = carryOut(decision, for: resolveQueue(of: new, named: request.queue, &output), &output)
+    } else {
+      try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
+    }
+    return answer(output) {
+      var execution = Rendering.live(self, id)
+      guard decision.disposition != .created else { return execution.encoded() }
+      (execution.job, execution.disposition) = (jobs[job: new.job].name, decision.disposition)
+      return visibility(for: command.principal).view(of: execution).encoded()
+    }
   }
 }

@@ -79,7 +79,7 @@ extension StateMachine {
       _ = try authorize(invocation)
       guard invocation.kind == .complete else { return nil }
       let request: CompleteExecutionRequest = try invocation.request()
-      let followUps = (request.complete?.enqueues ?? []).map {
+      let followUps = (request.complete?.enqueues ?? []).flatMap(\.withDescendants).map {
         FollowUp(job: $0.job, payload: [], contentType: "", dedupKey: "")
       }
       try checkJobs(of: followUps, invocation)

@@ -52,7 +52,10 @@ extension Manifest {
     if isCommand, job.name.isEmpty { throw .required(item.field("name")) }
     job = JobReading.normalized(job, at: version)
     try Manifest.completeFlow(of: &job, item)
-    for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules {
+    try Manifest.completeRequestRules(of: &job, item)
+    for field in FieldTable.launch + FieldTable.startLimits + FieldTable.attemptRules
+      + FieldTable.requestRules
+    {
       guard let place = field.manifest else { continue }
       try field.check(job, item.field((place.objects + [place.key.name]).joined(separator: "/")))
     }

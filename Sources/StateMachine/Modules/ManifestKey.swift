@@ -57,7 +57,7 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
   case module, capabilities, jobs, events, handler, listener, emitter, resources, indexedLabel
   case retry, retention, retentionRule, schedule, route, dedup
   case placement, secret, masking, notify, step, target, logs
-  case rate, claim, window
+  case rate, claim, window, deduplication, approval
 
   public var keys: [ManifestKey] { ManifestPart.table[self] ?? [] }
 
@@ -107,6 +107,8 @@ public enum ManifestPart: Hashable, Sendable, CaseIterable {
     .target: FieldTable.job.manifestKeys(in: ["target"]),
     .secret: secretKeys,
     .rate: FieldTable.job.manifestKeys(in: ["rate"]),
+    .deduplication: FieldTable.job.manifestKeys(in: ["deduplication"]),
+    .approval: FieldTable.job.manifestKeys(in: ["approval"]),
     .claim: FieldTable.claimKeys,
     .window: WindowCheck.manifestKeys,
     .retention: FieldTable.job.manifestKeys(in: ["retention"]),

@@ -94,7 +94,7 @@ extension StateMachine {
     report(notice, job, execution, ending: [], &output)
   }
 
-  private mutating func report(
+  mutating func report(
     _ notice: JobNotice, _ job: Int32, _ execution: LiveExecution?, ending: [NotifyPolicy.Kind],
     _ output: inout ApplyOutput
   ) {
@@ -115,7 +115,7 @@ extension StateMachine {
     for recipient in recipients {
       noticeState.outboxes.add(notice, for: recipient, at: time, &output)
     }
-    addEvent(for: notice, execution)
+    if notice.kind != .approvalWanted { addEvent(for: notice, execution) }
   }
 
   private mutating func addEvent(for notice: JobNotice, _ execution: LiveExecution?) {

@@ -127,6 +127,8 @@ public enum Keys {
     case departedHost = 0x32
     case resultHolder = 0x33
     case resultStore = 0x34
+    /// By the execution that began it.
+    case throttleWindow = 0x36
     /// By the name of a queue.
     case windowPlan = 0x39
     /// By `GateID`: what a rate has used, and a hold.

@@ -170,6 +170,7 @@ extension StateMachine {
         return !record.isDamaged
       case .delayedEvent: return machine.loadDelayed(value)
       case .coalescedRun: return machine.loadCoalesced(key, value)
+      case .throttleWindow: return machine.throttles.load(key, value)
       case .hookCall: return machine.hookCalls.load(key, value)
       case .operation:
         guard let id = key.number(), let operation = OperationRecord(RecordID(id), value) else {
@@ -242,7 +243,7 @@ extension StateMachine {
       live.version = version
       live.queue = queue
       let slot = machine.executions.insert(live)
-      if live.dedup != .zero { machine.dedup[live.dedup] = live.id }
+      if live.dedup != .zero { machine.claim(key: live.dedup, for: live.id) }
       machine.track(slot)
       return true
     }

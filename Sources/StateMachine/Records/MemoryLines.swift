@@ -83,6 +83,7 @@ extension StateMachine {
     }
     lines += ledger.memoryLines + secrets.memoryLines + gateLines
     lines += pools.memoryLines + exclusionLines
+    lines += dedupLines
     lines += eventTypes.memoryLines + eventLedger.memoryLines
     lines += consumers.memoryLines + noticeState.memoryLines
     lines += delayedEvents.memoryLines + coalesced.memoryLines + hookCalls.memoryLines

@@ -113,6 +113,7 @@ extension Refusal {
     case 155: self = .secret(SecretRefusal(from: &record))
     case 190: self = .flow(FlowRefusal(from: &record))
     case 191: self = .pool(PoolRefusal(from: &record))
+    case 192: self = .approval(ApprovalRefusal(from: &record))
     case 194: self = .calendar(CalendarRefusal(from: &record))
     default: return nil
     }

@@ -52,6 +52,7 @@ extension Refusal {
     case .secret(let refusal): refusal.status
     case .flow(let refusal): refusal.status
     case .calendar(let refusal): refusal.status
+    case .approval(let refusal): refusal.status
     case .pool(let refusal): refusal.status
     case .lastAdmin: (.failedPrecondition, .lastAdmin)
     case .duplicateExecution: (.alreadyExists, .duplicateExecution)

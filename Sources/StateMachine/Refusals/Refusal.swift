@@ -114,6 +114,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case notDelivered(String, offset: UInt64)
   /// Its events go to a job, and to no client.
   case consumerHasJob(String)
+  indirect case approval(ApprovalRefusal)
   indirect case pool(PoolRefusal)
   indirect case calendar(CalendarRefusal)
 

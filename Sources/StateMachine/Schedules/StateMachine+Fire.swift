@@ -190,6 +190,13 @@ extension StateMachine {
     let other = overlap == .allow ? nil : occupant(of: place)
     let isBusy = other != nil || !schedules[place].buffered.isEmpty
     guard isBusy, overlap != .allow else { return start(place, waiting, &output) }
+    // The buffer does not keep who asked, who could then approve the run.
+    if waiting.standsFor == 0, overlap != .terminateOther,
+      let job = jobs.slot(of: schedules[place].job),
+      requestRules(of: job)?.approval?.notSelf == true
+    {
+      return .overlap
+    }
     // The caller of a trigger learns at once that it is skipped.
     let isSkippedTrigger = waiting.standsFor == 0 && overlap == .skip
     switch isSkippedTrigger ? overlap : overlap.behind(other?.role ?? .own) {
@@ -280,7 +287,10 @@ extension StateMachine {
     new.scheduleName = schedules[place].name
     new.standsFor = waiting.standsFor
     new.role = role
-    let id = createExecution(new, &output)
+    if waiting.standsFor == 0, tracksRequester(of: job) { new.principal = entry.triggeredBy }
+    let decision = deduplicate(&new)
+    guard decision.creates else { return .overlap }
+    let id = carryOut(decision, for: new, &output)
     schedules[place].lastExecution = id
     if waiting.standsFor > 0 {
       schedules[place].fired += 1

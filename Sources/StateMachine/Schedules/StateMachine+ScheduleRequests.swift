@@ -89,7 +89,7 @@ extension StateMachine {
   }
 
   mutating func triggerSchedule(
-    _ request: TriggerScheduleRequest, _ output: inout ApplyOutput
+    _ request: TriggerScheduleRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
     let place = try schedulePlace(request.schedule)
     let overlap = try ScheduleReading.overlap(request.overlap, "overlap")
@@ -97,6 +97,8 @@ extension StateMachine {
       throw .tooLarge("payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
     }
     try Bounds.check(text: request.contentType, "content_type", 255)
+    entry.triggeredBy = command.principal
+    defer { entry.triggeredBy = "" }
     let result = trigger(
       place, overlap: overlap, payload: request.payload.isEmpty ? nil : request.payload,
       contentType: request.contentType, &output)

@@ -1,3 +1,4 @@
+import Messages
 import Units
 
 /// An execution that a search examines, with as much of it as is known so far.
@@ -26,6 +27,7 @@ struct Candidate: Sendable {
   private(set) var created: Instant?
   private(set) var priority: UInt8?
   private(set) var queue: String?
+  private(set) var approval: ApprovalState.Decision?
   private(set) var isDeadLetter = false
   private(set) var isRequeued = false
   /// A record that it must have is missing: it was deleted meanwhile.
@@ -51,6 +53,7 @@ struct Candidate: Sendable {
     self.init(execution.id, job: job, state: execution.state(at: time))
     created = execution.created
     priority = execution.priority
+    approval = execution.options.approval?.decision ?? .unspecified
     self.queue = queue
   }
 
@@ -99,6 +102,7 @@ struct Candidate: Sendable {
     created = live.execution.created
     priority = live.execution.priority
     queue = live.queue
+    approval = live.execution.options.approval?.decision ?? .unspecified
   }
 
   mutating func set(_ ended: FinishedExecution) {
@@ -106,6 +110,7 @@ struct Candidate: Sendable {
     parts.insert(.state)
     state = ended.state
     created = ended.created
+    approval = ended.approval?.value.decision ?? .unspecified
     priority = ended.isIndexed ? ended.priority : creation?.priority
   }
 

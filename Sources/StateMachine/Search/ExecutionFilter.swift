@@ -4,19 +4,20 @@ import Units
 /// The fields that a filter of executions may name.
 enum ExecutionField: Int, CaseIterable {
   case state, job, queue, schedule, priority, deadLetter, createTime, endTime, error, module,
-    parent, label
+    parent, approval, label
 
   /// In the order of the cases, so that `Filter.Term.place` is the raw value.
   static let all: [Filter.Field] = [
     .init("state", .oneOf(ExecutionState.allCases.map(\.name))), "job", "queue", "schedule",
     .init("priority", .number), .init("dead_letter", .flag), .init("create_time", .time),
-    .init("end_time", .time), .init("error", .prose), "module", "parent", "labels.",
+    .init("end_time", .time), .init("error", .prose), "module", "parent",
+    .init("approval", .oneOf(["WAITING", "APPROVED", "REFUSED", "EXPIRED"])), "labels.",
   ]
 
   /// The records that hold its value.
   fileprivate var parts: Candidate.Parts {
     switch self {
-    case .state, .createTime, .endTime, .error: .state
+    case .state, .createTime, .endTime, .error, .approval: .state
     case .job, .queue, .schedule, .parent, .label: .creation
     case .priority: [.state, .creation]
     case .deadLetter: .deadLetter
@@ -70,6 +71,10 @@ struct ExecutionFilter: Sendable {
     states = ExecutionState.allCases.filter { state in
       filter.verdict { ExecutionFilter.value($0.executionField, in: state) } != false
     }
+    let isUndecided = filter.requiredTerms.contains {
+      $0.executionField == .approval && $0.isEquality && $0.text == "WAITING"
+    }
+    if isUndecided { states = states.filter { $0 == .blocked } }
     onlyDeadLetters = filter.requiredTerms.contains {
       $0.executionField == .deadLetter && $0.text == ($0.isNegated ? "false" : "true")
         && ($0.op == .equal || $0.op == .has)
@@ -164,6 +169,7 @@ struct ExecutionFilter: Sendable {
       case .endTime: execution.ended.map { .time($0.ended) }
       case .error: execution.ended.map { .text(Rendering.error(of: $0.last)) }
       case .module: .text(directory.target(of: execution.job).module)
+      case .approval: execution.approval.map { .text($0.protoName ?? "") }
       case .parent:
         execution.creation.map { .text(Rendering.text($0.options.flow?.parent ?? .none)) }
       case .label: execution.creation.map { label(term, in: $0.labels) }

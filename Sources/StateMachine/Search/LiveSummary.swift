@@ -66,6 +66,10 @@ struct LiveSummary: Sendable {
     setState(execution.briefState, at: place)
   }
 
+  mutating func setLabels(_ hashes: [UInt64], at place: Int) {
+    briefs[place].labels = hashes.reduce(0) { $0 | LiveBrief.bits(ofLabel: $1) }
+  }
+
   @inline(__always)
   mutating func setState(_ state: UInt8, at place: Int) {
     let before = briefs[place].state

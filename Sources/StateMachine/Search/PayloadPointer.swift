@@ -8,6 +8,14 @@ struct PayloadPointer: Sendable {
 
   init(_ text: String) { steps = JSONCursor.steps(ofPointer: text) }
 
+  /// Stands for a value of any size and type, as it is written. Nil for null and for none.
+  func digest(in payload: Bytes) -> String? {
+    var cursor = JSONCursor(payload)
+    for step in steps where !cursor.enter(step) { return nil }
+    let value = Bytes(payload[cursor.skipValue()])
+    return value.isEmpty || value.elementsEqual("null".utf8) ? nil : "#\(Hash128(of: value))"
+  }
+
   /// The string at the pointer, or a number or boolean as it is written. Nil for anything else, and
   /// for what is too long for a label. Of equal members the first counts.
   func label(in payload: Bytes) -> String? {

@@ -46,29 +46,6 @@ extension StateMachine {
     }
   }
 
-  private func followUps(_ requests: [EnqueueRequest]) throws(Refusal) -> [FollowUp] {
-    guard requests.count <= StateMachine.mostEvents else {
-      throw .tooMany("complete.enqueues", count: requests.count, most: StateMachine.mostEvents)
-    }
-    var followUps: [FollowUp] = []
-    for (place, request) in requests.enumerated() {
-      let path = "complete.enqueues[\(place)]"
-      var plain = EnqueueRequest()
-      plain.job = request.job
-      plain.payload = request.payload
-      plain.contentType = request.contentType
-      plain.dedupKey = request.dedupKey
-      guard plain == request else {
-        throw .unsupportedHere(path, instead: ["job", "payload", "content_type", "dedup_key"])
-      }
-      followUps.append(
-        FollowUp(
-          job: request.job, payload: request.payload, contentType: request.contentType,
-          dedupKey: request.dedupKey))
-    }
-    return followUps
-  }
-
   mutating func fail(
     _ request: FailExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {

@@ -42,31 +42,23 @@ extension StateMachine {
       throw refusal.forReport
     }
     // Found before `finish`, which deletes a deleted job together with its last live execution.
-    let followUps = report.followUps.map { jobs.slot(nameOrID: $0.job) }
-    finish(
-      slot, .completed, last: record(of: slot, .completed, by: .complete, details: report.details),
-      result: report.result,
-      contentType: report.contentType, &output)
-    for event in report.events { created.append(publish(event, origin, &output)) }
-    for (place, followUp) in report.followUps.enumerated() {
-      guard let job = followUps[place] else { continue }
-      var new = NewExecution(job: job)
-      new.origin = .followUp
-      new.payload = followUp.payload
-      new.contentType = followUp.contentType
-      new.cause = execution.id
-      new.root = execution.root
-      new.chain = execution.chain
-      if !followUp.dedupKey.isEmpty {
-        if let holder = dedup[dedupHash(job, followUp.dedupKey)] {
-          created.append(holder)
-          continue
-        }
-        new.dedupKey = followUp.dedupKey
-      }
-      created.append(createExecution(new, &output))
+    let followUps = report.followUps.isEmpty ? [] : try plan(report.followUps, after: execution)
+    let attempt = record(of: slot, .completed, by: .complete, details: report.details)
+    let waits = waitForChildren(slot, attempt, adding: followUps, &output)
+    if !waits {
+      finish(
+        slot, .completed, last: attempt, result: report.result, contentType: report.contentType,
+        &output)
     }
-    return ReportResult(state: .completed, created: created)
+    let isGone = waits && executions.slot(of: execution.id) == nil
+    for event in report.events { created.append(publish(event, origin, &output)) }
+    for (new, followUp) in zip(followUps, report.followUps) {
+      // A parent that was being cancelled gets no children.
+      if isGone, new.options.flow?.parent == execution.id { continue }
+      created.append(start(followUp: new, in: followUp.queue, &output))
+    }
+    return ReportResult(
+      state: waits ? liveState(of: execution.id) ?? .cancelled : .completed, created: created)
   }
 
   /// The result of a worker's report.

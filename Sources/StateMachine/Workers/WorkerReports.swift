@@ -2,12 +2,16 @@ import Messages
 import Units
 
 /// An execution that a completion starts.
-struct FollowUp: Sendable, Hashable {
+struct FollowUp: Sendable {
   /// By name or id.
   var job = ""
   var payload: Bytes = []
   var contentType = ""
   var dedupKey = ""
+  /// Nil if its request has only the fields above.
+  var draft: ExecutionDraft?
+
+  var queue: String { draft?.queue ?? "" }
 }
 
 /// A worker's report that an attempt completed.

@@ -1,0 +1,43 @@
+import Messages
+import Units
+
+/// Why an execution cannot be approved or refused.
+public struct ApprovalRefusal: Hashable, Sendable {
+  public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
+    case notWanted = 1
+    case approved = 2
+    case own = 3
+    /// Its own, because callers have no names.
+    case anonymous = 4
+    case replaced = 5
+    case expired = 6
+  }
+
+  public let rule: Rule
+  public let principal: String
+  public let revision: UInt64
+
+  init(_ rule: Rule, principal: String = "", revision: UInt64 = 0) {
+    (self.rule, self.principal, self.revision) = (rule, principal, revision)
+  }
+
+  init(from record: inout RecordReader) {
+    rule = record.value()
+    principal = record.text()
+    revision = record.number()
+  }
+
+  func write(to record: inout RecordWriter) {
+    record.byte(rule.rawValue)
+    record.text(principal)
+    record.number(revision)
+  }
+
+  var status: (StatusCode, Reason) {
+    switch rule {
+    case .own, .anonymous: (.failedPrecondition, .approvalRequired)
+    case .replaced: (.failedPrecondition, .versionMismatch)
+    case .notWanted, .approved, .expired: (.failedPrecondition, .fieldInvalid)
+    }
+  }
+}

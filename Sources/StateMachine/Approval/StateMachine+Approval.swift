@@ -1,0 +1,152 @@
+import Messages
+import Units
+
+/// An execution takes its job's rule at its creation, so a change of the job releases nothing that waits.
+extension StateMachine {
+  mutating func askForApproval(
+    of live: inout LiveExecution, under rule: Approval, by requester: String,
+    _ output: inout ApplyOutput
+  ) {
+    var state = ApprovalState(decision: .waiting)
+    (state.role, state.notSelf) = (rule.by == .admin ? .admin : .operator, rule.notSelf)
+    if !requester.isEmpty { state.requesters = [requester] }
+    if let span = rule.expiresAfter, span > .zero { state.expireTime = live.notBefore + span }
+    live.options.approval = state
+    live.blocks.insert(.approval)
+    report(JobNotice(kind: .approvalWanted), live.job, live, ending: [], &output)
+    // Its listeners must not start in the middle of a creation.
+    noticeState.events.append(approvalEvent("execution.approval_wanted", live, by: requester))
+  }
+
+  /// Notes a replaced payload, so that an approval of the earlier one is refused.
+  func reviseApproval(of live: inout LiveExecution, by requester: String) {
+    guard var state = live.options.approval else { return }
+    state.revision += 1
+    if !requester.isEmpty, !state.requesters.contains(requester) {
+      state.requesters = state.requesters.prefix(1) + [requester]
+    }
+    live.options.approval = state
+  }
+
+  mutating func setApprovalTimer(_ slot: Int32) {
+    if let end = executions[slot].approvalEnd { deadlines.insert(end, executions[slot].id, slot) }
+  }
+
+  mutating func approveExecution(
+    _ request: ApproveExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let (slot, state) = try decide(.approved, request.execution, request.note, command)
+    if state.notSelf, state.requesters.contains(state.by) {
+      let isAnonymous = state.by == BuiltInPrincipal.anonymous
+      throw .approval(ApprovalRefusal(isAnonymous ? .anonymous : .own, principal: state.by))
+    }
+    guard request.revision == state.revision else {
+      throw .approval(ApprovalRefusal(.replaced, revision: state.revision))
+    }
+    executions[slot].options.approval = state
+    unblock(slot, from: .approval, &output)
+    touch(executions[slot].job)
+    let live = executions[slot]
+    let (event, origin) = approvalEvent("execution.approved", live, by: state.by)
+    publish(event, origin, &output)
+    return answer(output) { Rendering.live(self, live.id).encoded() }
+  }
+
+  mutating func refuseExecution(
+    _ request: RefuseExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let (slot, state) = try decide(.refused, request.execution, request.note, command)
+    executions[slot].options.approval = state
+    var answered = Rendering.live(self, executions[slot].id)
+    (answered.state, answered.waiting) = (.cancelled, nil)
+    (answered.endTime, answered.endReason) = (time, "REFUSED")
+    let (event, origin) = approvalEvent("execution.refused", executions[slot], by: state.by)
+    finish(slot, .cancelled, reason: answered.endReason, &output)
+    publish(event, origin, &output)
+    return answer(output) { answered.encoded() }
+  }
+
+  /// The execution that waits for a decision, and its approval as it would be afterwards.
+  private func decide(
+    _ decision: ApprovalState.Decision, _ text: String, _ note: String, _ command: Invocation
+  ) throws(Refusal) -> (Int32, ApprovalState) {
+    try Bounds.check(text: note, "note")
+    let id = try id(text, "execution")
+    guard let slot = executions.slot(of: id) else { throw notLive(id, text) }
+    guard var state = executions[slot].options.approval else {
+      throw .approval(ApprovalRefusal(.notWanted))
+    }
+    guard state.decision == .waiting else {
+      throw .approval(ApprovalRefusal(.approved, principal: state.by))
+    }
+    // One entry ends only so many executions.
+    if let end = state.expireTime, end <= time { throw .approval(ApprovalRefusal(.expired)) }
+    (state.decision, state.by, state.note, state.time) = (decision, command.principal, note, time)
+    return (slot, state)
+  }
+
+  private func approvalEvent(_ name: String, _ live: LiveExecution, by principal: String)
+    -> (NewEvent, EventOrigin)
+  {
+    let job = jobs[job: live.job].name
+    var text = JSONText()
+    text.member("execution", live.id)
+    text.member("job", job)
+    if !principal.isEmpty { text.member("principal", principal) }
+    if let note = live.options.approval?.note, !note.isEmpty { text.member("note", note) }
+    let origin = EventOrigin(
+      cause: live.id, root: live.root, execution: live.id, chain: live.chain,
+      source: StateMachine.systemSource)
+    return (NewEvent(name: name, key: job, payload: text.closed()), origin)
+  }
+
+  func scope(deciding text: String) -> CommandScope {
+    guard let slot = RecordID(text: text).flatMap({ executions.slot(of: $0) }) else {
+      return CommandScope([])
+    }
+    let target = jobs.directory.target(of: jobs[job: executions[slot].job].id)
+    let role = executions[slot].options.approval?.role
+    return CommandScope([
+      CommandScope.Item(kind: .execution, name: text, target: target, role: role)
+    ])
+  }
+
+  /// Only an admin weakens a job's approval. An operator could otherwise take it off for one run.
+  func approvalItems(from old: Job?, to new: Job) -> [CommandScope.Item] {
+    guard let old, let before = RequestRules(old)?.approval else { return [] }
+    if let after = RequestRules(new)?.approval, after.by == .admin || before.by != .admin,
+      after.notSelf || !before.notSelf
+    {
+      return []
+    }
+    return [
+      CommandScope.Item(kind: .job, name: old.name, target: target(ofJob: old.name), role: .admin)
+    ]
+  }
+}
+
+extension LiveExecution {
+  var approvalEnd: Instant? { blocks.contains(.approval) ? options.approval?.expireTime : nil }
+}
+
+extension FinishedExecution {
+  /// An execution that is cancelled before a decision has none.
+  mutating func keepApproval(of live: LiveExecution) {
+    guard var kept = live.options.approval else { return }
+    if kept.decision == .waiting {
+      guard state == .expired else { return }
+      (kept.decision, kept.time) = (.expired, ended)
+      if reason.isEmpty { reason = "APPROVAL_EXPIRED" }
+    }
+    approval = Boxed(kept)
+  }
+}
+
+extension Rendering {
+  static func waitingForApproval(_ machine: StateMachine, _ slot: Int32) -> Waiting {
+    let state = machine.executions[slot].options.approval.orEmpty
+    let names = state.requesters.map { "'\($0)'" }.joined(separator: " and ")
+    let others = state.notSelf && !names.isEmpty ? " other than \(names)" : ""
+    return Waiting(reason: .approval, detail: "an \(state.role.name)\(others) has to approve it")
+  }
+}

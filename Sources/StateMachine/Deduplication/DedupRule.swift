@@ -1,0 +1,83 @@
+import Messages
+import Units
+
+extension Deduplication {
+  static let maxWindow = Timeout.hours(24 * 31)
+  /// Of a job whose rule has no pointer.
+  static let sharedKey = "*"
+
+  var hasWindow: Bool { conflict == .throttle || conflict == .debounce }
+
+  /// A request's rule, with the job's values for what it leaves out.
+  func over(_ job: Deduplication?) -> Deduplication {
+    guard let job else { return self }
+    var rule = self
+    if rule.conflict == .unspecified { rule.conflict = job.conflict }
+    if rule.keyPointer.isEmpty { rule.keyPointer = job.keyPointer }
+    if rule.window == nil, rule.hasWindow { rule.window = job.window }
+    return rule
+  }
+
+  func checkWindow(_ field: String) throws(Refusal) {
+    let span = try Bounds.check(span: window, field, Self.maxWindow)
+    if hasWindow, span == nil { throw .required(field) }
+    if !hasWindow, span != nil { throw .meaningless(field) }
+  }
+}
+
+extension StateMachine {
+  @inline(__always)
+  func hasRequestRules(_ job: Int32) -> Bool {
+    if case .none = jobs[version: jobs[job: job].current].definition.policy.requests {
+      return false
+    }
+    return true
+  }
+
+  func requestRules(of job: Int32) -> RequestRules? {
+    jobs[version: jobs[job: job].current].definition.policy.requests?.value
+  }
+
+  /// Refuses a request's rule that its job does not complete.
+  func checkDedupRule(of new: NewExecution, _ path: String) throws(Refusal) {
+    guard version >= .functions, let own = new.options.deduplication else { return }
+    let ofJob = requestRules(of: new.job)?.deduplication
+    try own.over(ofJob).checkWindow("\(path)deduplication.window")
+    if !own.keyPointer.isEmpty {
+      try IndexedLabelReading.check(pointer: own.keyPointer, "\(path)deduplication.key_pointer")
+      if !new.dedupKey.isEmpty {
+        throw .exclusive("\(path)deduplication.key_pointer", other: "dedup_key")
+      }
+    } else if new.dedupKey.isEmpty, ofJob == nil {
+      // Earlier releases accept these without a key.
+      guard [.unspecified, .keep, .refuse].contains(own.conflict) else {
+        throw .required("\(path)dedup_key")
+      }
+    }
+  }
+
+  /// Gives a new execution its key, and the delay of a debounce.
+  /// - Returns: the rule in force; nil if it has no key.
+  func resolveDedupKey(of new: inout NewExecution) -> Deduplication? {
+    // A child could meet the key of another parent's child.
+    if new.options.isChild { return nil }
+    let ofJob = requestRules(of: new.job)?.deduplication
+    let rule = (new.options.deduplication ?? Deduplication()).over(ofJob)
+    if new.dedupKey.isEmpty { new.dedupKey = new.key(under: rule, isShared: ofJob != nil) }
+    guard !new.dedupKey.isEmpty else { return nil }
+    if rule.conflict == .debounce {
+      new.notBefore = max(new.notBefore ?? time, time + (rule.window ?? .zero))
+    }
+    return rule
+  }
+}
+
+extension NewExecution {
+  /// Empty if the payload lacks the key, so that unrelated work is never dropped.
+  func key(under rule: Deduplication, isShared: Bool) -> String {
+    guard !rule.keyPointer.isEmpty else { return isShared ? Deduplication.sharedKey : "" }
+    guard contentType.isEmpty || contentType == "application/json" else { return "" }
+    let pointer = PayloadPointer(rule.keyPointer)
+    return pointer.label(in: payload) ?? pointer.digest(in: payload) ?? ""
+  }
+}

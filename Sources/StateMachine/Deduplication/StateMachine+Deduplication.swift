@@ -1,0 +1,179 @@
+import Messages
+import Units
+
+/// What becomes of a request for an execution.
+struct DedupDecision {
+  /// How far the newest execution with the key has come.
+  enum Stage {
+    case replaceable
+    /// It has not started, but its payload belongs to a due time, a requeue, children or a pending batch.
+    case fixed
+    /// Or approved.
+    case started
+  }
+
+  var disposition = EnqueueResponse.Disposition.created
+  /// The execution whose key the request has met.
+  var other = RecordID.none
+  var isRefused = false
+  /// Of the throttle that its creation begins.
+  var window = Timeout.zero
+
+  var creates: Bool { disposition == .created || disposition == .after }
+  var replaces: Bool { disposition == .replaced || disposition == .debounced }
+
+  static func disposition(
+    of new: NewExecution, _ conflict: Deduplication.Conflict, meeting stage: Stage
+  ) -> EnqueueResponse.Disposition {
+    guard conflict == .replace || conflict == .after || conflict == .debounce else { return .kept }
+    if stage == .started { return conflict == .replace ? .kept : .after }
+    // Due times must not pile up behind an execution that waits.
+    if new.schedule != .none { return .kept }
+    if stage == .fixed || new.hasChildren { return .after }
+    return conflict == .debounce ? .debounced : .replaced
+  }
+}
+
+extension NewExecution {
+  var hasChildren: Bool { options.flow?.plan.isEmpty == false }
+}
+
+extension StateMachine {
+  /// Gives `new` its key and decides about it. The state does not change.
+  @inline(__always)
+  func deduplicate(_ new: inout NewExecution) -> DedupDecision {
+    guard !new.dedupKey.isEmpty || !new.options.isEmpty || hasRequestRules(new.job),
+      let rule = resolveDedupKey(of: &new)
+    else { return DedupDecision() }
+    return decision(about: new, under: rule)
+  }
+
+  func decision(about new: NewExecution, under rule: Deduplication) -> DedupDecision {
+    let key = dedupHash(new.job, new.dedupKey)
+    let throttle = rule.conflict == .throttle ? rule.window ?? .zero : .zero
+    if throttle > .zero, let opener = throttles.opener(of: key, at: time) {
+      return DedupDecision(disposition: .throttled, other: opener)
+    }
+    guard let newest = successors[key]?.last ?? dedup[key] else {
+      return DedupDecision(window: throttle)
+    }
+    return DedupDecision(
+      disposition: DedupDecision.disposition(of: new, rule.conflict, meeting: stage(of: newest)),
+      other: newest, isRefused: rule.conflict == .refuse)
+  }
+
+  private func stage(of id: RecordID) -> DedupDecision.Stage {
+    guard let slot = executions.slot(of: id) else { return .fixed }
+    let live = executions[slot]
+    if live.attempt > 0 || hasBegunFlow(id) || live.options.approval?.decision == .approved {
+      return .started
+    }
+    let isFixed =
+      live.schedule != .none || live.requeuedFrom != .none || flows[id]?.source.kind == .children
+    return isFixed ? .fixed : .replaceable
+  }
+
+  /// Returns the execution that stands for `new`.
+  @inline(__always)
+  mutating func carryOut(
+    _ decision: DedupDecision, for new: consuming NewExecution, _ output: inout ApplyOutput
+  ) -> RecordID {
+    guard decision.creates else {
+      if decision.replaces { replacePayload(as: decision, by: new, &output) }
+      return decision.other
+    }
+    guard decision.window > .zero else { return createExecution(new, &output) }
+    let key = dedupHash(new.job, new.dedupKey)
+    let id = createExecution(new, &output)
+    throttles.open(key, by: id, until: time + decision.window, &output)
+    return id
+  }
+
+  /// Apply cannot read the record of the creation, so it writes a new one. What is not in memory, such as
+  /// the labels and the creator, comes from `new`.
+  mutating func replacePayload(
+    as decision: DedupDecision, by new: NewExecution, _ output: inout ApplyOutput
+  ) {
+    let id = decision.other
+    guard let slot = executions.slot(of: id) else { return }
+    var (live, new) = (executions[slot], new)
+    replaceFlowPayload(id, by: new, &output)
+    if jobs[job: live.job].limits != nil {
+      live.options.limits = limitOptions(live.options.limits, job: live.job, payload: new.payload)
+    }
+    if decision.disposition == .debounced { postpone(&live, for: &new) }
+    reviseApproval(of: &live, by: new.principal)
+    live.labelHashes = indexLabels(of: &new, id, version: live.version, &output)
+    let hadOwnRecord =
+      live.footprint.map { $0.payloadBytes > NewExecutionRecord.inlineLimit } ?? true
+    live.footprint?.payloadBytes = UInt32(new.payload.count)
+    store(replaced: live, at: slot, &output)
+
+    var creation = creationRecord(of: live, new)
+    if new.payload.count > NewExecutionRecord.inlineLimit {
+      output.put(Keys.key(.payload, id), new.payload)
+    } else {
+      creation.payload = new.payload
+      if hadOwnRecord { output.delete(Keys.key(.payload, id)) }
+    }
+    var record = RecordWriter()
+    creation.writeHead(to: &record)
+    creation.writeTail(to: &record, labels: new.encodedLabels)
+    output.put(Keys.key(.creation, jobs[job: live.job].id.rawValue, id.rawValue), record.bytes)
+  }
+
+  /// Leaves indexes and timers alone where it can: each replacement would add another valid timer.
+  private mutating func store(
+    replaced live: LiveExecution, at slot: Int32, _ output: inout ApplyOutput
+  ) {
+    let before = executions[slot]
+    (executions[slot].footprint, executions[slot].labelHashes) = (live.footprint, live.labelHashes)
+    executions.refreshLabels(of: slot)
+    if (live.due, live.notBefore, live.startBy) == (before.due, before.notBefore, before.startBy),
+      live.options.limits == before.options.limits
+    {
+      executions[slot].options = live.options
+      putLive(slot, &output)
+      output.notices.append(.changed(execution: live.id))
+    } else {
+      changeWaiting(slot, &output) {
+        ($0.due, $0.notBefore, $0.startBy) = (live.due, live.notBefore, live.startBy)
+        $0.options = live.options
+      }
+    }
+    if live.options.attempts?.nextLimit != before.options.attempts?.nextLimit {
+      setLimitTimer(slot)
+    }
+    if live.approvalEnd != before.approvalEnd { setApprovalTimer(slot) }
+  }
+
+  /// Its deadlines move with it, or a long burst would expire it.
+  private func postpone(_ live: inout LiveExecution, for new: inout NewExecution) {
+    let due = new.notBefore ?? time
+    if let end = live.options.approval?.expireTime {
+      live.options.approval?.expireTime = end + max(.zero, due - max(live.due, live.created))
+    }
+    (live.due, live.notBefore, live.startBy) = (due, due, new.startBy)
+    let startWithin = jobs[version: live.version].definition.startWithin
+    if new.startBy == .epoch, startWithin > .zero { live.startBy = due + startWithin }
+    setTimeLimits(of: &live, &new)
+    live.options.attempts = new.options.attempts
+  }
+
+  private func creationRecord(of live: LiveExecution, _ new: NewExecution) -> NewExecutionRecord {
+    var record = NewExecutionRecord()
+    (record.jobName, record.version) = (
+      jobs[job: live.job].name, jobs[version: live.version].number
+    )
+    (record.queue, record.priority) = (queues[live.queue].name, live.priority)
+    (record.created, record.due, record.notBefore) = (live.created, live.due, live.notBefore)
+    (record.startBy, record.cause, record.root) = (live.startBy, live.cause, live.root)
+    (record.placement, record.options) = (live.placement, live.options)
+    record.options.approval = nil
+    (record.origin, record.principal, record.trace) = (new.origin, new.principal, new.trace)
+    (record.dedupKey, record.labels, record.contentType) = (
+      new.dedupKey, new.labels, new.contentType
+    )
+    return record
+  }
+}

@@ -1,0 +1,61 @@
+import Units
+
+/// The keys for which nothing is created until a time. A window outlasts the execution that began it.
+struct ThrottleWindows: Sendable {
+  /// At this number, the window that would end first ends early.
+  static let maxCount = 1_000_000
+  private static let removedPerEntry = 1_000
+
+  private var newest = PartitionedDictionary<Hash128, TimerHeap.Item>()
+  private var keys = PartitionedDictionary<RecordID, Hash128>()
+  private var ends = TimerHeap()
+
+  /// The execution that began the key's window, while that is open.
+  func opener(of key: Hash128, at time: Instant) -> RecordID? {
+    newest[key].flatMap { $0.when > time ? $0.id : nil }
+  }
+
+  mutating func open(
+    _ key: Hash128, by id: RecordID, until end: Instant, _ output: inout ApplyOutput
+  ) {
+    if keys.count >= Self.maxCount { removeFirst(&output) }
+    add(key, id, end)
+    var record = RecordWriter(capacity: 32)
+    record.hash(key)
+    record.time(end)
+    output.insert(Keys.key(.throttleWindow, id), record.bytes)
+  }
+
+  mutating func removeEnded(at time: Instant, _ output: inout ApplyOutput) {
+    for _ in 0..<Self.removedPerEntry {
+      guard let end = ends.soonest, end <= time else { return }
+      removeFirst(&output)
+    }
+  }
+
+  mutating func load(_ key: RecordReader.KeyReader, _ value: Bytes) -> Bool {
+    guard let id = key.number() else { return false }
+    var record = RecordReader(value)
+    add(record.hash(), RecordID(id), record.time())
+    return !record.isDamaged
+  }
+
+  var memoryLines: [String] {
+    newest.all().map { "throttle \($0.key) \($0.value.id) \($0.value.when) of \(keys.count)" }
+      .sorted()
+  }
+
+  private mutating func add(_ key: Hash128, _ id: RecordID, _ end: Instant) {
+    newest[key] = TimerHeap.Item(when: end, id: id, slot: 0)
+    keys[id] = key
+    ends.insert(end, id, 0)
+  }
+
+  private mutating func removeFirst(_ output: inout ApplyOutput) {
+    guard let id = ends.first?.id else { return }
+    ends.removeFirst()
+    if let key = keys[id], newest[key]?.id == id { newest[key] = nil }
+    keys[id] = nil
+    output.delete(Keys.key(.throttleWindow, id))
+  }
+}

@@ -1,0 +1,83 @@
+import Messages
+import Units
+
+/// The fields of deduplication and approval.
+extension FieldTable<Job> {
+  static let requestRules = deduplication + approval
+
+  private static let maxApprovalWait = Timeout.hours(24 * 366)
+
+  private static let deduplication: [JobField] = [
+    row(
+      "deduplication", \.deduplication, "deduplication", .object(.deduplication), "none",
+      "what becomes of [repeated requests](deduplication.md)"),
+    row(
+      "deduplication.conflict", \.deduplication.orEmpty.conflict, "deduplication/conflict", .choice,
+      "keep", "what happens if the key is taken"),
+    row(
+      "deduplication.key_pointer", \.deduplication.orEmpty.keyPointer, "deduplication/keyPointer",
+      .text(max: IndexedLabelReading.longestPointer), "one key for the job",
+      "where the payload has the key: `/host`", check: IndexedLabelReading.check(pointer:_:)),
+    dedupWindow,
+  ]
+
+  private static var dedupWindow: JobField {
+    var field = row(
+      "deduplication.window", \.deduplication.orEmpty.window, "deduplication/window",
+      .span(max: Deduplication.maxWindow), "none", "`throttle` and `debounce` need it")
+    field.check = { job, field throws(Refusal) in try job.deduplication?.checkWindow(field) }
+    return field
+  }
+
+  private static let approval: [JobField] = [
+    row(
+      "approval", \.approval, "approval", .object(.approval), "none",
+      "each execution waits until somebody [approves](approval.md) it"),
+    row(
+      "approval.by", \.approval.orEmpty.by, "approval/by", .approver, "operator",
+      "the role that may decide"
+    ) { role, field throws(Refusal) in
+      guard role == .unspecified || role == .operator || role == .admin else {
+        throw .unknownMember(field, allowed: ["operator", "admin"])
+      }
+    },
+    row(
+      "approval.not_self", \.approval.orEmpty.notSelf, "approval/notSelf", .flag, "`false`",
+      "who asked for an execution cannot approve it"),
+    row(
+      "approval.expires_after", \.approval.orEmpty.expiresAfter, "approval/expiresAfter",
+      .span(max: maxApprovalWait), "never",
+      "how long after its due time it expires without a decision"
+    ) { span, field throws(Refusal) in _ = try Bounds.check(span: span, field, maxApprovalWait) },
+  ]
+}
+
+extension ManifestValue<Access.Role> {
+  fileprivate static var approver: Self {
+    let words = ["operator", "admin"]
+    return Self(kind: .choice(words)) { object, key throws(Refusal) in
+      switch try object.string(key) {
+      case nil: return nil
+      case "operator"?, "OPERATOR"?: return .operator
+      case "admin"?, "ADMIN"?: return .admin
+      default: throw .unknownMember(object.field(key), allowed: words)
+      }
+    }
+  }
+}
+
+extension Manifest {
+  /// Fills in the defaults, since an empty message would be no rule.
+  static func completeRequestRules(of job: inout Job, _ item: ManifestObject) throws(Refusal) {
+    if item.gives("approval"), job.approval.orEmpty.by == .unspecified {
+      job.approval.orEmpty.by = .operator
+    }
+    guard item.gives("deduplication") else { return }
+    if item.gives("coalesce"), try item.flag("coalesce") == true {
+      throw .exclusive(item.field("deduplication"), other: "coalesce")
+    }
+    if job.deduplication.orEmpty.conflict == .unspecified {
+      job.deduplication.orEmpty.conflict = .keep
+    }
+  }
+}

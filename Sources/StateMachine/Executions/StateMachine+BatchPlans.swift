@@ -1,0 +1,133 @@
+import Messages
+import Units
+
+/// A batch whose items have options, or whose jobs have rules. Each item is planned like an enqueue.
+extension StateMachine {
+  private struct PlannedItem {
+    var new: NewExecution
+    var decision = DedupDecision()
+    /// The place of the item whose execution stands for this one, if that is in the batch.
+    var standIn: Int?
+    /// Whether its execution has to wait for its key.
+    var isSuccessor = false
+
+    var creates: Bool { standIn == nil && decision.other == .none }
+  }
+
+  func needsPlan(_ job: Int32) -> Bool {
+    jobs[job: job].limits != nil || hasRequestRules(job) || mayHaveFlow(NewExecution(job: job))
+  }
+
+  /// - Parameter shapeJobs: the job of each shape.
+  mutating func enqueuePlanned(
+    _ command: EnqueueItemsCommand, shapeJobs: [Int32], _ invocation: Invocation,
+    _ output: inout ApplyOutput
+  ) throws(Refusal) -> CommandOutcome {
+    let items = try planItems(command, shapeJobs, invocation, &output)
+    let created = items.filter(\.creates).map(\.new)
+    try checkLimits(of: created)
+    try checkFlows(of: created)
+
+    let targets = targets(of: command, shapeJobs, &output)
+    var batch = PendingBatch(
+      first: entry.reserve(command.count), time: time, principal: invocation.principal,
+      trace: invocation.trace, targets: targets,
+      duplicates: Set(items.indices.filter { !items[$0].creates }), command: command)
+    // The last of a line of replacements is the execution of them all.
+    var creators = Array(items.indices)
+    for place in items.indices.reversed() {
+      if let later = items[place].standIn, later > place { creators[place] = creators[later] }
+    }
+    var ids: [RecordID] = []
+    for (place, item) in items.enumerated() {
+      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      if let other = item.standIn { creators[place] = creators[other] }
+      let isForeign = item.decision.other != .none
+      ids.append(isForeign ? item.decision.other : batch.id(at: creators[place]))
+      if isForeign, item.decision.replaces {
+        replacePayload(as: item.decision, by: item.new, &output)
+      }
+      if item.creates, !item.new.dedupKey.isEmpty {
+        batch.keys[place] = PendingBatch.Key(
+          text: item.new.dedupKey, due: item.new.notBefore ?? time)
+      }
+      if item.decision.window > .zero {
+        let key = dedupHash(item.new.job, item.new.dedupKey)
+        throttles.open(key, by: ids[place], until: time + item.decision.window, &output)
+      }
+    }
+    accept(batch, invocation.item.body, counts: nil, &output)
+
+    var answers = EnqueueBatchResponse()
+    for (place, item) in items.enumerated() {
+      let children =
+        item.creates && item.new.hasChildren ? createChildren(of: ids[place], &output) : []
+      guard output.wantsAnswers else { continue }
+      var response = response(naming: ids[place], item.decision.disposition)
+      if item.decision.other == .none, executions.slot(of: ids[place]) == nil {
+        response.state = expectedState(of: items[creators[place]])
+      }
+      response.children = children
+      answers.responses.append(response)
+    }
+    return answer(output) { answers.encoded() }
+  }
+
+  private func planItems(
+    _ command: EnqueueItemsCommand, _ shapeJobs: [Int32], _ invocation: Invocation,
+    _ output: inout ApplyOutput
+  ) throws(Refusal) -> [PlannedItem] {
+    var items: [PlannedItem] = []
+    items.reserveCapacity(command.count)
+    /// By key: the last item that creates an execution.
+    var newest: [Hash128: Int] = [:]
+    var throttled: Set<Hash128> = []
+    let shapeQueues = command.shapes.map { queues.slot(named: $0.queue) }
+    let (principal, trace) = (invocation.principal, invocation.trace)
+    var cursor = command.cursor
+    while let read = cursor.next() {
+      let place = items.count
+      if place % ApplyOutput.progressInterval == 0 { output.onProgress?() }
+      var item = PlannedItem(new: command.execution(read, of: shapeJobs[read.shape], at: time))
+      defer { items.append(item) }
+      (item.new.queue, item.new.principal, item.new.trace) = (
+        shapeQueues[read.shape], principal, trace
+      )
+      if item.new.options.deduplication != nil {
+        try checkDedupRule(of: item.new, "requests[\(place)].")
+      }
+      if read.refusesDuplicate { item.new.options.deduplication.orEmpty.conflict = .refuse }
+      guard let rule = resolveDedupKey(of: &item.new) else { continue }
+      item.decision = decision(about: item.new, under: rule)
+      delayAnswer(naming: item.decision.other, &output)
+      if item.decision.isRefused { throw .duplicateExecution(item.decision.other) }
+      let key = dedupHash(item.new.job, item.new.dedupKey)
+      if let earlier = newest[key], item.decision.disposition != .throttled {
+        let stage: DedupDecision.Stage = items[earlier].new.hasChildren ? .fixed : .replaceable
+        item.decision = DedupDecision(
+          disposition: rule.conflict == .throttle && throttled.contains(key)
+            ? .throttled : DedupDecision.disposition(of: item.new, rule.conflict, meeting: stage))
+        if item.decision.replaces {
+          (items[earlier].standIn, item.isSuccessor) = (place, items[earlier].isSuccessor)
+        } else if !item.decision.creates {
+          item.standIn = earlier
+        }
+      }
+      if item.decision.disposition == .after {
+        (item.isSuccessor, item.decision.other) = (true, .none)
+      }
+      if item.decision.window > .zero { throttled.insert(key) }
+      if item.creates { newest[key] = place }
+    }
+    return items
+  }
+
+  /// Of an execution that a later entry creates.
+  private func expectedState(of item: PlannedItem) -> Execution.State {
+    let new = item.new
+    let isBlocked =
+      item.isSuccessor || requestRules(of: new.job)?.approval != nil || new.hasChildren
+      || resolveFlow(of: new).kind != .children
+    return isBlocked ? .blocked : new.notBefore ?? time > time ? .delayed : .pending
+  }
+}

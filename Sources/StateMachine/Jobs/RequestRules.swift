@@ -1,0 +1,41 @@
+import Messages
+import Units
+
+/// What a job demands of each new execution, whatever its origin.
+struct RequestRules: Hashable, Sendable {
+  let deduplication: Deduplication?
+  let approval: Approval?
+
+  init?(_ job: Job) {
+    deduplication = job.deduplication == Deduplication() ? nil : job.deduplication
+    approval = job.approval == Approval() ? nil : job.approval
+    if deduplication == nil, approval == nil { return nil }
+  }
+}
+
+extension StateMachine {
+  /// Part of `createExecution`.
+  mutating func applyRequestRules(
+    to live: inout LiveExecution, _ new: inout NewExecution, _ output: inout ApplyOutput
+  ) {
+    guard let rules = requestRules(of: new.job) else { return }
+    // An operator has asked for each of these, so they wait for their key and are never dropped. A
+    // listener's execution lacks its key here only in a replay.
+    if let rule = rules.deduplication, new.dedupKey.isEmpty,
+      new.origin == .requeue || new.origin == .backfill || new.origin == .listener
+    {
+      new.dedupKey = new.key(under: rule, isShared: true)
+    }
+    if let rule = rules.approval, !new.options.isHostRun {
+      askForApproval(of: &live, under: rule, by: new.principal, &output)
+    }
+  }
+
+  /// Whether an approval of the job, or of one of its steps, may have to know who caused an execution.
+  @inline(__always)
+  func tracksRequester(of job: Int32) -> Bool {
+    version >= .functions
+      && (hasRequestRules(job)
+        || jobs[version: jobs[job: job].current].definition.policy.flow != nil)
+  }
+}
