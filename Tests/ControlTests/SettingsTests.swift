@@ -31,7 +31,7 @@ import Units
     (["kill_grace=0"], "settings reset kill_grace"), (["jobs=0"], "settings reset jobs"),
     (["session_ttl=5"], "its unit"), (["payload_bytes=1MB"], "MiB"),
     (["jobs=1", "jobs=2"], "twice"),
-    (["flow_depth=3"], "no setting"),
+    (["flow_height=3"], "no setting"),
   ])
   func refusalSaysWhatWouldBeRight(_ words: [String], _ expected: String) {
     let problem = #expect(throws: Problem.self) { try Setting.assignments(words) }

@@ -7,12 +7,8 @@ import Units
 
 /// Every field that the API lets clients write in a job or a schedule has a row, and a key in manifests.
 @Suite struct FieldTableTests {
-  private static let noEffect = ["target", "child_policy"]
-
   @Test func everyFieldOfAJobHasARowAndAKey() throws {
-    let paths = try FieldTableTests.writablePaths(of: "Job").filter { path in
-      path != "name" && !FieldTableTests.noEffect.contains { path.hasPrefix($0) }
-    }
+    let paths = try FieldTableTests.writablePaths(of: "Job").filter { $0 != "name" }
     let leaves = FieldTable.job.leaves
     #expect(Set(paths) == Set(leaves.map(\.path)))
     // A manifest's jobs belong to its module.
@@ -50,6 +46,10 @@ import Units
     (full.waitForBackground, full.atBoot, full.isolation, full.writablePaths) = (
       true, true, .host, ["w"]
     )
+    (full.steps, full.childPolicy) = ([FlowStep(name: "s")], .ignore)
+    full.target = Target(
+      mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,
+      seenWithin: .zero)
     full.placement = Placement(required: "r", preferred: "p")
     full.masking = MaskingPolicy(defaults: false, rules: ["r"])
     full.notify = NotifyPolicy(

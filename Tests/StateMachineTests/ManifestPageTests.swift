@@ -39,6 +39,8 @@ import Units
       (.retentionRule, "A rule: `completed`, `failed` or `cancelled` of `retention`"),
       (.resources, "Limits: `resources` of a job or a listener"),
       (.placement, "Hosts: `placement` of a job or a listener"),
+      (.step, "A step: an item of `steps`"),
+      (.target, "Several hosts: `target` of a job or a listener"),
       (.rate, "Starts: `rate` of a job or a listener"),
       (.claim, "A claim: an item of `pools`"),
       (.secret, "A secret: an item of `secrets`"),

@@ -43,6 +43,9 @@ import Units
     case .listExecutions: [ListExecutionsRequest(job: team.name)]
     case .getExecution, .requeueSource, .deletion:
       executions.map { GetExecutionRequest(execution: $0) }
+    case .getFlow: executions.map { GetFlowRequest(execution: $0) }
+    // It needs a lease: `FlowTests`.
+    case .listChildResults: []
     case .listLogs: executions.map { ListLogsRequest(execution: $0, attempt: 1) }
     case .getEvent: [GetEventRequest(event: team.event)]
     case .traceEvent: (executions + [team.event]).map { TraceEventRequest(id: $0) }

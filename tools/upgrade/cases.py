@@ -199,7 +199,13 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.Enqueue", "FIELD_INVALID", {"job": "run-~", "delay": "-1s"}),
     ("ExecutionService.Enqueue", "NAME_INVALID", {"job": "run-~", "queue": "Q ~"}),
     ("ExecutionService.Enqueue", "ID_INVALID", {"job": "run-~", "causation": "!"}),
-    ("ExecutionService.Enqueue", "UNIMPLEMENTED?", {"job": "run-~", "retry": {"retries": 1}, "parent": "$waits"}),
+    ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {"job": "run-~", "retry": {"retries": 1}, "parent": "$waits"}),
+    ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {
+        "job": "run-~", "children": [{"job": "run-~", "target": {"mode": "ALL"}}]}),
+    ("ExecutionService.EnqueueBatch", "", {"requests": [
+        {"job": "run-~", "child_policy": "IGNORE", "target": {"wave": 2}}]}),
+    ("JobService.CreateJob", "FLOW_CYCLE|UNIMPLEMENTED|FIELD_INVALID", {"job": {
+        "name": "cycle-~", "steps": [{"name": "a", "needs": ["a"]}]}}),
     ("ExecutionService.EnqueueBatch", "", {"requests": [
         {"job": "run-~", "payload": Json(n=1)}, {"job": "run-~", "dedup_key": "one"},
         {"job": "run-~", "dedup_key": "two"}, {"job": "run-~", "dedup_key": "two"}]}),
@@ -263,7 +269,7 @@ QUEUES: list[Case] = [
     ("SettingsService.UpdateSettings", "FIELD_INVALID", {"settings": {"session_ttl": "0.5s"}}),
     ("SettingsService.UpdateSettings", "FIELD_INVALID", {"settings": {}, "update_mask": "colour"}),
     ("SettingsService.UpdateSettings", "FIELD_INVALID", {}),
-    ("SettingsService.UpdateSettings", "UNIMPLEMENTED?", {
+    ("SettingsService.UpdateSettings", "|UNIMPLEMENTED", {
         "settings": {"flow_depth": 3}, "update_mask": "flowDepth", "validate_only": True}),
 ]
 

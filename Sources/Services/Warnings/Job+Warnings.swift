@@ -29,12 +29,7 @@ extension Job {
   }
 
   private var flowWarnings: [String] {
-    if let target, !target.isSpread, target.concernsSeveralHosts {
-      return [
-        "target has no effect: without the mode ALL or COUNT an execution runs once, on one worker"
-      ]
-    }
-    guard !steps.isEmpty else { return [] }
+    guard !steps.isEmpty else { return target?.idleWarnings ?? [] }
     let fields: [(path: String, isSet: Bool)] = [
       ("config", !config.isEmpty), ("placement", placement != nil), ("resources", resources != nil),
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),

@@ -71,6 +71,7 @@ extension StateMachine {
       {
         response.warnings = [warning]
       }
+      if let target = request.target { response.warnings += warnings(about: target, of: new.job) }
       return response.encoded()
     }
   }

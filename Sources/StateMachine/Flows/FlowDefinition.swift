@@ -26,8 +26,21 @@ extension Target {
   /// Whether an execution with it is the parent of one for each host.
   package var isSpread: Bool { mode == .all || mode == .count }
 
-  /// Whether it has values that act only if it is spread.
-  package var concernsSeveralHosts: Bool { self != Target(mode: mode, count: min(count, 1)) }
+  /// The fields that act only if it is spread.
+  package static let spreadFields: [(path: String, isSet: @Sendable (Target) -> Bool)] = [
+    ("target.count", { $0.count > 1 }), ("target.wave", { $0.wave != 0 }),
+    ("target.wave_pause", { $0.wavePause != nil }), ("target.stop_after", { $0.stopAfter != 0 }),
+    ("target.wait_for_host", { $0.waitForHost != nil }),
+    ("target.seen_within", { $0.seenWithin != nil }),
+  ]
+  package static let runsOnce =
+    "without the mode ALL or COUNT an execution runs once, on one worker"
+
+  package var idleWarnings: [String] {
+    Self.spreadFields.filter { !isSpread && $0.isSet(self) }.map {
+      "\($0.path) has no effect: \(Self.runsOnce)"
+    }
+  }
 
   var pause: Timeout { Self.bounded(wavePause ?? .zero) }
   var hostWait: Timeout { Self.bounded(waitForHost ?? .minutes(5)) }

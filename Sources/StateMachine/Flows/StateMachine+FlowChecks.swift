@@ -25,6 +25,12 @@ extension StateMachine {
     !new.options.isEmpty || jobs[version: jobs[job: new.job].current].definition.policy.flow != nil
   }
 
+  /// Whether a request's target without a mode acts depends on its job, so `Services` cannot warn.
+  func warnings(about target: Target, of job: Int32) -> [String] {
+    guard version >= .functions, target.mode == .unspecified else { return [] }
+    return target.over(flowDefinition(of: job)?.target).idleWarnings
+  }
+
   // MARK: Definitions
 
   /// Checks the steps of jobs that are defined together, and may name each other.

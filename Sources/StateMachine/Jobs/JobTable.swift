@@ -197,7 +197,10 @@ struct JobTable: Sendable {
   /// one.
   func startingVersion(of version: Int32) -> Int32 {
     let job = Int(versions[Int(version)].job)
-    return jobs[job].module == .none ? version : jobs[job].current
+    guard jobs[job].module != .none, jobs[job].current != version else { return version }
+    // No worker could run a version that has steps.
+    let current = jobs[job].current
+    return current < 0 || versions[Int(current)].definition.steps.isEmpty ? current : version
   }
 
   mutating func makeReady(

@@ -131,6 +131,8 @@ SETTINGS = {
     "idempotency_age": Tested(KEYS + "expiredKeysAreDeletedAsFastAsNewOnesArrive"),
     "queue_depth": Acts(1, then=trying("Enqueue", lambda w: w.waiting and {"job": w.job})),
     "log_bytes_per_attempt": Acts(2048, then=changing(lambda w: w.lease and w.take())),
+    "flow_depth": Tested("StateMachineTests/FlowTests.swift:badFlowsAreRefusedWhole"),
+    "flow_width": Tested("StateMachineTests/FlowTests.swift:badFlowsAreRefusedWhole"),
     "chain_depth": Tested("StateMachineTests/RareFieldTests.swift:chainEndsAtItsDepth"),
     "chain_budget": Acts(1, then=trying("CompleteExecution", follow_up)),
     "sessions": Acts(1, then=trying("OpenSession", lambda w: {"hello": w.hello()})),
@@ -322,5 +324,13 @@ method(
 )
 method("CheckConsistency", lambda w: {}, {"full": Acts(True)})
 RELEASE = Tested("SchedulerTests/MakeUpTests.swift:aReleaseChoosesWhatIsMadeUp")
-method("Release", lambda w: {"rerun_running": True}, {"rerun_running": Acts(), "validate_only": RELEASE, **values("make_up", RELEASE, "NOTHING LATEST EACH")})
+method(
+    "Release",
+    lambda w: {"rerun_running": True},
+    {
+        "rerun_running": Acts(),
+        "validate_only": RELEASE,
+        **values("make_up", RELEASE, "NOTHING LATEST EACH"),
+    },
+)
 method("Diagnose", lambda w: {}, {"node": Guards("n9")})

@@ -17,7 +17,8 @@ from .cases import (
     under,
     values,
 )
-from .cases_jobs import CHILD_POLICY, PLACEMENT, TARGET
+from .cases_flows import CHILD_POLICY, FAMILY, TARGET, flow
+from .cases_jobs import PLACEMENT
 from .cases_workers import logged
 from .limits import EXECUTION_LIMITS, QUEUE_LIMITS
 from .windows import MAKE_UP, next_window, windows
@@ -55,6 +56,7 @@ ENQUEUE = NEW | {
     "causation": Acts("0000000000001"),
     "correlation": Acts("0000000000001", then=lambda w, _: "correlation" in w.executions()[0]),
     **CHILD_POLICY,
+    **FAMILY,
 }
 method("Enqueue", lambda w: {"job": w.job}, ENQUEUE | {"validate_only": Acts(True)}, then=listed)
 method(
@@ -168,7 +170,7 @@ method(
         "execution": Acts(),
         "position": Acts(lambda w: w.api("FollowExecution", execution=logged(w))[0]["position"]),
         "omit_logs": Acts(True),
-        "children": Warns(True),
+        "children": Acts(True, {"execution": flow}),
     },
     reads=True,
 )

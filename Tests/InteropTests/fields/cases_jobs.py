@@ -16,12 +16,12 @@ from .cases import (
     Same,
     Shown,
     Tested,
-    Warns,
     method,
     pages,
     under,
     values,
 )
+from .cases_flows import CHILD_POLICY, STEPS, TARGET
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
 from .world import YEARLY, in_days
@@ -88,14 +88,6 @@ PLACEMENT = {
         "StateMachineTests/PlacementTests.swift:preferredWorkersComeFirstWhileTheyHaveRoom"
     ),
 }
-TARGET = {
-    "mode=ONE": Same(),
-    "count": Warns(3),
-    "wave": Warns(2),
-    "wave_pause": Warns("1s"),
-    "stop_after": Warns(1),
-}
-CHILD_POLICY = values("child_policy", Warns(), "FAIL_PARENT CONTINUE IGNORE")
 KEEPING = "StateMachineTests/RetentionTests.swift:"
 RULE = {
     "age": Tested(KEEPING + "jobKeepsLongerOrShorterThanTheCluster"),
@@ -172,6 +164,7 @@ JOB = {
     "indexed_labels.pointer": Acts("/vm", given={"indexed_labels.key": "vm"}, then=runs),
     **LAUNCH,
     **CHILD_POLICY,
+    **STEPS,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),
     **under("target", TARGET),
@@ -294,7 +287,9 @@ SCHEDULE = TIMING | {
     **windows("exclusions"),
     "queue": Acts(lambda w: w.other_job, then=triggered),
     "priority": Acts(2, then=triggered),
-    "pause_on_failure": Tested("StateMachineTests/CalendarTests.swift:onlyAFailurePausesAndItEmptiesTheBuffer"),
+    "pause_on_failure": Tested(
+        "StateMachineTests/CalendarTests.swift:onlyAFailurePausesAndItEmptiesTheBuffer"
+    ),
     "name": Acts(),
     "job": Acts(),
     "enabled": Acts(False),

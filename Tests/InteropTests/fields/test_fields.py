@@ -151,9 +151,11 @@ class Fields(unittest.TestCase):
     def test_a_batch_warns_once_of_each_field_and_keeps_equal_keys(self):
         w = World(self.api)
         item = {"job": w.job, "dedup_key": "k", "deduplication": {"conflict": "REFUSE"}}
-        answers = self.api("EnqueueBatch", requests=[item | {"child_policy": "IGNORE"}] * 3)
+        answers = self.api(
+            "EnqueueBatch", requests=[item | {"target": {"mode": "ONE", "wave": 2}}] * 3
+        )
         first, second, third = answers["responses"]
-        self.assertRegex(first["warnings"][0], "^child_policy .*this and 2 more")
+        self.assertRegex(first["warnings"][0], "^target.wave .*this and 2 more")
         self.assertRegex(second["warnings"][0], "^deduplication.conflict REFUSE .*this and 1 more")
         self.assertEqual((third["disposition"], third.get("warnings")), ("KEPT", None))
 
@@ -173,7 +175,7 @@ class Fields(unittest.TestCase):
                 self.assertIn(f"{field} has no effect", warnings(self.api.send(name, request))[0])
 
     def test_an_update_warns_only_of_what_its_mask_names(self):
-        job = {"name": World(self.api).job, "child_policy": "IGNORE"}
+        job = {"name": World(self.api).job, "target": {"mode": "ONE", "wave": 2}}
         self.assertNotIn("warnings", self.api("UpdateJob", job=job, update_mask="labels"))
 
     def test_an_explicit_false_for_the_network_warns(self):

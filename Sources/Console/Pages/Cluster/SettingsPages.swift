@@ -130,6 +130,8 @@ enum SettingsPages {
     .number("idempotency_keys", \.idempotencyKeys, "", "Most idempotency keys"),
     .number("chain_depth", \.chainDepth, "", "Longest chain of events and executions"),
     .number("chain_budget", \.chainBudget, "", "Most executions from one cause"),
+    .number("flow_depth", \.flowDepth, "", "Most levels of children"),
+    .number("flow_width", \.flowWidth, "", "Most children, steps or hosts of one parent"),
   ]
 
   private static let times: [Row] = [

@@ -98,6 +98,8 @@ struct Setting {
       "log_bytes_per_attempt": "the most log that an attempt keeps",
       "chain_depth": "the longest chain of events and executions",
       "chain_budget": "the most executions that one cause leads to",
+      "flow_depth": "the most levels of children in a flow",
+      "flow_width": "the most children, steps or hosts of one parent",
       "sessions": "the most workers",
       "schedules": "the most schedules",
       "jobs": "the most jobs",

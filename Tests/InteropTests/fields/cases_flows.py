@@ -1,0 +1,56 @@
+"""Children, steps and targets."""
+
+from .api import encoded
+from .cases import Acts, Tested, Warns, method, pages
+
+FLOWS = "StateMachineTests/FlowTests.swift:"
+TARGETS = "StateMachineTests/TargetTests.swift:"
+AWAY = Tested(TARGETS + "manifestSetsHowLongHostsCount")
+ONE = {"mode": "ONE"}
+TARGET = {
+    "mode=ONE": Tested(TARGETS + "requestChangesTheTargetOfItsJob"),
+    "mode=ALL": Tested(TARGETS + "wavesStopAndARequeueGoesOnInsideAStep"),
+    "mode=COUNT": Tested(TARGETS + "requestChoosesHosts"),
+    "count": Warns(3, ONE),
+    "wave": Warns(2, ONE),
+    "wave_pause": Warns("1s", ONE),
+    "stop_after": Warns(1, ONE),
+    "wait_for_host": AWAY,
+    "seen_within": AWAY,
+}
+CHILD_POLICY = {
+    "child_policy=FAIL_PARENT": Tested(FLOWS + "failureCancelsSiblingsBeforeTheParentEnds"),
+    "child_policy=CONTINUE": Tested(FLOWS + "requeueKeepsWhatCompletedWithItsResults"),
+    "child_policy=IGNORE": Tested(FLOWS + "ignoredFailureReachesTheNextStep"),
+}
+STEPS = {
+    f"steps.{field}": Tested(FLOWS + "scheduledStepsOfAManifestGetPayloadAndCause")
+    for field in ("name", "job", "needs", "payload")
+}
+FAMILY = {
+    "parent": Acts(lambda w: w.waiting),
+    "children": Acts(lambda w: [{"job": w.job, "payload": encoded("[3]")}]),
+}
+
+
+def flow(w):
+    """A cancelled parent with a child and a grandchild."""
+    if not hasattr(w, "flow"):
+        w.flow = w.enqueue(children=[{"job": w.other_job, "children": [{"job": w.other_job}]}])
+        w.api("CancelExecution", execution=w.flow)
+    return w.flow
+
+
+method(
+    "GetFlow",
+    lambda w: {"execution": flow(w)},
+    {"execution": Acts(), "depth": Acts(1)} | pages("GetFlow", None, False, execution=flow),
+    reads=True,
+)
+method(
+    "ListChildResults",
+    lambda w: {"session": w.session, **w.lease},
+    {"session": Acts(), "execution": Acts(), "token": Acts()}
+    | {"page_token": Tested(FLOWS + "largeResultsComeByPageToTheLeasesHolder")},
+    reads=True,
+)

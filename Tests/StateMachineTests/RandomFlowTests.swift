@@ -1,0 +1,75 @@
+import Messages
+import Testing
+import Units
+
+@testable import StateMachine
+
+@Suite struct RandomFlowTests {
+  @Test(arguments: UInt64(1)...6)
+  func everyFlowEndsAndLeavesNothing(seed: UInt64) throws {
+    var (node, random) = (SingleNode(seed: seed), SeededGenerator(seed: seed))
+    func pick<Item>(_ items: [Item]) -> Item? {
+      items.isEmpty ? nil : items[Int(random.next() % UInt64(items.count))]
+    }
+    for host in ["h1", "h2", "h3"] { node.worker(on: host) }
+    node.singleTryJobs("a", "b")
+    _ = node.job("all") {
+      $0.target = Target(mode: .all, wave: 2, wavePause: .seconds(1), stopAfter: 2)
+    }
+    node.flowJob("inner", ["a": [], "all": ["a"]]) { $0.concurrency = Concurrency(limit: 2) }
+    node.flowJob("outer", ["inner": [], "a": [], "b": ["a", "inner"]])
+    let jobs = ["a", "a", "b", "all", "inner", "outer"]
+    func ids(_ kind: Keys.Kind) -> [RecordID] {
+      node.store.keys.filter { $0[0] == kind.rawValue }.compactMap(Keys.id).sorted()
+    }
+    var (grants, tops) = ([Grant](), [RecordID]())
+    // It is never loaded again, so it shows what a restart changes.
+    var twin = node
+    for step in 0..<300 {
+      var request = EnqueueRequest(job: pick(jobs) ?? "")
+      request.childPolicy = pick(Execution.ChildPolicy.allCases) ?? .unspecified
+      if request.job == "a" { request.children = [EnqueueRequest(job: pick(jobs) ?? "")] }
+      if step % 5 == 0 { request.delay = .seconds(2) }
+      if step % 7 == 0 { request.startByTime = node.clock + .seconds(30) }
+      switch pick(Array(0..<20)) ?? 0 {
+      case 0, 1: if let id = node.enqueue("", { $0 = request }) { tops.append(id) }
+      case 2:
+        request.parent = pick(ids(.live))?.text ?? ""
+        node.send(.enqueue, request)
+      case 3:
+        node.send(.cancelExecution, CancelExecutionRequest(execution: pick(ids(.live))?.text ?? ""))
+      case 4, 5: if let id = node.repeatFlow(pick(tops)).id { tops.append(id) }
+      case 6: node.deleteEnded(pick(ids(.finished))?.text ?? "")
+      case 7: node.tick(after: pick([.seconds(2), .seconds(200)]) ?? .zero)
+      case 8:
+        node.send(
+          .closeSession, CloseSessionRequest(session: pick(node.machine.allSessions)?.id.text ?? "")
+        )
+        node.worker(on: pick(["h1", "h2", "h3"]) ?? "")
+      case 9 where step > 200:
+        node.send(.deleteJob, DeleteJobRequest(job: "b", liveExecutions: .cancel))
+      case let action:
+        grants += node.dispatch(node.machine.allSessions.map(\.id))
+        guard let place = pick(Array(grants.indices)) else { break }
+        let grant = grants.remove(at: place)
+        request.parent = grant.execution.text
+        if action < 12 {
+          node.fail(grant)
+        } else {
+          node.complete(grant) { $0.enqueues = action == 12 ? [request] : [] }
+        }
+      }
+      try #require(node.machine.flowViolations == [], "step \(step)")
+      if step % 20 == 0 { try node.continueReloaded() }
+    }
+    for _ in 0..<200 where node.machine.executions.count > 0 {
+      for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
+      node.tick(after: .minutes(6))
+    }
+    #expect(node.machine.executions.count == 0 && node.flowRecordCount > 0)
+    for id in ids(.finished) { node.deleteEnded(id.text) }
+    #expect(node.flowRecordCount == 0 && node.machine.flows.bytes == 0)
+    for entry in node.log.dropFirst(twin.log.count) { twin.apply(entry: entry) }
+    #expect(twin.machine.digest == node.machine.digest)
+  }
+}
