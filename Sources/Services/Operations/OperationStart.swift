@@ -163,7 +163,7 @@ struct OperationStart {
 }
 
 extension Skip {
-  /// A backfill of a skip never repeats a run. One of a range may.
+  /// Whoever names a skip does not expect a due time to run again.
   fileprivate func refusalOfBackfill(finding found: UInt64) -> Failure? {
     guard !madeUpBy.isEmpty || count != 0 && count != found else { return nil }
     let why =

@@ -239,7 +239,9 @@ class Datacenter(Cluster, Site):
         """A night in which some things went wrong. Returns the ids of what it made, by name."""
         self.apply("datacenter", "2.4.0", JOBS, LISTENERS)
         self.post("/secrets", name="db/password", value="aHVudGVyMg==", modules=["datacenter"])
-        self.post("/calendars", name="holidays", days=["12-24..12-26 Christmas", "2027-03-26 Good Friday"])
+        self.post(
+            "/calendars", name="holidays", days=["12-24..12-26 Christmas", "2027-03-26 Good Friday"]
+        )
         self.post("/pools", name="database", units=20, description="Connections to db1")
         self.post("/noticeChannels", name="ops", addresses=["ops@example.org"], allJobs=True)
         self.post("/jobs", name="sync-inventory", handler="sync-inventory", queue="rack-b4")

@@ -9,7 +9,9 @@ MAKE_UP = "SchedulerTests/MakeUpTests.swift:"
 
 
 def calendar(w, suffix=""):
-    w.attempt("CreateCalendar", calendar={"name": w.name + suffix, "days": ["2001-01-01..2043-01-01"]})
+    w.attempt(
+        "CreateCalendar", calendar={"name": w.name + suffix, "days": ["2001-01-01..2043-01-01"]}
+    )
     return w.name + suffix
 
 

@@ -115,7 +115,7 @@ enum SchedulesPage {
   }
 
   static func tabs(_ current: Link) -> HTML {
-    let views: [(String, Link)] = [
+    let views: [(HTML, Link)] = [
       ("All schedules", .schedules), ("Next 24 hours", .forecast), ("Calendars", .calendars),
     ]
     return .tabs("Views", views.map { ($0, $1, $1 == current) })

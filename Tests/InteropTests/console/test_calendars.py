@@ -1,0 +1,39 @@
+"""Calendars, the windows of queues, and freezes by filter."""
+
+from browser import ConsoleTest
+
+
+class Calendars(ConsoleTest):
+    def test_excluded_times_are_made_up(self):
+        self.open("/calendars/-/new")
+        self.fill({"Name": "always", "Days": "Name;Date\n<b>Rest</b>;01-01..12-31"})
+        self.press("Create")
+        self.sees("<b>Rest</b>", "01-01 to 12-31")
+        self.site.job("resting")
+        self.site.schedule("resting", "often", "* * * * * *", calendars=["always"])
+        self.open("/schedules/resting/often")
+        self.sees("because of a calendar", "EXCLUDED")
+        self.site.post("/schedules/resting/often:pause")
+        skip = self.site.get("/skips", schedule="resting/often")["skips"][0]
+        self.press("Make up…")
+        count = int(skip["count"])
+        self.press(f"Run {count} due time{'s' * (count > 1)}")
+        made_up = self.site.get("/skips", schedule="resting/often")["skips"][0]["madeUpBy"]
+        self.assertEqual(self.site.get(f"/operations/{made_up}")["total"], skip["count"])
+
+    def test_a_window_and_a_freeze_say_why_an_execution_waits(self):
+        self.site.job("closed", queue="closed")
+        self.open("/queues/closed/edit")
+        self.fill({"Nothing starts in": "0 * * * * for 2h"})
+        self.press("Save")
+        self.open(path := "/executions/" + self.site.enqueue("closed"))
+        self.sees("WINDOW")
+        self.open("/freezes/-/new")
+        self.fill({"Only": "name = closed"})
+        self.press("Freeze")
+        self.sees("Jobs with name = closed are frozen", within=self.page.locator("#strip"))
+        self.site.ctl("queue", "update", "closed", "--no-windows")
+        self.open(path)
+        self.sees("FROZEN")
+        self.site.ctl("unfreeze")
+        self.sees("COMPLETED")
