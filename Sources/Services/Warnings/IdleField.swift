@@ -1,5 +1,6 @@
 internal import Messages
 internal import Node
+internal import StateMachine
 internal import Units
 
 /// A field of a request that is accepted although it has no effect. Earlier releases accepted it, so it

@@ -21,7 +21,7 @@ extension StateMachine {
   }
 
   @inline(__always)
-  func mayHaveFlow(_ new: borrowing NewExecution) -> Bool {
+  func mayHaveFlow(_ new: NewExecution) -> Bool {
     !new.options.isEmpty || jobs[version: jobs[job: new.job].current].definition.policy.flow != nil
   }
 

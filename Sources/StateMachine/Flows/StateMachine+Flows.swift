@@ -211,7 +211,7 @@ extension StateMachine {
     return ready
   }
 
-  func places(in id: RecordID, where matches: (borrowing FlowMember) -> Bool) -> [Int] {
+  func places(in id: RecordID, where matches: (FlowMember) -> Bool) -> [Int] {
     let members = flows[id]?.members ?? []
     return members.indices.filter { matches(members[$0]) }
   }
