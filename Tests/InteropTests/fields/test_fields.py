@@ -14,6 +14,7 @@ from pathlib import Path
 from rest.nodes import BIN, eventually
 
 from . import (  # noqa: F401, they add their cases
+    cases_calendars,
     cases_consumers,
     cases_events,
     cases_executions,

@@ -1,6 +1,7 @@
 """The cases of windows and calendars in the requests of schedules, calendars and queues."""
 
-from .api import eventually
+from rest.nodes import eventually
+
 from .cases import Acts, Shown, under
 
 # It covers the due times of the worlds' schedules in UTC, but not in Tokyo.
