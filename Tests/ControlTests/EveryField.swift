@@ -11,7 +11,9 @@ enum EveryField {
     "child_policy": "there are no flows",
     "rate.permits": "one flag sets it with the period; see LimitFlagTests",
     "rate.period": "one flag sets it with the permits",
-    "force": "a manual run meets no rule that it could override",
+    "force": "an enqueue lacks it; see RequestFlagTests",
+    "approval.by": "its flag also removes the whole rule",
+    "deduplication.conflict": "its flag also removes the whole rule",
   ]
 
   static func leaves(of message: (some WireMessage).Type) -> [MessageType.Leaf] {

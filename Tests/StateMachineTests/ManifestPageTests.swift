@@ -43,6 +43,8 @@ import Units
       (.target, "Several hosts: `target` of a job or a listener"),
       (.rate, "Starts: `rate` of a job or a listener"),
       (.claim, "A claim: an item of `pools`"),
+      (.deduplication, "Duplicates: `deduplication` of a job or a listener"),
+      (.approval, "Approval: `approval` of a job or a listener"),
       (.secret, "A secret: an item of `secrets`"),
       (.logs, "Logs: `logs` of a job or a listener"),
       (.masking, "Masking: `masking` of a job or a listener"),

@@ -19,12 +19,16 @@ enum OverviewPage {
     // A loss cannot be mended, so it is shown, and does not call for a person for ever.
     let consumers = troubled.count { $0.deadLetters > 0 }
     let needy = [(jobs, "job"), (consumers, "consumer")].filter { $0.0 > 0 }.map { $0.of($1) }
+    let approvals = try await ApprovalPages.waiting(visit)
+    let calm =
+      approvals?.executions.isEmpty == false
+      ? "Approval is wanted"
+      : visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
     let verdict =
       !needy.isEmpty && !status.leader.isEmpty
       ? "\(needy.joined(separator: " and ")) need\(jobs + consumers == 1 ? "s" : "") you"
       : !isClusterWell
-        ? "The cluster needs you"
-        : visit.module.isEmpty ? "Nothing needs you" : "Nothing in \(visit.module) needs you"
+        ? "The cluster needs you" : calm
     let operations: ListOperationsResponse? = try await visit.readIfServed(
       Methods.OperationService.listOperations,
       ListOperationsRequest(pageSize: 5, filter: "state = RUNNING"))
@@ -41,7 +45,7 @@ enum OverviewPage {
         .heading(.text(verdict), actions: [FreezePages.button(visit)]),
         HTML(down),
         .warnings(status.warnings), summary.cutWarning, tiles(summary, isWhole ? status : nil),
-        attention.html,
+        ApprovalPages.section(approvals, visit), attention.html,
         ConsumerPages.attention(troubled, visit), welcome(status, visit),
         try await OutcomeChart.section(days, scope: "", minutesOf: isWhole ? "" : nil, visit),
         .columns(try await next(visit), try await longest(of: summary.count("RUNNING"), visit)),

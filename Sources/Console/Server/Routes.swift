@@ -31,6 +31,8 @@ enum Routes {
     ("executions/*/log/earlier", .data(LogRequests.earlier)),
     ("executions/*/log/follow", .data(LogRequests.follow)),
     ("executions/*/requeue", .form(ExecutionForms.requeue)),
+    ("executions/*/approve", .form(ApprovalPages.approve)),
+    ("executions/*/refuse", .form(ApprovalPages.refuse)),
     ("executions/*/cancel", .form(ExecutionForms.cancel)),
     ("executions/*/delete", .form(ExecutionForms.delete)),
     ("operations", .page(OperationPages.list)),

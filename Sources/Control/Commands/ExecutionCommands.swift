@@ -8,6 +8,7 @@ struct ExecutionCommand: AsyncParsableCommand {
     subcommands: [
       ExecutionList.self, ExecutionGet.self, ExecutionRun.self, ExecutionLogs.self,
       ExecutionCancel.self, ExecutionRequeue.self, ExecutionDiscard.self, ExecutionDelete.self,
+      ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self,
     ], defaultSubcommand: ExecutionList.self, aliases: ["executions", "exec"])
 }
 
@@ -26,6 +27,9 @@ enum ExecutionText {
       return waiting.detail.isEmpty ? name : "\(name)  \(waiting.detail)"
     }
     if execution.cancelling { return "is being cancelled" }
+    if let approval = execution.approval, [.refused, .expired].contains(approval.decision) {
+      return "approval \(approval.summary)"
+    }
     return execution.error
   }
 
@@ -58,6 +62,7 @@ enum ExecutionText {
       ("not before", execution.notBeforeTime.map(TimeText.utc) ?? ""),
       ("start by", execution.startByTime.map(TimeText.utc) ?? ""),
       ("finish by", execution.finishByTime.map(TimeText.utc) ?? ""),
+      ("approval", execution.approval?.summary ?? ""),
       ("dedup key", execution.dedupKey), ("causation", execution.causation),
       ("correlation", execution.correlation), ("content type", isJSON ? "" : execution.contentType),
     ]
@@ -155,6 +160,9 @@ enum ExecutionEnd {
     if ended.attempt > 1 { line += ", attempt \(ended.attempt)" }
     if !ended.result.isEmpty {
       line += ", result \(JSONLine.payload(ended.result))"
+    }
+    if let approval = ended.approval, approval.decision != .approved {
+      line += ", approval \(approval.summary)"
     }
     if !ended.error.isEmpty { line += ": \(ended.error)" }
     return [line]

@@ -24,11 +24,13 @@ enum ExecutionOptions: FlagTable {
         "dedup_key", "dedup-key", "The job has at most one live execution with this key.",
         valueName: "key"),
       FlagRow(
-        "deduplication.conflict", "on-duplicate", "If one is live with that key (default: keep it)."
+        "deduplication.conflict", "on-duplicate",
+        "If that key is taken (default: as the job says, or keep)."
       ),
       FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
       FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    ] + PlacementFlags.rows + LimitFlags.ofExecution + AttemptFlags.ofExecution
+    ] + RequestFlags.ofExecution + PlacementFlags.rows + LimitFlags.ofExecution
+    + AttemptFlags.ofExecution
 }
 
 struct ExecutionRun: ClusterCommand {
@@ -54,6 +56,7 @@ struct ExecutionRun: ClusterCommand {
   @Flag(help: "Print its log until it ends, and exit with 1 unless it completes.") var wait = false
   @Flag(help: "With --wait: also print the events and executions that it led to.")
   var events = false
+  @Flag(help: "Run it whatever the job's deduplication says.") var force = false
   @Flag(help: "Check the request, and run nothing.") var dryRun = false
 
   func request() async throws -> Request {
@@ -61,23 +64,35 @@ struct ExecutionRun: ClusterCommand {
       to: ["job": .text(job), "validate_only": .number(dryRun ? 1 : 0)]
     ) { try MomentText.local(.future).read($0, $1).local }
     let manual = MessageType(ExecuteJobRequest.self)
-    return try values.keys.allSatisfy { manual[$0] != nil }
-      ? .execute(values.message()) : .enqueue(values.message())
+    guard let other = values.keys.sorted().first(where: { manual[$0] == nil }) else {
+      var request: ExecuteJobRequest = try values.message()
+      request.force = force
+      return .execute(request)
+    }
+    guard !force else {
+      let flag = ExecutionOptions.rows.first { other.isOrIsIn($0.path) }?.flag ?? other
+      throw Problem("give one of --force and --\(flag), not both", status: .usage)
+    }
+    return .enqueue(try values.message())
   }
 
   func run(on cluster: Cluster) async throws {
-    let (made, isDuplicate) = try await submit(on: cluster)
+    let made = try await submit(on: cluster)
+    if made.waiting?.reason == .approval, cluster.output == .table {
+      Terminal.printError("it waits for approval: clusterctl execution approve \(made.id)")
+    }
     guard wait, !dryRun else {
       if let waiting = made.waiting, waiting.reason == .noWorker, cluster.output == .table {
         Terminal.warn(["it waits: \(waiting.detail)"])
       }
       return Printer(format: cluster.output).object(made, name: made.id) {
-        isDuplicate
-          ? ["execution \(made.id) is live with this key; no other is created"]
-          : [dryRun ? "an execution of \(job) would be created" : "execution \(made.id)"]
+        [
+          duplicateLine(made)
+            ?? (dryRun ? "an execution of \(job) would be created" : "execution \(made.id)")
+        ]
       }
     }
-    if isDuplicate { Terminal.printError("execution \(made.id) is live with this key") }
+    if let line = duplicateLine(made) { Terminal.printError(line) }
     let isText = cluster.output == .table || cluster.output == .wide
     let ended = try await ExecutionWaiter.wait(for: made.id, on: cluster) {
       try await LogFollower(cluster, made.id, showsLog: isText).run()
@@ -90,11 +105,23 @@ struct ExecutionRun: ClusterCommand {
     }
   }
 
-  private func submit(on cluster: Cluster) async throws -> (Execution, isDuplicate: Bool) {
+  private func duplicateLine(_ made: Execution) -> String? {
+    let gets = dryRun ? "would get" : "gets"
+    return switch made.disposition {
+    case .kept: "execution \(made.id) is live with this key; no other is created"
+    case .replaced: "execution \(made.id) has not started, and \(gets) this payload"
+    case .debounced:
+      "execution \(made.id) has not started, and \(gets) this payload and a new window"
+    case .after: "execution \(made.id) runs after the one that has this key"
+    case .throttled: "execution \(made.id) began this key's window; no other is created"
+    default: nil
+    }
+  }
+
+  private func submit(on cluster: Cluster) async throws -> Execution {
     switch try await request() {
     case .execute(let request):
-      let made: Execution = try await cluster.write(Methods.JobService.executeJob, request)
-      return (made, false)
+      return try await cluster.write(Methods.JobService.executeJob, request)
     case .enqueue(let request):
       let answer: EnqueueResponse = try await cluster.write(
         Methods.ExecutionService.enqueue, request)
@@ -105,7 +132,8 @@ struct ExecutionRun: ClusterCommand {
           Methods.ExecutionService.getExecution, GetExecutionRequest(execution: made.id))
         made = read ?? made
       }
-      return (made, answer.disposition == .kept)
+      if answer.disposition != .created { made.disposition = answer.disposition }
+      return made
     }
   }
 }

@@ -70,7 +70,8 @@ enum ExecutionPage {
     let missed = execution.due?.standsFor ?? 0
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(HTML.link(execution.worker, .workers))",
-      "from \(execution.source)", missed > 1 ? "stands for \(missed.of("due time"))" : nil,
+      "from \(execution.source)", execution.approval?.verdict,
+      missed > 1 ? "stands for \(missed.of("due time"))" : nil,
       execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
   }
 

@@ -25,7 +25,8 @@ struct ExecutionQuery {
 
   static let fields = [
     "state", "job", "queue", "schedule", "priority", "dead_letter", "create_time", "end_time",
-    "error", "module", "labels", "status", "moduleId", "jobId", "completedAt", "createdAt",
+    "error", "module", "approval", "labels", "status", "moduleId", "jobId", "completedAt",
+    "createdAt",
   ]
 
   let search: TypedSearch

@@ -18,6 +18,10 @@ enum WayOut {
     let (job, queue) = (Link.job(execution.job), Link.queue(execution.queue))
     let (overJob, overQueue) = (visit.over(execution), visit.over(queue: execution.queue))
     switch execution.waiting?.reason {
+    case .approval: return ApprovalPages.buttons(execution, visit)
+    case .predecessor:
+      return visit.button(
+        "Its predecessor", .execution(execution.waiting?.on.first ?? ""), for: .viewer)
     case .queuePaused: return overQueue.post("Resume the queue", queue / "resume")
     case .jobDisabled
     where !execution.module.isEmpty && execution.waiting?.detail.contains("module") == true:

@@ -27,7 +27,8 @@ extension Job {
       ("Retention", .retention(retention)), ("Version", "\(version), of \(HTML.time(updateTime))"),
       ("Owner", .excerpt(owner)),
     ]
-    facts.insert(contentsOf: limitFacts, at: facts.firstIndex { $0.0 == "Limits" } ?? 0)
+    facts.insert(
+      contentsOf: requestFacts + limitFacts, at: facts.firstIndex { $0.0 == "Limits" } ?? 0)
     return .facts(isCommand ? launchFacts + facts : facts + launchFacts)
   }
 

@@ -12,10 +12,13 @@ enum JobForms {
       Field("labels", "Labels", .lines(2), hint: "KEY=VALUE, one a line."),
       Field("placement.required", "Only on", hint: "Labels of workers, as in host = db1."),
     ]
+    let force =
+      job.deduplication == nil ? [] : [Field("force", "Even if it is a duplicate", .checkbox)]
     let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")
     var form = Form(
       "Run \(job.name)",
-      (bySchema?.fields ?? [whole]) + options.map { $0.under("Priority, labels and host") }, visit,
+      (bySchema?.fields ?? [whole]) + force + options.map { $0.under("Priority, labels and host") },
+      visit,
       back: job.link)
     let other = HTML.link(
       bySchema == nil ? "Fill in fields instead" : "Write the payload as JSON instead",
@@ -27,7 +30,7 @@ enum JobForms {
         job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,
         placement: on.isEmpty ? nil : Placement(required: on),
-        labels: try values.labels("labels"))
+        labels: try values.labels("labels"), force: values.flag("force"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
     form.command = Command("execution run", job.name)
@@ -40,10 +43,11 @@ enum JobForms {
       .option("priority", shown.priority == 0 ? "" : String(shown.priority))
       .option("on", shown.placement?.required ?? "")
       .options("label", shown.labels.map { "\($0.key)=\($0.value)" })
+      .flag("force", if: shown.force)
     return form.submits("Run") { values in
       let execution: Execution = try await visit.write(
         Methods.JobService.executeJob, request(values))
-      return .done("", at: .execution(execution.id))
+      return .done(execution.disposition.notice, at: .execution(execution.id))
     }
   }
 

@@ -58,7 +58,8 @@ extension FormRow<Job> {
     lines(
       "notify.on", \.notify.orEmpty.on, "notify-on", "Only these",
       hint:
-        "failed, recovered, ran-too-long, did-not-start or no-success, one a line. Empty is all.",
+        "failed, recovered, ran-too-long, did-not-start, no-success or approval-wanted, "
+        + "one a line. Empty is all.",
       text: { $0.typedWord },
       parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
     ).repeated(clearedBy: "no-notify-on"),

@@ -12,6 +12,7 @@ extension FormRow<Job> {
     essentials, handler.under(handlerGroup), general.under(generalGroup),
     start.under("When and where it starts"), notices.under("Which notices"),
     startLimits.under("Rate, pools and keys"),
+    requestRules.under("Approval and duplicates"),
     process.under("User and environment"), protection.under("Isolation and masking"),
     attempts.under("Waits and lost attempts"),
     givingUp.under("Further timeouts, exit codes and log"),

@@ -96,7 +96,7 @@ extension JSON {
   private static let spanKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
     "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
-    "finishWithin", "killGrace", "span", "period",
+    "finishWithin", "killGrace", "span", "period", "window", "expiresAfter",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",

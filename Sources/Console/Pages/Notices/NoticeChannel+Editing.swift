@@ -35,7 +35,8 @@ extension NoticeChannel: EditableResource {
       ).repeated(clearedBy: "no-modules"),
       Row.lines(
         "on", \.on, "on", "Only these kinds",
-        hint: "failed, recovered, ran-too-long, did-not-start or no-success, one a line.",
+        hint: "failed, recovered, ran-too-long, did-not-start, no-success or approval-wanted, "
+          + "one a line.",
         text: { $0.typedWord },
         parse: { NotifyPolicy.Kind(protoName: $0.trimmed.uppercased().replacing("-", with: "_")) }
       ).repeated(clearedBy: "all-kinds"),
