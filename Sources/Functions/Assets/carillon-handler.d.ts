@@ -19,6 +19,20 @@ declare module "carillon-handler" {
     payload: Payload;
   }
 
+  /** How a child, a needed step, or one host of such a step has ended. */
+  export interface Child {
+    execution: string;
+    job: string;
+    /** Empty for a child. */
+    step: string;
+    /** Empty unless the step has a target. */
+    host: string;
+    state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
+    error: string;
+    /** `null` if there is none; a `Buffer` if it is not JSON. */
+    result: any;
+  }
+
   /** Formats its arguments like `console.log`, and writes one line to the attempt's log. */
   export type Printer = (...values: unknown[]) => void;
 
@@ -31,6 +45,13 @@ declare module "carillon-handler" {
     event: Event<Payload> | undefined;
     execution: string;
     job: string;
+    /** The execution of which this one is a step, a host or a child. */
+    parent: string | null;
+    step: string | null;
+    /** The steps that it needs, and then its children. */
+    children: Child[];
+    /** The result of each step that it needs; of a step with a target, the result of each host. */
+    results: Record<string, any>;
     /** From 1. */
     attempt: number;
     maxAttempts: number;

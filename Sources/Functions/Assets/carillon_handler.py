@@ -39,6 +39,23 @@ class Event:
     replayed: bool = False
 
 
+@dataclass(frozen=True)
+class Child:
+    """How a child, a needed step, or one host of such a step has ended."""
+
+    execution: str
+    job: str
+    #: Empty for a child.
+    step: str
+    #: Empty unless the step has a target.
+    host: str
+    #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
+    state: str
+    error: str
+    #: None if there is none; bytes if it is not JSON.
+    result: Any
+
+
 class Context:
     """What a handler is told, and how it reports."""
 
@@ -56,6 +73,13 @@ class Context:
         self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
+        #: The execution of which this one is a step, a host or a child; else None.
+        self.parent = env.get("CARILLON_PARENT")
+        self.step = env.get("CARILLON_STEP")
+        #: The steps that it needs, and then its children.
+        self.children = _children()
+        #: The result of each step that it needs; of a step with a target, the result of each host.
+        self.results = _results(self.children)
         #: From 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
@@ -138,6 +162,23 @@ def _report(line: dict[str, Any]) -> None:
 def _time(text: str) -> datetime:
     form = "%Y-%m-%dT%H:%M:%S.%fZ" if "." in text else "%Y-%m-%dT%H:%M:%SZ"
     return datetime.strptime(text, form).replace(tzinfo=timezone.utc)
+
+
+def _children() -> list[Child]:
+    path = os.environ.get("CARILLON_CHILDREN")
+    items = json.loads(Path(path).read_bytes()) if path else []
+    for item in items:
+        if "result_base64" in item:
+            item["result"] = base64.b64decode(item.pop("result_base64"))
+    return [Child(**item) for item in items]
+
+
+def _results(children: list[Child]) -> dict[str, Any]:
+    hosts: dict[str, dict[str, Any]] = {}
+    for child in children:
+        if child.step and child.host:
+            hosts.setdefault(child.step, {})[child.host] = child.result
+    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
 
 
 def _event(payload: Any) -> Event | None:

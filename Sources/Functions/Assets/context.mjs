@@ -64,6 +64,20 @@ function readInput() {
   return { payload: inner, event };
 }
 
+function readFlow() {
+  const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
+  const children = items.map(({ result_base64: base64, ...child }) =>
+    base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
+  );
+  // Without prototypes, since a step or a host may have any name.
+  const results = Object.create(null);
+  for (const { step, host, result } of children.filter((child) => child.step)) {
+    if (host) (results[step] ??= Object.create(null))[host] = result;
+    else results[step] = result;
+  }
+  return { parent: env.CARILLON_PARENT ?? null, step: env.CARILLON_STEP ?? null, children, results };
+}
+
 function readSecret(name) {
   if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
     throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
@@ -83,6 +97,7 @@ export function makeContext(signal) {
   return {
     event: undefined,
     ...readInput(),
+    ...readFlow(),
     config: config ? JSON.parse(config) : {},
     execution: env.CARILLON_EXECUTION,
     job: env.CARILLON_JOB,

@@ -76,6 +76,12 @@ struct HandlerPlan: Sendable {
     }
     try HostFiles.write(lease.payload, to: scratch + "/payload", mode: 0o600)
     try HostFiles.write(lease.config, to: scratch + "/config", mode: 0o600)
+    if !lease.children.isEmpty {
+      try HostFiles.write(
+        ResultFiles.children(lease.children), to: scratch + "/children", mode: 0o600)
+      try HostFiles.write(
+        ResultFiles.results(lease.children), to: scratch + "/results", mode: 0o600)
+    }
     try HostFiles.makeDirectories(start.directory)
 
     var variables = defaultVariables(of: start, in: scratch)
@@ -160,6 +166,11 @@ struct HandlerPlan: Sendable {
     set("CARILLON_LAST_ERROR", String(lease.lastError.prefix(1_000)))
     set("CARILLON_REQUEUED_FROM", lease.requeuedFrom)
     set("CARILLON_PARENT", lease.parent)
+    set("CARILLON_STEP", lease.step)
+    if !lease.children.isEmpty {
+      set("CARILLON_CHILDREN", scratch + "/children")
+      set("CARILLON_RESULTS", scratch + "/results")
+    }
     set("CARILLON_EVENT", lease.event)
     set("CARILLON_EVENT_NAME", eventName)
     set("CARILLON_CORRELATION", lease.correlation)

@@ -22,7 +22,7 @@ public final class WorkerLoop {
   private let shortPaths: ShortPaths
   private let compilations: Compilations
   private let capabilities: CapabilityWatch
-  private let secrets: SecretRequests
+  private let requests: AttemptRequests
   private var scratch: ScratchSpace?
   private var state: WorkerState
   private var hello: Hello
@@ -62,7 +62,7 @@ public final class WorkerLoop {
     compilations = Compilations(
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
     capabilities = CapabilityWatch(options, eventLoop: eventLoop)
-    secrets = SecretRequests(channel, eventLoop: eventLoop)
+    requests = AttemptRequests(channel, eventLoop: eventLoop)
     try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
     var settings = WorkerState.Settings()
@@ -98,7 +98,7 @@ public final class WorkerLoop {
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {
     timer?.cancel()
-    _ = secrets.abandon()
+    _ = requests.abandon()
     cache.close()
     if let scratch {
       let directories = state.attempts.map { scratch.directory(of: $0.grant.token) }
@@ -133,7 +133,7 @@ public final class WorkerLoop {
   private func supervisorEnded() {
     supervisorGeneration += 1
     // The state ends these attempts like all others that the supervisor had.
-    for token in compilations.abandon() + secrets.abandon() { preparing[token] = nil }
+    for token in compilations.abandon() + requests.abandon() { preparing[token] = nil }
     feed(.supervisorEnded)
   }
 
@@ -266,7 +266,7 @@ public final class WorkerLoop {
   private func command(_ command: SupervisorCommand) {
     if case .terminate(let token, _) = command, preparing[token] != nil {
       preparing[token] = true
-      secrets.stopWaiting(token)
+      requests.stopWaiting(token)
       return compilations.stopWaiting(token)
     }
     supervisor.send(command)
@@ -296,12 +296,26 @@ public final class WorkerLoop {
       options: options, deadline: deadline, shortPaths: shortPaths)
     plan.hidesFiles = hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
     preparing[grant.token] = false
-    secrets.resolve(lease, session: state.session, until: deadline) { [weak self] result in
+    requests.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
       case .success(let values):
         plan.secrets = values
-        self?.prepareMasking(plan, scratch)
+        self?.fetchResults(plan, scratch)
       case .failure(let refusal): self?.prepared(grant.token, .failure(refusal))
+      }
+    }
+  }
+
+  private func fetchResults(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    if plan.lease.childrenPageToken.isEmpty { return prepareMasking(plan, scratch) }
+    var plan = plan
+    requests.children(of: plan.lease, session: state.session, until: plan.deadline) {
+      [weak self] result in
+      switch result {
+      case .success(let children):
+        plan.lease.children = children
+        self?.prepareMasking(plan, scratch)
+      case .failure(let refusal): self?.prepared(plan.grant.token, .failure(refusal))
       }
     }
   }

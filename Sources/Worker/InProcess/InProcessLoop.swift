@@ -18,7 +18,7 @@ package final class InProcessLoop {
   private let handlers: [String: InProcessAttempt.Handler]
   private let logger: Logger
   private let server: ServerLink
-  private let secrets: SecretRequests
+  private let secrets: AttemptRequests
   private let supervisor: TaskSupervisor
   private var hello: Hello
   private var state: WorkerState
@@ -45,7 +45,7 @@ package final class InProcessLoop {
     settings.longestOutage = .seconds(2)
     state = WorkerState(settings: settings)
     server = ServerLink(channel, hasSpans: false)
-    secrets = SecretRequests(channel, eventLoop: channel.turn.eventLoop)
+    secrets = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)
     supervisor = TaskSupervisor(eventLoop: channel.turn.eventLoop, capacity: settings.capacity)
     self.hello.handlers = handlers.keys.sorted().map { HandlerName(name: $0) }
     self.hello.host = HostFiles.hostName
