@@ -7,6 +7,7 @@ struct ExecutionCommand: AsyncParsableCommand {
     commandName: "execution", abstract: "Run, list, cancel and requeue executions.",
     subcommands: [
       ExecutionList.self, ExecutionGet.self, ExecutionRun.self, ExecutionLogs.self,
+      ExecutionFlow.self,
       ExecutionCancel.self, ExecutionRequeue.self, ExecutionDiscard.self, ExecutionDelete.self,
       ExecutionApprovals.self, ExecutionApprove.self, ExecutionRefuse.self,
     ], defaultSubcommand: ExecutionList.self, aliases: ["executions", "exec"])
@@ -121,7 +122,7 @@ struct ExecutionGet: ClusterCommand {
       if let due = found.due, let time = due.dueTime, !due.backfill.isEmpty {
         lines.append("backfill of \(TimeText.utc(time)) by operation \(due.backfill)")
       }
-      lines += ExecutionText.settings(found)
+      lines += ExecutionText.settings(found) + FlowText.relatives(of: found)
       if !found.payload.isEmpty {
         lines.append("payload  \(JSONLine.payload(found.payload))")
       }

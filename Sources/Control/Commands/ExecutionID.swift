@@ -94,7 +94,8 @@ enum ExecutionID {
         hint: Reading(name).end.map { "for an execution whose id ends so write …\($0)" },
         status: .missing)
     }
-    return newest.id
+    // One run of a job with a target is the parent of its hosts.
+    return newest.host.isEmpty ? newest.id : newest.parent
   }
 
   private static func exists(_ id: String, on cluster: Cluster) async throws -> Bool {

@@ -29,7 +29,8 @@ enum ExecutionOptions: FlagTable {
       ),
       FlagRow("causation", "causation", "The event or execution that caused it.", valueName: "id"),
       FlagRow("correlation", "correlation", "What it belongs to, for traces.", valueName: "id"),
-    ] + RequestFlags.ofExecution + PlacementFlags.rows + LimitFlags.ofExecution
+    ] + RequestFlags.ofExecution + PlacementFlags.rows + FlowFlags.ofExecution
+    + LimitFlags.ofExecution
     + AttemptFlags.ofExecution
 }
 
@@ -48,20 +49,22 @@ struct ExecutionRun: ClusterCommand {
         clusterctl execution run sync-inventory --wait
         clusterctl execution run report --payload '{"month":"2027-03"}' -o name
         clusterctl execution run report --delay 2h --dedup-key 2027-03
+        clusterctl execution run patch --on role=hypervisor --target all --wave 5 --stop-after 2 --wait
       """, aliases: ["enqueue"])
 
   @OptionGroup var global: GlobalOptions
   @Argument(help: "Name or id.", completion: Completion.jobs) var job: String
   @OptionGroup var settings: FieldFlags<ExecutionOptions>
-  @Flag(help: "Print its log until it ends, and exit with 1 unless it completes.") var wait = false
+  @Flag(help: "Print its log, waves or steps until it ends, and exit with 1 unless it completes.")
+  var wait = false
   @Flag(help: "With --wait: also print the events and executions that it led to.")
   var events = false
   @Flag(help: "Run it whatever the job's deduplication says.") var force = false
   @Flag(help: "Check the request, and run nothing.") var dryRun = false
 
-  func request() async throws -> Request {
+  func request(_ inherited: FieldValues = [:]) async throws -> Request {
     let values = try await settings.given.applied(
-      to: ["job": .text(job), "validate_only": .number(dryRun ? 1 : 0)]
+      to: inherited.merging(["job": .text(job), "validate_only": .number(dryRun ? 1 : 0)]) { $1 }
     ) { try MomentText.local(.future).read($0, $1).local }
     let manual = MessageType(ExecuteJobRequest.self)
     guard let other = values.keys.sorted().first(where: { manual[$0] == nil }) else {
@@ -93,33 +96,12 @@ struct ExecutionRun: ClusterCommand {
       }
     }
     if let line = duplicateLine(made) { Terminal.printError(line) }
-    let isText = cluster.output == .table || cluster.output == .wide
-    let ended = try await ExecutionWaiter.wait(for: made.id, on: cluster) {
-      try await LogFollower(cluster, made.id, showsLog: isText).run()
-    }
-    Printer(format: cluster.output).object(ended, name: ended.id) { ExecutionEnd.lines(ended) }
-    if events && isText { try await ExecutionEnd.showConsequences(of: ended, on: cluster) }
-    if ended.state != .completed {
-      throw Problem(
-        "execution \(ended.id) ended \(ended.state.protoName ?? "")", hint: nil, status: .failed)
-    }
-  }
-
-  private func duplicateLine(_ made: Execution) -> String? {
-    let gets = dryRun ? "would get" : "gets"
-    return switch made.disposition {
-    case .kept: "execution \(made.id) is live with this key; no other is created"
-    case .replaced: "execution \(made.id) has not started, and \(gets) this payload"
-    case .debounced:
-      "execution \(made.id) has not started, and \(gets) this payload and a new window"
-    case .after: "execution \(made.id) runs after the one that has this key"
-    case .throttled: "execution \(made.id) began this key's window; no other is created"
-    default: nil
-    }
+    try await FlowFollower(cluster: cluster, id: made.id)
+      .wait(mayBeFlow: made.state == .blocked, showsEvents: events)
   }
 
   private func submit(on cluster: Cluster) async throws -> Execution {
-    switch try await request() {
+    switch try await request(FlowFlags.inherited(from: job, by: settings.given, on: cluster)) {
     case .execute(let request):
       return try await cluster.write(Methods.JobService.executeJob, request)
     case .enqueue(let request):

@@ -6,13 +6,13 @@ internal import Units
 enum ExecutionWaiter {
   /// Returns the result of `body`. Meanwhile standard error says why the execution waits.
   static func wait<Value: Sendable>(
-    for execution: String, on cluster: Cluster,
+    for execution: String, on cluster: Cluster, except silent: Waiting.Reason = .unspecified,
     _ body: @escaping @Sendable () async throws -> Value
   ) async throws -> Value {
     try await withThrowingTaskGroup(of: Value?.self) { group in
       group.addTask { try await body() }
       group.addTask {
-        try await explain(execution, on: cluster)
+        try await explain(execution, on: cluster, except: silent)
         return nil
       }
       if let limit = cluster.limit {
@@ -34,7 +34,9 @@ enum ExecutionWaiter {
 
   /// Polls after a second and then less and less often, since a retry may wait too. Says a reason
   /// only when it changes.
-  private static func explain(_ execution: String, on cluster: Cluster) async throws {
+  private static func explain(
+    _ execution: String, on cluster: Cluster, except silent: Waiting.Reason
+  ) async throws {
     var pause = Timeout.seconds(1)
     var reportedReason = Waiting.Reason.unspecified
     while true {
@@ -48,7 +50,7 @@ enum ExecutionWaiter {
       if ExecutionEnd.isEnd(state.state) { return }
       let waiting = state.state == .running ? nil : state.waiting
       let reason = waiting?.reason ?? .unspecified
-      if let waiting, reason != reportedReason, reason != .unspecified {
+      if let waiting, reason != reportedReason, reason != .unspecified, reason != silent {
         Terminal.printError("execution \(execution) waits: \(text(waiting))")
       }
       reportedReason = reason

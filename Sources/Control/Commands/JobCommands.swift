@@ -110,6 +110,7 @@ enum JobText {
 
   /// The handler, or the beginning of the command.
   private static func program(of job: Job, wide: Bool) -> String {
+    if !job.steps.isEmpty { return NumberText.count(UInt64(job.steps.count), "step") }
     guard job.isCommand else { return job.handler }
     let lines = job.command.split(maxSplits: 1, whereSeparator: \.isNewline)
     let start = LogText.printable(String(lines.first ?? "")) + (lines.count > 1 ? " …" : "")
@@ -140,7 +141,7 @@ enum JobText {
   private static let ownLines: Set = [
     "name", "module", "handler", "enabled", "description", "queue", "priority", "config",
     "retry.retries", "timeouts.attempt", "schedule", "zone", "labels", "payload_schema",
-    "indexed_labels", "command", "input", "environment",
+    "indexed_labels", "command", "input", "environment", "steps",
   ]
 
   static func lines(_ job: Job) -> [String] {
@@ -157,8 +158,9 @@ enum JobText {
       lines += rows.enumerated().map { FieldLine.text($0 == 0 ? key : "", String($1)) }
     }
     add("about", job.description)
-    if job.isCommand {
+    if job.isCommand || !job.steps.isEmpty {
       add("command", block: job.command)
+      add("steps", block: job.steps.map(\.text).joined(separator: "\n"))
       add("module", job.module)
     } else {
       add("handler", job.module.isEmpty ? job.handler : "\(job.module)/\(job.handler)")
@@ -210,6 +212,7 @@ struct JobCreate: ClusterCommand {
         clusterctl job create dump --script dump.sh --user postgres --secret db/password=PGPASSWORD
         clusterctl job create resync --module datacenter --handler jobs/sync-inventory.py --retries 2
         clusterctl job create nightly --handler sync --schedule '30 2 * * *' --zone Europe/Berlin
+        clusterctl job create release --step build --step test:build --step ship=deploy:test
       """)
 
   @OptionGroup var global: GlobalOptions
@@ -218,8 +221,8 @@ struct JobCreate: ClusterCommand {
   @Flag(help: "Check the definition, and create nothing.") var dryRun = false
 
   func validate() throws {
-    guard settings.given["handler"] != nil || settings.given["command"] != nil else {
-      throw ValidationError("say what it runs: --command, --script or --handler")
+    guard settings.given.paths.contains(where: ["handler", "command", "steps"].contains) else {
+      throw ValidationError("say what it runs: --command, --script, --handler or --step")
     }
   }
 

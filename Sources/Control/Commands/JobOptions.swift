@@ -7,7 +7,8 @@ enum JobOptions: FlagTable {
   static let type = StatedJob.type
 
   static let rows = [
-    general, process, PlacementFlags.rows, LimitFlags.ofJob, RequestFlags.ofJob, notices,
+    general, process, PlacementFlags.rows, FlowFlags.ofJob, LimitFlags.ofJob, RequestFlags.ofJob,
+    notices,
     AttemptFlags.ofJob,
     protection, limits,
     retention,

@@ -33,12 +33,14 @@ struct QueueList: ClusterCommand {
     Printer(format: cluster.output).list(queues.items, names: \.name) { queues, _ in
       var table = Table([
         .init("QUEUE"), .init("PENDING", .right), .init("RUNNING", .right),
-        .init("DELAYED", .right), .init("LIMIT", .right), .init("WHY THEY WAIT"), .init("PAUSED"),
+        .init("DELAYED", .right), .init("BLOCKED", .right), .init("LIMIT", .right),
+        .init("WHY THEY WAIT"), .init("PAUSED"),
       ])
       for queue in queues {
         table.add([
           queue.name, NumberText.grouped(queue.pending), NumberText.grouped(queue.running),
-          NumberText.grouped(queue.delayed), queue.concurrency == 0 ? "–" : "\(queue.concurrency)",
+          NumberText.grouped(queue.delayed), NumberText.grouped(queue.blocked),
+          queue.concurrency == 0 ? "–" : "\(queue.concurrency)",
           queue.depths.map(\.text).joined(separator: ", "), queue.pauseText,
         ])
       }

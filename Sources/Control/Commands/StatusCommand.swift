@@ -46,12 +46,13 @@ enum StatusText {
         + "\(status.votersUp) of \(status.voters) voters up   \(safety)"
     ]
     lines += MemberText.status(status.members).lines
-    let busy = status.queues.filter { $0.pending + $0.running + $0.delayed > 0 }
-    let queues =
+    let busy = status.queues.filter { $0.pending + $0.running + $0.delayed + $0.blocked > 0 }
+    let queues: String =
       busy.isEmpty
       ? "all empty"
       : busy.prefix(6).map {
         "\($0.name) \(NumberText.grouped($0.pending)) pending, \($0.running) running"
+          + ($0.blocked == 0 ? "" : ", \(NumberText.grouped($0.blocked)) blocked")
       }.joined(separator: "   ")
     var last = "QUEUES  \(queues)"
     if busy.count > 6 { last += "   and \(busy.count - 6) more" }

@@ -81,6 +81,8 @@ extension FieldValue {
     case (.labels(let labels), _): labels.map { "\($0.key)=\($0.value)" }.joined(separator: " ")
     case (.list(let items), .list(SecretReference.typeName)):
       items.compactMap { try? $0.message(SecretReference.self).text }.joined(separator: " ")
+    case (.list(let items), .list(FlowStep.typeName)):
+      items.compactMap { try? $0.message(FlowStep.self).text }.joined(separator: "; ")
     case (.list(let items), .list(let name)):
       items.map { item in
         MessageType(named: name).leaves.compactMap { item[$0.path]?.text(as: $0.field.kind) }

@@ -13,8 +13,8 @@ struct WantedJob {
     self.source = source
     var values = try source.values(of: StatedJob.type, besides: ["schedules"])
     if values.text("name").isEmpty { throw source.problem("a job needs a name") }
-    if values.text("handler").isEmpty, values.text("command").isEmpty {
-      throw source.problem("a job needs a handler or a command")
+    if values.text("handler").isEmpty, values.text("command").isEmpty, values["steps"] == nil {
+      throw source.problem("a job needs a handler, a command or steps")
     }
     if values.text("schedule") == Job.bootSchedule {
       (values["schedule"], values["at_boot"]) = (nil, .number(1))

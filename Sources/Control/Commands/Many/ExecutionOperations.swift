@@ -76,9 +76,10 @@ struct ExecutionRequeue: ClusterCommand {
     commandName: "requeue",
     abstract: "Run ended executions again, as new ones that are linked to the old.",
     discussion: """
+      A flow keeps the steps, hosts and children that completed, unless all did or its payload changes.
       Examples:
         clusterctl execution requeue 0000000D80001
-        clusterctl execution requeue D80001 D80002 --failed-only --dry-run
+        clusterctl execution requeue D80001 D80002 --failed --dry-run
         clusterctl execution requeue D80001 --payload '{"month":"2027-03"}'
         clusterctl execution requeue --dead-letters --job report --error 'disk quota'
       """)
@@ -86,9 +87,18 @@ struct ExecutionRequeue: ClusterCommand {
   @OptionGroup var global: GlobalOptions
   @OptionGroup var targets: ExecutionTargets
   @OptionGroup var options: OperationOptions
-  @Flag(help: "Requeue only those that failed.") var failedOnly = false
+  @Flag(name: [.customLong("failed"), .long], help: "Requeue only those that failed.")
+  var failedOnly = false
   @Flag(help: "Refuse if the definition of the job has changed since.") var keepDefinition = false
   @Option(help: "For one id: another payload, as JSON or @file.") var payload: String?
+  @Flag(help: "For one id: follow the new execution, as 'execution run --wait' does.") var wait =
+    false
+
+  func validate() throws {
+    if wait, targets.executions.count != 1 || options.dryRun {
+      throw ValidationError("--wait is for one execution, and not for a dry run")
+    }
+  }
 
   /// Empty where the executions keep their payloads.
   func newPayload() throws -> Bytes {
@@ -104,7 +114,14 @@ struct ExecutionRequeue: ClusterCommand {
     let selection = try await targets.selection(on: cluster)
     guard selection.ids.isEmpty else {
       let answer = try await requeue(selection, options.dryRun, payload: payload, on: cluster)
-      return try report(answer, on: cluster)
+      guard wait, let id = answer.items.first?.requeuedAs, !id.isEmpty else {
+        return try report(answer, on: cluster)
+      }
+      let made: Execution = try await cluster.read(
+        Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true)
+      )
+      return try await FlowFollower(cluster: cluster, id: id)
+        .wait(mayBeFlow: made.state == .blocked || made.children > 0)
     }
     try await options.perform(on: cluster, selection) {
       "requeue \($0)"

@@ -9,7 +9,8 @@ struct ExecutionSelection: ParsableArguments {
   var job: [String] = []
   @Option(
     help: """
-      pending, running, completed, failed, timeout, cancelled, delayed or expired; may be repeated.
+      pending, running, completed, failed, timeout, cancelled, delayed, blocked or expired; may be \
+      repeated.
       """, completion: .list(Execution.State.allCases.dropFirst().map { ChoiceText.name($0) }))
   var state: [String] = []
   @Option(help: "Only in this queue.", completion: Completion.queues) var queue: String?

@@ -81,7 +81,7 @@ struct ModuleApply: ClusterCommand {
   /// Warns of attached jobs whose files the folder lacks. Before an upload the cluster cannot.
   private func lostHandlers(of module: Module, on cluster: Cluster) async throws -> [String] {
     let lost = try await ModuleJobs(of: module, on: cluster).attached.compactMap { job -> String? in
-      if job.isCommand { return nil }
+      if job.handler.isEmpty { return nil }
       let file = HandlerFunction(named: job.handler)?.file ?? job.handler
       let isThere = [file, job.handler].contains { HostFiles.isFile("\(directory)/\($0)") }
       return isThere ? nil : "the job '\(job.name)' runs \(file), which is not in the bundle"

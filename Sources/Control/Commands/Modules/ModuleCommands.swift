@@ -137,7 +137,7 @@ struct ModuleGet: ClusterCommand {
       if let off = module.disabled { lines += ModuleText.disabled(off) }
       for handler in module.handlers {
         let schedule = handler.schedule.isEmpty ? "" : "  (\(handler.schedule))"
-        let path = handler.path.isEmpty ? "a command" : handler.path
+        let path = handler.path.isEmpty ? "a command or steps" : handler.path
         lines.append("  handler   \(handler.name)  \(path)\(schedule)")
       }
       lines += module.listeners.map(ModuleText.line)

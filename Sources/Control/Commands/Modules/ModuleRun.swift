@@ -29,6 +29,10 @@ struct ModuleRun: AsyncParsableCommand {
     help: ArgumentHelp("The value of a secret of the job; may be repeated.", valueName: "name=file")
   )
   var secret: [String] = []
+  @Option(
+    help: ArgumentHelp(
+      "The result of a step that it needs; may be repeated.", valueName: "step=json"))
+  var result: [String] = []
   @Option(name: [.customShort("o"), .customLong("output")], help: "table, json or yaml.")
   var output = OutputFormat.table
 
@@ -39,11 +43,22 @@ struct ModuleRun: AsyncParsableCommand {
       throw Problem("--event is for listeners, and this is a job", status: .usage)
     }
     let now = TimeText.now()
-    let lease = local.lease(
+    var lease = local.lease(
       payload: try ModuleRun.json(payload, "--payload"),
       config: try config.map { try ModuleRun.json($0, "--config") }, event: event,
       due: try due.map { try MomentText.local(.past, now: now).read($0, "--due").local } ?? now,
       now: now)
+    guard !lease.handler.isEmpty || lease.launch?.command.isEmpty == false else {
+      throw Problem(
+        "'\(lease.job)' has steps, which only a cluster runs",
+        hint: "try the job of one step, with --result for those that it needs", status: .usage)
+    }
+    lease.children = try result.map {
+      let given = try Label(flag: $0, of: "--result")
+      return ChildResult(
+        job: given.key, state: .completed, result: try ModuleRun.json(given.value, "--result"),
+        step: given.key)
+    }
     if let mistake = manifest.mistakes.first(where: { $0.handler == lease.handler }) {
       throw mistake.problem
     }

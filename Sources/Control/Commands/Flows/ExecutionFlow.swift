@@ -1,0 +1,44 @@
+internal import ArgumentParser
+internal import Messages
+internal import Units
+
+struct ExecutionFlow: ClusterCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "flow", abstract: "Show the steps, hosts or children of an execution.",
+    discussion: """
+      Examples:
+        clusterctl execution flow 0000000D80001
+        clusterctl execution flow patch --failed
+        clusterctl execution flow rollout --follow
+      """)
+
+  @OptionGroup var global: GlobalOptions
+  @Argument(help: ExecutionID.help) var execution: String
+  @Option(help: ArgumentHelp("Levels below it; 0 is all.", valueName: "n")) var depth: UInt32 = 0
+  @Flag(help: "Only what has failed or is away.") var failed = false
+  @Flag(name: [.short, .long], help: "Print its progress, as 'execution run --wait' does.")
+  var follow = false
+
+  func validate() throws {
+    if follow, failed || depth > 0 {
+      throw ValidationError("--follow cannot be used with --failed or --depth")
+    }
+  }
+
+  func run(on cluster: Cluster) async throws {
+    let flow = FlowFollower(
+      cluster: cluster, id: try await ExecutionID.resolve(execution, on: cluster))
+    if follow { return try await flow.wait(mayBeFlow: true) }
+    let nodes = try await flow.read(depth: depth)
+    var shown = nodes.filter { !failed || [.failed, .away].contains($0.phase) }
+    if cluster.output == .name { shown.removeAll { $0.execution?.id ?? "" == "" } }
+    Printer(format: cluster.output).list(shown, names: { $0.execution?.id ?? "" }) { shown, _ in
+      FlowText.table(shown, now: TimeText.now())
+    }
+    guard cluster.output == .table || cluster.output == .wide else { return }
+    Terminal.print(FlowText.summary(nodes) ?? "it has no steps, hosts or children")
+    if let parent = nodes.first?.parent, !parent.isEmpty {
+      Terminal.print("its parent: clusterctl execution flow \(parent)")
+    }
+  }
+}

@@ -1,0 +1,110 @@
+internal import Messages
+internal import Units
+
+/// A flow as text. Its nodes are those of GetFlow: the execution first, and then depth first.
+enum FlowText {
+  /// A longer list of hosts is counted instead.
+  private static let maxNames = 20
+
+  static func table(_ nodes: [FlowNode], now: Instant) -> Table {
+    let titles = ["FLOW", "STATE", "ID", "TOOK", "ORDER", "WHY"]
+    var table = Table(titles.map { .init($0) }, width: Terminal.width)
+    for node in nodes {
+      let execution = node.execution ?? Execution()
+      let order =
+        node.wave > 0
+        ? "wave \(node.wave)"
+        : node.needs.isEmpty ? "" : "after " + node.needs.joined(separator: ",")
+      table.add([
+        String(repeating: "  ", count: Int(node.depth)) + node.title
+          + (node.moreChildren ? " …" : ""),
+        node.stateText, execution.id.isEmpty ? "–" : execution.id,
+        ExecutionText.duration(execution, now: now), order,
+        node.kept ? "kept from an earlier run" : Table.cut(why(node), to: 200),
+      ])
+    }
+    return table
+  }
+
+  /// `✗ hv04 no space on /boot`
+  static func item(_ node: FlowNode) -> String {
+    let note =
+      switch node.phase {
+      case .failed: Table.cut(why(node), to: 100)
+      case .away, .cancelled, .skipped: node.phase.rawValue.lowercased()
+      default: node.kept ? "kept" : ""
+      }
+    return LogText.printable(
+      "\(mark(node.phase)) \(node.title)" + (note.isEmpty ? "" : " \(note) "))
+  }
+
+  /// `✓ hv01 ✓ hv02`
+  static func hosts(_ hosts: [FlowNode]) -> String {
+    guard hosts.count > maxNames else { return hosts.map(item).joined(separator: " ") }
+    return FlowNode.Phase.allCases.flatMap { phase -> [String] in
+      let some = hosts.filter { $0.phase == phase }
+      let named = some.prefix([.failed, .away].contains(phase) ? maxNames / 2 : 0)
+      let rest = NumberText.grouped(UInt64(some.count - named.count))
+      let count = "\(mark(phase)) \(rest) \(named.isEmpty ? phase.rawValue.lowercased() : "more") "
+      return named.map(item) + (some.count > named.count ? [count] : [])
+    }.joined(separator: " ")
+  }
+
+  /// `43 of 45 COMPLETED, 2 FAILED: hv04 hv31`, and how to repeat them. Nil if it is no flow.
+  static func summary(_ nodes: [FlowNode]) -> String? {
+    let members = nodes.filter { $0.depth == 1 }
+    guard let top = nodes.first?.execution, !members.isEmpty else { return nil }
+    let parts = FlowNode.Phase.allCases.compactMap { phase -> String? in
+      let some = members.filter { $0.phase == phase }
+      if phase == .completed { return "\(some.count) of \(members.count) COMPLETED" }
+      let list = [.failed, .away].contains(phase) ? ": " + names(some) : ""
+      return some.isEmpty ? nil : "\(some.count) \(phase.rawValue)\(list)"
+    }
+    let line = parts.joined(separator: ", ")
+    guard ExecutionEnd.isEnd(top.state), top.parent.isEmpty,
+      members.contains(where: { $0.phase != .completed })
+    else { return line }
+    guard top.requeuedAs.isEmpty else { return "\(line)      requeued as \(top.requeuedAs)" }
+    let flag = [.completed, .cancelled].contains(top.state) ? "" : " --failed"
+    return "\(line)      again on those: clusterctl execution requeue \(top.id)\(flag)"
+  }
+
+  static func names(_ nodes: [FlowNode]) -> String {
+    LogText.printable(nodes.prefix(maxNames).map(\.title).joined(separator: " "))
+      + (nodes.count > maxNames ? " and \(nodes.count - maxNames) more" : "")
+  }
+
+  /// For `execution get`.
+  static func relatives(of execution: Execution) -> [String] {
+    var lines: [String] = []
+    if !execution.parent.isEmpty {
+      let roles = [("step", execution.step), ("host", execution.host)].filter { !$1.isEmpty }
+      lines.append("parent   \(execution.parent)" + roles.map { ", \($0) \($1)" }.joined())
+    }
+    if execution.children > 0 {
+      let open = execution.childrenOpen > 0 ? ", \(execution.childrenOpen) of them open" : ""
+      lines.append(
+        "children \(execution.children)\(open): clusterctl execution flow \(execution.id)")
+    }
+    var own = Job(target: execution.target)
+    own.childPolicy = execution.childPolicy
+    return lines + FieldValues(of: own).lines(of: StatedJob.type, except: [])
+  }
+
+  private static func why(_ node: FlowNode) -> String {
+    guard let execution = node.execution, node.phase != .completed else { return "" }
+    if let waiting = execution.waiting { return ExecutionWaiter.text(waiting) }
+    return execution.error.isEmpty ? execution.endReason : execution.error
+  }
+
+  private static func mark(_ phase: FlowNode.Phase) -> String {
+    switch phase {
+    case .completed: "✓"
+    case .failed: "✗"
+    case .away: "?"
+    case .running: "▸"
+    case .waiting, .planned: "·"
+    case .cancelled, .skipped: "–"
+    }
+  }
+}
