@@ -19,7 +19,9 @@ from .cases import (
 )
 from .cases_flows import CHILD_POLICY, FAMILY, TARGET, flow
 from .cases_jobs import PLACEMENT
+from .cases_requests import FORCE
 from .cases_workers import logged
+from .enqueues import ENQUEUE, NEW
 from .limits import EXECUTION_LIMITS, QUEUE_LIMITS
 from .windows import MAKE_UP, next_window, windows
 from .world import in_days
@@ -29,35 +31,6 @@ def listed(w, _):
     return w.executions()
 
 
-def taken(w):
-    w.enqueue(dedup_key="k")
-    return "k"
-
-
-NEW = {
-    "job": Acts(),
-    "payload": Acts(encoded("[2]")),
-    "content_type": Acts("text/plain"),
-    "queue": Acts(lambda w: w.name + "b"),
-    "priority": Acts(1),
-    "labels": LABELS,
-    **under("placement", PLACEMENT),
-    **under("target", TARGET),
-}
-ENQUEUE = NEW | {
-    **EXECUTION_LIMITS,
-    **EXECUTION_ATTEMPTS,
-    "dedup_key": Acts(taken),
-    "not_before_time": Acts(FAR),
-    "delay": Acts("3600s"),
-    "start_by_time": Acts(FAR),
-    "deduplication.conflict=KEEP": Same(given={"dedup_key": taken}),
-    "deduplication.conflict=REFUSE": Guards(given={"dedup_key": taken}),
-    "causation": Acts("0000000000001"),
-    "correlation": Acts("0000000000001", then=lambda w, _: "correlation" in w.executions()[0]),
-    **CHILD_POLICY,
-    **FAMILY,
-}
 method("Enqueue", lambda w: {"job": w.job}, ENQUEUE | {"validate_only": Acts(True)}, then=listed)
 method(
     "EnqueueBatch",
@@ -72,7 +45,7 @@ method(
     | {
         "wait": Tested("InteropTests/fields/test_fields.py:test_a_call_that_waits_warns_too"),
         "validate_only": Acts(True),
-        "force": Warns(True),
+        "force": FORCE,
     },
     then=listed,
 )

@@ -22,6 +22,7 @@ from .cases import (
     values,
 )
 from .cases_flows import CHILD_POLICY, STEPS, TARGET
+from .cases_requests import JOB_REQUESTS
 from .limits import EVEN_RATE, JOB_LIMITS
 from .windows import MAKE_UP, calendar, windows
 from .world import YEARLY, in_days
@@ -165,6 +166,7 @@ JOB = {
     **LAUNCH,
     **CHILD_POLICY,
     **STEPS,
+    **JOB_REQUESTS,
     **under("placement", PLACEMENT),
     "at_boot": Tested("StateMachineTests/BootTests.swift:runsOnceForEachBootOfEachHost"),
     **under("target", TARGET),

@@ -3,7 +3,7 @@
 from .cases import CASES, STALE, Acts, Guards, Shown, Tested, method, pages, under, values
 
 URL = "http://127.0.0.1:9/hook"
-KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS"
+KINDS = "FAILED RECOVERED RAN_TOO_LONG DID_NOT_START NO_SUCCESS APPROVAL_WANTED"
 LOGIN = {"smtp_user": "u", "smtp_password_secret": "s"}
 
 

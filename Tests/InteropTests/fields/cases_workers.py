@@ -1,5 +1,7 @@
 """What workers send, by calls and over a stream."""
 
+import dataclasses
+
 from rest.nodes import eventually
 
 from carillon.v1 import executions_pb2, workers_pb2
@@ -11,6 +13,7 @@ from .cases import (
     Guards,
     Repeats,
     Same,
+    Sent,
     Shown,
     Tested,
     Warns,
@@ -19,6 +22,7 @@ from .cases import (
     under,
     values,
 )
+from .enqueues import ENQUEUE
 from .limits import HOLD
 from .world import in_days
 
@@ -145,21 +149,19 @@ def draft(prefix=""):
 
 
 def followed(w, _):
-    return w.api("ListExecutions", job=w.other_job, include_payloads=True)
+    return w.executions()
 
 
 def follow_ups():
-    """A follow-up has four fields. Its report is refused with any other."""
-    given = {"job": lambda w: w.other_job}
-    samples = {"causation": "0000000000001", "correlation": "0000000000001"}
-    cases = {
-        path: Guards(samples.get(path, ...), given)
-        for path, _, kind in leaves(METHODS["Enqueue"])
-        if not kind
-    }
-    for path, value in {"payload": encoded("[2]"), "content_type": "a/b", "dedup_key": "k"}.items():
-        cases[path] = Acts(value, given, followed)
-    return under("enqueues", cases | {"job": Acts(given=given, then=followed)})
+    """A follow-up has the cause of its report, and the answer has no place for warnings."""
+    cases = ENQUEUE | {"validate_only": Guards(True)}
+    cases |= dict.fromkeys(["causation", "correlation"], Guards("0000000000001"))
+    for path, case in cases.items():
+        if isinstance(case, Sent):
+            case = Shown(case.value, case.given) if isinstance(case, Warns) else case
+            given = {"job": lambda w: w.job} | case.given
+            cases[path] = dataclasses.replace(case, given=given, then=case.then or followed)
+    return under("enqueues", cases)
 
 
 COMPLETE = {

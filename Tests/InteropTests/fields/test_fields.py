@@ -145,9 +145,9 @@ class Fields(unittest.TestCase):
             w.end(eventually("an execution", w.executions)[0]["id"], completes=True)
 
         threading.Thread(target=complete).start()
-        answer = self.api("ExecuteJob", job=w.job, wait=True, force=True)
+        answer = self.api("ExecuteJob", job=w.job, wait=True, target={"mode": "ONE", "wave": 2})
         self.assertEqual(answer["state"], "COMPLETED")
-        self.assertIn("force has no effect", answer["warnings"][0])
+        self.assertIn("has no effect", answer["warnings"][0])
 
     def test_a_batch_warns_once_of_each_field_and_keeps_equal_keys(self):
         w = World(self.api)
