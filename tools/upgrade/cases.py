@@ -693,6 +693,21 @@ POOLS: list[Case] = [
     ("QueueService.DeletePool", "", {"pool": "$p"}),
 ]
 
+REQUESTS: list[Case] = [
+    ("ExecutionService.ApproveExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
+    ("ExecutionService.RefuseExecution", "NOT_FOUND|UNIMPLEMENTED", {"execution": NO_ID}),
+    ("JobService.CreateJob", "|UNIMPLEMENTED", {"job": {
+        "name": "asked-~", "handler": "h", "approval": {"by": "OPERATOR"},
+        "deduplication": {"conflict": "DEBOUNCE", "window": "3600s"}}}, {"j": "id?"}),
+    ("ExecutionService.Enqueue", "", {"job": "$j"}, {"first": "execution"}),
+    ("ExecutionService.EnqueueBatch", "", {"requests": [{"job": "$j", "payload": Json(n=1)}]}),
+    ("ExecutionService.ApproveExecution", "VERSION_MISMATCH", {"execution": "$first"}),
+    ("ExecutionService.ApproveExecution", "", {"execution": "$first", "revision": 1}),
+    ("ExecutionService.Enqueue", "", {"job": "$j"}, {"second": "execution"}),
+    ("ExecutionService.RefuseExecution", "", {"execution": "$second", "note": "no need"}),
+    ("ExecutionService.CancelExecution", "", {"execution": "$first"}),
+]
+
 SECRET = {"name": "db/secret-~", "value": Text("hunter2")}
 
 SECRETS: list[Case] = [
@@ -771,5 +786,5 @@ BLOCKS = {
     "operations": OPERATIONS, "console": CONSOLE, "maintenance": MAINTENANCE,
     "event refusals": EVENT_REFUSALS, "consumers": CONSUMERS, "event types": EVENT_TYPES,
     "notices": NOTICES,
-    "secrets": SECRETS, "pools": POOLS, "calendars": CALENDARS,
+    "secrets": SECRETS, "pools": POOLS, "requests": REQUESTS, "calendars": CALENDARS,
 }

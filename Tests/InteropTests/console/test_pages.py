@@ -61,6 +61,8 @@ FORMS = [
     ("executions-cancel", "/executions/-/cancel?filter=state=RUNNING", "2 executions"),
     ("executions-discard", "/executions/-/discard?filter=dead_letter=true", "1 execution"),
     ("execution-requeue", "/executions/{failed}/requeue", "clusterctl execution requeue"),
+    ("execution-approve", "/executions/{running}/approve", "clusterctl execution approve"),
+    ("execution-refuse", "/executions/{running}/refuse", "clusterctl execution refuse"),
     ("execution-cancel", "/executions/{running}/cancel", "clusterctl execution cancel"),
     ("execution-delete", "/executions/{failed}/delete", "clusterctl execution delete"),
     ("operation-stop", "/operations/{operation}/stop", "clusterctl operation cancel"),

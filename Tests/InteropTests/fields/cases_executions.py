@@ -1,7 +1,7 @@
 """Executions, queues, freezes and operations."""
 
 from .api import encoded
-from .attempts import EXECUTION_ATTEMPTS, GRACE
+from .attempts import GRACE
 from .cases import (
     FAR,
     LABELS,
@@ -11,18 +11,16 @@ from .cases import (
     Same,
     Shown,
     Tested,
-    Warns,
     method,
     pages,
     under,
     values,
 )
-from .cases_flows import CHILD_POLICY, FAMILY, TARGET, flow
-from .cases_jobs import PLACEMENT
+from .cases_flows import flow
 from .cases_requests import FORCE
 from .cases_workers import logged
 from .enqueues import ENQUEUE, NEW
-from .limits import EXECUTION_LIMITS, QUEUE_LIMITS
+from .limits import QUEUE_LIMITS
 from .windows import MAKE_UP, next_window, windows
 from .world import in_days
 

@@ -6,7 +6,7 @@ from rest.nodes import eventually
 
 from carillon.v1 import executions_pb2, workers_pb2
 
-from .api import METHODS, Refused, encoded, leaves
+from .api import Refused, encoded
 from .cases import (
     LABELS,
     Acts,
