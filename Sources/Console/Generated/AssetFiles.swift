@@ -717,6 +717,51 @@ follow(stream, {
 });
 
 """###),
+("flows.css", ###"""
+/* The graph of a flow */
+.flow .step:is(.done, .running, .waiting, .failed) rect {
+  fill: color-mix(in srgb, var(--tone) 9%, var(--page)); stroke: var(--tone);
+}
+.flow .step:is(.running, .failed) rect { stroke-width: 2 }
+.flow .step:is(.coming, .quiet) rect { fill: var(--page); stroke-dasharray: 3 }
+.flow .step text + text { fill: var(--tone, var(--muted)) }
+.flow + .table { margin-top: 8px }
+.names { width: max-content; max-width: min(440px, 60vw); white-space: normal }
+
+/* The grid of hosts. Shapes are drawn here, so that a thousand cells need little markup. */
+.hosts, .hosts p { display: flex; flex-wrap: wrap; align-items: center }
+.hosts {
+  gap: 6px 20px; margin-top: 8px; padding: 12px;
+  border: 1px solid var(--line); border-radius: var(--radius); background: var(--page);
+}
+.hosts p { gap: 3px; min-width: 0 }
+.hosts b { min-width: 56px; color: var(--muted); font-size: 12px; font-weight: 400 }
+.hosts :is(a, i) {
+  display: flex; align-items: center; gap: 4px; min-height: 24px; padding: 0 7px 0 5px;
+  border: 1px solid transparent; border-radius: 4px; font: 12px/18px var(--mono); text-decoration: none;
+  background: color-mix(in srgb, var(--tone) 13%, var(--page)); color: var(--tone);
+}
+.hosts :is(a:hover, .running, .warning) { border-color: var(--tone) }
+.hosts :is(.coming, .quiet) { border-color: var(--line); background: none }
+.hosts :is(.failed, .warning) { background: var(--tone); color: var(--page) }
+.hosts :is(a, i)::before {
+  content: ""; flex: none; width: 12px; height: 12px; background: currentColor;
+  forced-color-adjust: preserve-parent-color;
+}
+.hosts .done::before { clip-path: path("M1.4 7.1 5 10.8 11.2 3.6 9.8 2.4 5 8.2 2.6 5.9z") }
+.hosts .running::before { clip-path: path("M3 2v8l7-4z") }
+.hosts .waiting::before { clip-path: circle(4px) }
+.hosts .coming::before { clip-path: path("m4 2 4 4-4 4-1-1 3-3-3-3z") }
+.hosts .failed::before { clip-path: path("M3 1.6 10.4 9 9 10.4 1.6 3zM9 1.6 10.4 3 3 10.4 1.6 9z") }
+.hosts .warning::before { clip-path: path("M6 1.5 11 10H1z") }
+.hosts .quiet::before { clip-path: inset(5px 2px) }
+.squares { gap: 2px 8px }
+.squares p { gap: 2px }
+.squares b { min-width: 30px; padding-right: 3px; text-align: right }
+.squares :is(a, i) { width: 24px; padding: 0 5px }
+.table + [data-key=view] { margin-top: 8px }
+
+"""###),
 ("forms.css", ###"""
 /* Forms: the fields on a card, what follows from them beside it, and the button always in view. */
 

@@ -26,6 +26,20 @@ declare module "carillon-handler" {
     payload: Payload;
   }
 
+  /** How a child, a needed step, or one host of such a step has ended. */
+  export interface Child {
+    execution: string;
+    job: string;
+    /** Empty for a child. */
+    step: string;
+    /** Empty unless the step has a target. */
+    host: string;
+    state: "COMPLETED" | "FAILED" | "TIMEOUT" | "CANCELLED" | "EXPIRED";
+    error: string;
+    /** `null` if there is none; a `Buffer` if it is not JSON. */
+    result: any;
+  }
+
   /** Formats its arguments like `console.log`, and writes one line to the attempt's log. */
   export type Printer = (...values: unknown[]) => void;
 
@@ -38,6 +52,13 @@ declare module "carillon-handler" {
     event: Event<Payload> | undefined;
     execution: string;
     job: string;
+    /** The execution of which this one is a step, a host or a child. */
+    parent: string | null;
+    step: string | null;
+    /** The steps that it needs, and then its children. */
+    children: Child[];
+    /** The result of each step that it needs; of a step with a target, the result of each host. */
+    results: Record<string, any>;
     /** From 1. */
     attempt: number;
     maxAttempts: number;
@@ -115,6 +136,23 @@ class Event:
     replayed: bool = False
 
 
+@dataclass(frozen=True)
+class Child:
+    """How a child, a needed step, or one host of such a step has ended."""
+
+    execution: str
+    job: str
+    #: Empty for a child.
+    step: str
+    #: Empty unless the step has a target.
+    host: str
+    #: COMPLETED, FAILED, TIMEOUT, CANCELLED or EXPIRED.
+    state: str
+    error: str
+    #: None if there is none; bytes if it is not JSON.
+    result: Any
+
+
 class Context:
     """What a handler is told, and how it reports."""
 
@@ -132,6 +170,13 @@ class Context:
         self.config: Any = json.loads(Path(env["CARILLON_CONFIG"]).read_bytes() or b"{}")
         self.execution = env["CARILLON_EXECUTION"]
         self.job = env["CARILLON_JOB"]
+        #: The execution of which this one is a step, a host or a child; else None.
+        self.parent = env.get("CARILLON_PARENT")
+        self.step = env.get("CARILLON_STEP")
+        #: The steps that it needs, and then its children.
+        self.children = _children()
+        #: The result of each step that it needs; of a step with a target, the result of each host.
+        self.results = _results(self.children)
         #: From 1.
         self.attempt = int(env["CARILLON_ATTEMPT"])
         self.max_attempts = int(env["CARILLON_MAX_ATTEMPTS"])
@@ -214,6 +259,23 @@ def _report(line: dict[str, Any]) -> None:
 def _time(text: str) -> datetime:
     form = "%Y-%m-%dT%H:%M:%S.%fZ" if "." in text else "%Y-%m-%dT%H:%M:%SZ"
     return datetime.strptime(text, form).replace(tzinfo=timezone.utc)
+
+
+def _children() -> list[Child]:
+    path = os.environ.get("CARILLON_CHILDREN")
+    items = json.loads(Path(path).read_bytes()) if path else []
+    for item in items:
+        if "result_base64" in item:
+            item["result"] = base64.b64decode(item.pop("result_base64"))
+    return [Child(**item) for item in items]
+
+
+def _results(children: list[Child]) -> dict[str, Any]:
+    hosts: dict[str, dict[str, Any]] = {}
+    for child in children:
+        if child.step and child.host:
+            hosts.setdefault(child.step, {})[child.host] = child.result
+    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
 
 
 def _event(payload: Any) -> Event | None:
@@ -632,6 +694,20 @@ function readInput() {
   return { payload: inner, event };
 }
 
+function readFlow() {
+  const items = env.CARILLON_CHILDREN ? JSON.parse(fs.readFileSync(env.CARILLON_CHILDREN)) : [];
+  const children = items.map(({ result_base64: base64, ...child }) =>
+    base64 === undefined ? child : { ...child, result: Buffer.from(base64, "base64") },
+  );
+  // Without prototypes, since a step or a host may have any name.
+  const results = Object.create(null);
+  for (const { step, host, result } of children.filter((child) => child.step)) {
+    if (host) (results[step] ??= Object.create(null))[host] = result;
+    else results[step] = result;
+  }
+  return { parent: env.CARILLON_PARENT ?? null, step: env.CARILLON_STEP ?? null, children, results };
+}
+
 function readSecret(name) {
   if (!(env.CARILLON_SECRET_NAMES?.split(" ") ?? []).includes(name)) {
     throw new Error(`the job has no secret ${format("%o", name)}: name it under its "secrets"`);
@@ -651,6 +727,7 @@ export function makeContext(signal) {
   return {
     event: undefined,
     ...readInput(),
+    ...readFlow(),
     config: config ? JSON.parse(config) : {},
     execution: env.CARILLON_EXECUTION,
     job: env.CARILLON_JOB,

@@ -7,13 +7,6 @@ struct EventGraphPage {
 
   private let graph: EventGraph
   private let visit: Visit
-  /// Of a box and of the grid, in pixels. Five columns fit a page of 1,280.
-  private let width = 204
-  private let height = 40
-  private let columnStep = 244
-  private let rowStep = 52
-  private let margin = 20
-  private let maxLetters = 27
 
   static func render(_ visit: Visit) async throws -> Page {
     let page = EventGraphPage(graph: try await EventGraph(visit), visit: visit)
@@ -45,59 +38,32 @@ struct EventGraphPage {
   }
 
   private func picture(_ part: GraphLayout) -> HTML {
-    let corners = part.nodes.map { corner(part[$0]) }
-    let right = (corners.map(\.x).max() ?? 0) + width + margin
-    let bottom = (corners.map(\.y).max() ?? 0) + rowStep
     let name = part.nodes.first(where: \.isEvent)?.name ?? ""
-    return """
-      <div class="flow" data-key="\(name)"><svg width="\(right)" height="\(bottom)" role="group" \
-      aria-label="Around \(name)"><g aria-hidden="true">\(part.edges.map { arrow($0, in: part) })</g>\
-      \(zip(part.nodes, corners).map { box($0, at: $1) })</svg></div>
-      """
-  }
-
-  private func corner(_ cell: GraphLayout.Cell) -> (x: Int, y: Int) {
-    (margin + cell.column * columnStep, rowStep - height + cell.row * rowStep)
+    return GraphPicture.frame(
+      "Around \(name)", key: name, part.nodes.map { part[$0] },
+      arrows: part.edges.map { arrow($0, in: part) },
+      boxes: part.nodes.map { box($0, at: part[$0]) })
   }
 
   private func arrow(_ edge: EventGraph.Edge, in part: GraphLayout) -> HTML {
-    let (from, to) = (corner(part[edge.from]), corner(part[edge.to]))
-    let (startX, startY, endX, endY) = (
-      from.x + width, from.y + height / 2, to.x, to.y + height / 2
-    )
-    let bend = (columnStep - width) / 2
-    // An arrow that passes other columns runs between two rows, where no box is.
-    let way =
-      to.x - from.x == columnStep
-      ? "C\(startX + bend) \(startY) \(endX - bend - 6) \(endY) \(endX - 6) \(endY)"
-      : "h10v-\(rowStep / 2)H\(endX - 14)V\(endY)"
     let closes = part.closingEdges.contains(edge)
     let title: HTML = "<title>if \(edge.condition.prefix(bytes: 200))</title>"
     return """
       <g class="arrow\(if: closes, " back")\(if: !edge.condition.isEmpty, " if")">\
-      \(if: !edge.condition.isEmpty, title)<path d="M\(startX) \(startY)\(way)H\(endX - 2)"/>\
-      <path d="M\(endX) \(endY)l-7-4v8z"/></g>
+      \(if: !edge.condition.isEmpty, title)\
+      \(GraphPicture.arrow(from: part[edge.from], to: part[edge.to]))</g>
       """
   }
 
-  private func box(_ node: Node, at corner: (x: Int, y: Int)) -> HTML {
+  private func box(_ node: Node, at cell: GraphLayout.Cell) -> HTML {
     let state = state(of: node)
     let module = node.kind == .job ? graph.module(of: node) : ""
     let kind = node.kind == .pattern ? "any such event" : node.kind.rawValue
     let about = (state.isEmpty ? "" : state + " ") + kind + (module.isEmpty ? "" : " of " + module)
     return """
       <a href="\(link(node))" class="\(node.isEvent ? "signal" : "actor")" data-state="\(state)" \
-      transform="translate(\(corner.x) \(corner.y))">\
-      \(if: node.name.count > maxLetters, "<title>\(node.name)</title>")\
-      <rect width="\(width)" height="\(height)" rx="\(node.isEvent ? height / 2 : 6)"/>\
-      <text x="\(width / 2)" y="17">\(shortened(node.name))</text> \
-      <text x="\(width / 2)" y="32">\(shortened(about))</text></a>
+      \(GraphPicture.position(cell))>\(GraphPicture.box(node.name, about: about, isRound: node.isEvent))</a>
       """
-  }
-
-  private func shortened(_ text: String) -> String {
-    text.count <= maxLetters
-      ? text : "\(text.prefix(maxLetters / 2))…\(text.suffix(maxLetters / 2))"
   }
 
   private func state(of node: Node) -> String {

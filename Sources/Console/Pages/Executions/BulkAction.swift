@@ -13,7 +13,7 @@ enum BulkAction: String, CaseIterable, Sendable {
   private var states: [Execution.State] {
     switch self {
     case .requeue: [.failed, .timeout, .expired, .cancelled, .completed]
-    case .cancel: [.running, .pending, .delayed]
+    case .cancel: [.running, .pending, .delayed, .blocked]
     case .discard: [.failed, .timeout]
     }
   }

@@ -20,6 +20,7 @@ enum ExecutionForms {
       \(if: !earlier.isEmpty, " It was requeued before, as \(earlier).")\
       \(if: stored == nil, " Its payload is too large to edit here, or is no text.")
       """
+    form.about += try await FlowSections(execution, visit).requeueNote
     let isEdited = form.values.changed.contains("payload")
     form.preview = isEdited ? Payload.difference(from: payload.initial, to: form["payload"]) : ""
     form.command =
@@ -53,6 +54,9 @@ enum ExecutionForms {
       \(HTML.execution(execution.id)) is \(execution.badge). A running handler gets SIGTERM, and SIGKILL \
       if it does not end.
       """
+    if execution.childrenOpen > 0 {
+      form.about += " Its steps, hosts or children are cancelled too."
+    }
     form.destroys = true
     form.command = Command("execution cancel", execution.id).option("grace", form["grace"])
     return form.submits("Cancel the execution", done: "It is being cancelled.") { values in

@@ -9,24 +9,25 @@ enum ExecutionPage {
     let payload = try await visit.passwords(of: execution).hiding(in: execution.payload)
     let link = Link.execution(execution.id)
     let attempt = min(max(1, UInt32(visit.input["attempt"]) ?? .max), max(1, execution.attempt))
+    let flow = try await FlowSections(execution, visit)
+    let hasLog = flow.members.isEmpty || execution.attempt > 0
     var actions: [HTML] = [#"<button class="scripted" data-copy-link>Copy link</button>"#]
     if execution.state.hasEnded {
-      actions.insert(
-        visit.over(execution).button(
-          "Requeue…", link / "requeue", isMain: execution.deadLetter && execution.requeuedAs.isEmpty
-        ), at: 0)
+      actions.insert(flow.requeueButton, at: 0)
       actions.append(visit.over(execution).button("Delete…", link / "delete"))
     } else {
       actions.insert(visit.over(execution).button("Cancel…", link / "cancel"), at: 0)
     }
     let title = HTML.title(execution.job, .job(execution.job), id: execution.id)
     return Page(
-      "\(execution.job) \(execution.state.word)", refresh: execution.state.hasEnded ? 2 : 1,
+      "\(execution.job) \(execution.state.word)",
+      refresh: (execution.state.hasEnded ? 2 : 1)
+        * (flow.members.count > HostGrid.maxCells ? 5 : 1),
       [
         .heading(title, actions: actions), verdict(execution, visit.now),
         #"<p class="about">\#(story(execution))</p>"#, try await WayOut.callout(execution, visit),
-        attempts(execution, shown: attempt, visit),
-        try await LogRequests.section(execution, attempt: attempt, visit),
+        try await flow.html(), attempts(execution, shown: attempt, visit),
+        hasLog ? try await LogRequests.section(execution, attempt: attempt, visit) : "",
         .fold("Payload", Payload(payload).html(download: link / "payload")),
         .fold("Result", Payload(execution.result).html(download: link / "result")),
         .fold("Caused by, and what followed", try await Trace.html(of: execution.id, visit)),
@@ -55,7 +56,12 @@ enum ExecutionPage {
       case .completed: "in \(age)\(if: execution.attempt > 1, ", at attempt \(execution.attempt)")"
       case .running: "for \(age) \(execution.why)"
       case .pending: "for \(age)"
+      case .blocked where execution.children > 0:
+        "until \(execution.childrenOpen.grouped) more of \(execution.children.grouped) have ended"
+      case .blocked: "since \(HTML.time(execution.createTime))"
       case .delayed: execution.why
+      case _ where execution.isOnlyParent:
+        execution.error.isEmpty ? reason : .excerpt(execution.error, bytes: 300)
       default: "\(tries)\(if: !reason.isEmpty, ": \(reason)")"
       }
     return
@@ -70,7 +76,8 @@ enum ExecutionPage {
     let missed = execution.due?.standsFor ?? 0
     return .line(
       due, execution.worker.isEmpty ? nil : "on \(HTML.link(execution.worker, .workers))",
-      "from \(execution.source)", execution.approval?.verdict,
+      execution.parent.isEmpty ? "from \(execution.source)" : execution.placeInFlow,
+      execution.approval?.verdict,
       missed > 1 ? "stands for \(missed.of("due time"))" : nil,
       execution.requeuedAs.isEmpty ? nil : "requeued as \(HTML.execution(execution.requeuedAs))")
   }

@@ -15,6 +15,7 @@ struct ExecutionQuery {
     View(key: "", title: "All", term: ""),
     View(key: "running", title: "Running", term: "state = RUNNING", counts: ["RUNNING"]),
     View(key: "waiting", title: "Waiting", term: FilterText.waiting, counts: ["WAITING"]),
+    View(key: "blocked", title: "Blocked", term: "state = BLOCKED"),
     View(key: "dead", title: "Dead letters", term: "dead_letter = true"),
     View(
       key: "failed", title: "Failed", term: FilterText.unsuccessful,
@@ -25,7 +26,7 @@ struct ExecutionQuery {
 
   static let fields = [
     "state", "job", "queue", "schedule", "priority", "dead_letter", "create_time", "end_time",
-    "error", "module", "approval", "labels", "status", "moduleId", "jobId", "completedAt",
+    "parent", "error", "module", "approval", "labels", "status", "moduleId", "jobId", "completedAt",
     "createdAt",
   ]
 

@@ -98,7 +98,7 @@ enum ExecutionsPage {
       let more = execution.labels.count > 3 ? HTML.muted("+\(execution.labels.count - 3)") : ""
       var cells: [HTML] = [
         execution.badge, .execution(execution.id),
-        HTML([execution.why, labels, more], separator: " "),
+        HTML([.line(execution.why, .muted(execution.placeInFlow)), labels, more], separator: " "),
         hasRetries ? "\(execution.attempt)" : "", .excerpt(execution.worker, bytes: 24),
         .exactTime(execution.createTime), .span(execution.age(at: visit.now)),
       ]

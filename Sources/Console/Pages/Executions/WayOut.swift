@@ -33,6 +33,7 @@ enum WayOut {
     case .noWorker, .noCapacity: return visit.button("Workers", .workers, for: .viewer)
     case .behind: return overQueue.button("Queue", queue, for: .viewer)
     case .window: return overQueue.button("Change the windows…", queue / "edit")
+    case .parents: return visit.button("Its flow", .execution(execution.parent), for: .viewer)
     case .frozen: return visit.button("Freezes", .freezes, for: .viewer)
     case .keyLimit, .rate:
       return execution.waiting?.detail.contains("queue '") == true

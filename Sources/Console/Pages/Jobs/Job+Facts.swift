@@ -19,7 +19,7 @@ extension Job {
         retry.flatMap { $0.lostLimit == 0 ? nil : .text("\($0.lostLimit)") }
       ),
     ]
-    facts += JobRow.facts(of: self, JobRow.givingUp)
+    facts += JobRow.facts(of: self, JobRow.givingUp) + flowFacts
     facts += [
       ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Limits", limits),
       ("Labels", .labels(labels)),

@@ -16,14 +16,18 @@ struct JobDraft: Sendable {
   private var schedules: [Schedule]
 
   private var isNew: Bool { base.id.isEmpty }
+  private var hasWork: Bool {
+    ["command", "handler", "steps"].contains { !values.text($0).isEmpty }
+  }
   var changesNothing: Bool { !isNew && values.changed.isEmpty && secret == nil }
 
   init(_ form: FormValues, from base: Job, schedules: [Schedule] = [], _ visit: Visit)
     throws(Failure)
   {
     (self.visit, self.base, values, secret) = (visit, base, Self.jobValues(form), NewSecret(form))
-    let kept = Job(
+    var kept = Job(
       name: base.name, retry: base.retry, concurrency: base.concurrency, rate: base.rate)
+    kept.target = base.target
     job = try JobEditor.read(values, into: base.id.isEmpty ? base : kept)
     self.schedules = schedules.filter { $0.name != "default" && form.flag("named_schedules") }
     if isNew { job.name = form.text("name") }
@@ -58,8 +62,8 @@ struct JobDraft: Sendable {
   // MARK: Saving
 
   func save() async throws -> Job {
-    guard !(values.text("command") + values.text("handler")).isEmpty else {
-      throw Failure.field("command", .fieldInvalid, "a job needs a command or a handler")
+    guard hasWork else {
+      throw Failure.field("command", .fieldInvalid, "a job needs a command, a handler or steps")
     }
     try await secret?.check(visit)
     if let own = schedules.first(where: { $0.name == "default" }) {
@@ -195,7 +199,7 @@ struct JobDraft: Sendable {
 
   /// A form that is not filled in yet gets none.
   private func remarks() async throws -> HTML {
-    guard !job.name.isEmpty, !(values.text("command") + values.text("handler")).isEmpty else {
+    guard !job.name.isEmpty, hasWork else {
       return ""
     }
     let warnings = try await check() + queueWarnings()

@@ -14,6 +14,9 @@ enum JobForms {
     ]
     let force =
       job.deduplication == nil ? [] : [Field("force", "Even if it is a duplicate", .checkbox)]
+    let target = job.steps.isEmpty ? JobRow.target.under(JobRow.targetGroup) : []
+    let folded =
+      options.map { $0.under("Priority, labels and host") } + target.map { $0.field(job) }
     let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")
     var form = Form(
       "Run \(job.name)",
@@ -23,17 +26,20 @@ enum JobForms {
     let other = HTML.link(
       bySchema == nil ? "Fill in fields instead" : "Write the payload as JSON instead",
       visit.here.with("as", bySchema == nil ? "" : "json"))
-    form.about = .line(.excerpt(job.description, bytes: 1_000), made == nil ? nil : other)
+    form.about = .line(
+      .excerpt(job.description, bytes: 1_000), job.target?.html, made == nil ? nil : other)
     @Sendable func request(_ values: FormValues) throws(Failure) -> ExecuteJobRequest {
       let on = values.text("placement.required")
+      let hosts = try target.read(values, into: job).target
       return ExecuteJobRequest(
         job: job.name, payload: try bySchema?.payload(values) ?? values.bytes("payload"),
         priority: values.changed.contains("priority") ? try values.number("priority") ?? 0 : 0,
         placement: on.isEmpty ? nil : Placement(required: on),
+        target: hosts == job.target ? nil : hosts,
         labels: try values.labels("labels"), force: values.flag("force"))
     }
     let shown = (try? request(form.values)) ?? ExecuteJobRequest()
-    form.command = Command("execution run", job.name)
+    form.command = target.command(Command("execution run", job.name), form.values)
       .option(
         "payload",
         String(

@@ -23,6 +23,10 @@ enum JobLayout {
       first += take("handler")
       folded += take("command").map { $0.under("A command instead of a handler") }
     }
+    if !job.steps.isEmpty {
+      first += take("steps")
+      folded += take("command").map { $0.under("A command instead of steps") }
+    }
     rest.insert(contentsOf: folded, at: rest.prefix(while: \.group.isEmpty).count)
     let offers = visit.showsFields ? try await offers(visit) : [:]
     return (first + rest).map { field in

@@ -44,6 +44,7 @@ enum JobPages {
       [
         .heading(.text(job.name), about: about, actions: actions),
         try await troubles(job, summary, visit), .warnings(job.warnings), health(job, summary),
+        FlowSections.steps(of: job),
         .columns(
           DurationCharts.runs(summary.runs, stored: stored.map(\.id)),
           DurationCharts.days(days.days, scope: scope, visit)),

@@ -11,6 +11,7 @@ extension FormRow<Job> {
   static let all = [
     essentials, handler.under(handlerGroup), general.under(generalGroup),
     start.under("When and where it starts"), notices.under("Which notices"),
+    target.under(targetGroup), flow.under("Steps and children"),
     startLimits.under("Rate, pools and keys"),
     requestRules.under("Approval and duplicates"),
     process.under("User and environment"), protection.under("Isolation and masking"),

@@ -19,8 +19,6 @@ struct PortableJob: Sendable {
     )
     (job.counts, job.warnings, job.usualDuration, job.disabled) = ([], [], nil, nil)
     job.nextRunSkipped = false
-    // These have no effect.
-    (job.target, job.childPolicy) = (nil, .unspecified)
     self.schedules = schedules.sorted { $0.name < $1.name }.map { stored in
       var one = stored
       (one.id, one.version, one.job, one.creator, one.words, one.warnings) = ("", 0, "", "", "", [])
@@ -68,6 +66,7 @@ struct PortableJob: Sendable {
   private var withoutPasswords: PortableJob {
     var (job, schedules) = (job, schedules)
     job.config = Passwords().hiding(in: job.config)
+    job.steps = job.steps.map(\.withoutPasswords)
     job.command = Passwords.hiding(inText: job.command)
     job.input = Passwords.hiding(inText: job.input)
     job.environment = job.environment.map {
@@ -96,7 +95,8 @@ extension JSON {
   private static let spanKeys: Set = [
     "delay", "maxDelay", "attempt", "startWithin", "withoutContact", "cpuTime", "age", "longerThan",
     "successWithin", "jitter", "spread", "catchUpWindow", "lateness", "total", "progress",
-    "finishWithin", "killGrace", "span", "period", "window", "expiresAfter",
+    "finishWithin", "killGrace", "wavePause", "waitForHost", "seenWithin", "span", "period",
+    "window", "expiresAfter",
   ]
   private static let userKeys: Set = [
     "config", "payload", "payloadSchema", "labels", "environment",

@@ -83,7 +83,8 @@ struct ModuleJobTable {
     if job.atBoot { runs.append("when a host has booted") }
     if runs.isEmpty, hasAllSchedules { runs = [.muted("when asked")] }
     return [
-      .link(job.name, job.link), job.isCommand ? .muted("a command") : .code(job.handler),
+      .link(job.name, job.link),
+      job.handler.isEmpty ? .muted(job.isCommand ? "a command" : "steps") : .code(job.handler),
       "\(if: !job.isEnabled, "\(Badge.html(state: "DISABLED")) ")\(HTML(runs, separator: "; "))",
       differences(job),
       events.isEmpty || !job.isEnabled

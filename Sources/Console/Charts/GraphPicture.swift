@@ -1,0 +1,62 @@
+/// Boxes on a grid with arrows between them, as SVG.
+enum GraphPicture {
+  typealias Cell = GraphLayout.Cell
+
+  /// Of a box and of the grid, in pixels. Five columns fit a page of 1,280.
+  private static let width = 204
+  private static let height = 40
+  private static let columnStep = 244
+  private static let rowStep = 52
+  private static let margin = 20
+  private static let maxLetters = 27
+
+  static func frame(
+    _ label: String, key: String = "graph", _ cells: [Cell], arrows: [HTML], boxes: [HTML]
+  ) -> HTML {
+    let corners = cells.map(corner)
+    let right = (corners.map(\.x).max() ?? 0) + width + margin
+    let bottom = (corners.map(\.y).max() ?? 0) + rowStep
+    return """
+      <div class="flow" data-key="\(key)"><svg width="\(right)" height="\(bottom)" role="group" \
+      aria-label="\(label)"><g aria-hidden="true">\(arrows)</g>\(boxes)</svg></div>
+      """
+  }
+
+  /// The attribute of the element around a box.
+  static func position(_ cell: Cell) -> HTML {
+    #"transform="translate(\#(corner(cell).x) \#(corner(cell).y))""#
+  }
+
+  static func box(_ name: String, about: String, isRound: Bool = false) -> HTML {
+    """
+    \(if: name.count > maxLetters, "<title>\(name)</title>")\
+    <rect width="\(width)" height="\(height)" rx="\(isRound ? height / 2 : 6)"/>\
+    <text x="\(width / 2)" y="17">\(shortened(name))</text> \
+    <text x="\(width / 2)" y="32">\(shortened(about))</text>
+    """
+  }
+
+  static func arrow(from start: Cell, to end: Cell) -> HTML {
+    let (from, to) = (corner(start), corner(end))
+    let (startX, startY) = (from.x + width, from.y + height / 2)
+    let (endX, endY) = (to.x, to.y + height / 2)
+    let bend = (columnStep - width) / 2
+    // An arrow that passes other columns runs between two rows, where no box is.
+    let way =
+      to.x - from.x == columnStep
+      ? "C\(startX + bend) \(startY) \(endX - bend - 6) \(endY) \(endX - 6) \(endY)"
+      : "h10v-\(rowStep / 2)H\(endX - 14)V\(endY)"
+    return """
+      <path d="M\(startX) \(startY)\(way)H\(endX - 2)"/><path d="M\(endX) \(endY)l-7-4v8z"/>
+      """
+  }
+
+  private static func corner(_ cell: Cell) -> (x: Int, y: Int) {
+    (margin + cell.column * columnStep, rowStep - height + cell.row * rowStep)
+  }
+
+  private static func shortened(_ text: String) -> String {
+    text.count <= maxLetters
+      ? text : "\(text.prefix(maxLetters / 2))…\(text.suffix(maxLetters / 2))"
+  }
+}
