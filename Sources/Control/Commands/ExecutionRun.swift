@@ -100,6 +100,19 @@ struct ExecutionRun: ClusterCommand {
       .wait(mayBeFlow: made.state == .blocked, showsEvents: events)
   }
 
+  private func duplicateLine(_ made: Execution) -> String? {
+    let gets = dryRun ? "would get" : "gets"
+    return switch made.disposition {
+    case .kept: "execution \(made.id) is live with this key; no other is created"
+    case .replaced: "execution \(made.id) has not started, and \(gets) this payload"
+    case .debounced:
+      "execution \(made.id) has not started, and \(gets) this payload and a new window"
+    case .after: "execution \(made.id) runs after the one that has this key"
+    case .throttled: "execution \(made.id) began this key's window; no other is created"
+    default: nil
+    }
+  }
+
   private func submit(on cluster: Cluster) async throws -> Execution {
     switch try await request(FlowFlags.inherited(from: job, by: settings.given, on: cluster)) {
     case .execute(let request):

@@ -20,9 +20,7 @@ enum JobForms {
     let whole = Field("payload", "Payload", .lines(6), hint: "JSON, or nothing.")
     var form = Form(
       "Run \(job.name)",
-      (bySchema?.fields ?? [whole]) + force + options.map { $0.under("Priority, labels and host") },
-      visit,
-      back: job.link)
+      (bySchema?.fields ?? [whole]) + force + folded, visit, back: job.link)
     let other = HTML.link(
       bySchema == nil ? "Fill in fields instead" : "Write the payload as JSON instead",
       visit.here.with("as", bySchema == nil ? "" : "json"))
