@@ -7,8 +7,8 @@ import Units
 enum EveryField {
   /// What no flag and no form offers, and why.
   static let excluded = [
-    "target": "an execution runs on one worker",
-    "child_policy": "there are no flows",
+    "target.mode": "one flag sets it with the count; see FlowTextTests",
+    "target.count": "one flag sets it with the mode",
     "rate.permits": "one flag sets it with the period; see LimitFlagTests",
     "rate.period": "one flag sets it with the permits",
     "force": "an enqueue lacks it; see RequestFlagTests",
@@ -47,6 +47,10 @@ enum EveryField {
       )
     case .list(PoolClaim.typeName):
       ("a=7", .array([.object([.init("pool", .string("a")), .init("units", .number("7"))])]))
+    case .list(FlowStep.typeName):
+      ("a=b", .array([.object([.init("name", .string("a")), .init("job", .string("b"))])]))
+    case .list(EnqueueRequest.typeName):
+      (#"[{"job":"a"}]"#, .array([.object([.init("job", .string("a"))])]))
     case .list:
       ("a=/b", .array([.object([.init("key", .string("a")), .init("pointer", .string("/b"))])]))
     case .choice(let choices):

@@ -17,7 +17,7 @@ import Units
   private func words(for leaf: MessageType.Leaf, in rows: [FlagRow]) throws -> [String] {
     let row = try #require(rows.first { $0.path == leaf.path }, "no flag sets \(leaf.path)")
     var text = EveryField.sample(for: leaf).text
-    if leaf.path == "payload_schema" {
+    if ["payload_schema", "children"].contains(leaf.path) {
       try text.write(toFile: directory.path + "/s.json", atomically: true, encoding: .utf8)
       text = directory.path + "/s.json"
     }

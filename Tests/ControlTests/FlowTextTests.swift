@@ -1,0 +1,81 @@
+import ArgumentParser
+import Messages
+import Testing
+import Units
+
+@testable import Console
+@testable import Control
+
+/// Targets and steps as they are typed, and flows as they are shown.
+@Suite struct FlowTextTests {
+  private func host(_ name: String, _ state: Execution.State, wave: UInt32, error: String = "")
+    -> FlowNode
+  {
+    let execution = Execution(
+      id: state == .blocked ? "" : "0000000D80001", state: state, error: error)
+    return FlowNode(
+      execution: execution, parent: "P", depth: 1, host: name, wave: wave, away: name == "gone")
+  }
+
+  @Test(arguments: ["a", "a=b", "a:b,c", #"a=b:c {"x": "y:z=, "}"#])
+  func stepIsShownAsItIsTyped(text: String) { #expect(FlowStep(text: text)?.text == text) }
+
+  @Test(arguments: ["", "a:", "=b", "a:b,,c", "a:b:c", "a=b=c", "a:b, c", "a {"])
+  func malformedStepIsRefused(text: String) { #expect(FlowStep(text: text) == nil) }
+
+  @Test(
+    arguments: [
+      ("all", Target(mode: .all, wave: 2)), ("7", Target(mode: .count, count: 7, wave: 2)),
+      ("", nil),
+    ] as [(String, Target?)])
+  func flagAndFormChangeTheHostsAlike(text: String, wanted: Target?) async throws {
+    let stored = Job(name: "j", target: Target(mode: .count, count: 3, wave: 2))
+    let update = try await JobUpdate.asyncParse(["j", "--target", text]).request(for: stored)
+    #expect(update.job?.target == wanted && update.updateMask == ["target"])
+    let values = FormValues(posting: ["target": text], to: JobEditor.fields(stored))
+    #expect(try JobEditor.read(values, into: stored).target == wanted)
+  }
+
+  @Test func eachWaveIsPrintedOnceWhenItHasEnded() {
+    var progress = FlowProgress()
+    var nodes = [
+      FlowNode(execution: Execution(id: "P", state: .blocked)), host("a", .running, wave: 1),
+      host("b", .completed, wave: 1), host("gone", .blocked, wave: 2),
+    ]
+    let first = progress.update(nodes)
+    #expect(first.lines == [" away: gone"] && first.current == "wave 1 of 2  ▸ a ✓ b")
+    nodes[1] = host("a", .failed, wave: 1, error: "full")
+    let second = progress.update(nodes)
+    #expect(second.lines == [" wave 1 of 2  ✗ a full  ✓ b"])
+    nodes[3] = host("gone", .expired, wave: 2)
+    nodes[0].execution?.state = .failed
+    let third = progress.update(nodes)
+    #expect(third.lines == [" wave 2 of 2  ? gone away"] && third.current.isEmpty)
+    #expect(
+      FlowText.summary(nodes)
+        == "1 of 3 COMPLETED, 1 FAILED: a, 1 AWAY: gone      again on those: clusterctl execution requeue P --failed"
+    )
+  }
+
+  @Test func aThousandHostsFitALineAndAPage() {
+    let nodes = (0..<1_000).map { (place: UInt32) in
+      host(
+        "hv\(place).fra.example.org", place == 7 ? .failed : .completed, wave: place / 5 + 1,
+        error: "full")
+    }
+    #expect(FlowText.hosts(nodes) == "✓ 999 completed  ✗ hv7.fra.example.org full ")
+    let page = String(decoding: HostGrid(parent: "P", nodes: nodes).html.bytes, as: UTF8.self)
+    #expect(page.utf8.count < 90 << 10)
+    #expect(page.contains(#"title="hv999 COMPLETED""#) && page.contains(">hv7.fra.example.org<"))
+    #expect(HostGrid.commonDomain(["10.0.0.1", "11.0.0.1"]).isEmpty)
+  }
+
+  @Test func stepsStandAfterAllThatTheyNeed() {
+    let steps = [("d", ["a", "c"]), ("c", ["a"]), ("b", ["a"]), ("a", [])]
+    let graph = FlowGraph(
+      steps.map { FlowGraph.Box(key: $0, needs: $1, title: $0, about: "", link: .jobs) })
+    #expect(graph.cells.mapValues(\.column) == ["a": 0, "b": 1, "c": 1, "d": 2])
+    #expect(Set(graph.cells.values).count == 4)
+    #expect(graph.arrows.map { $0.from + $0.to } == ["ac", "ab", "cd"])
+  }
+}

@@ -1,0 +1,159 @@
+"""Steps, children and targets, with real nodes and workers."""
+
+import json
+import re
+import subprocess
+
+from modules import PATH, Case, NodeCase, free_port, write
+from nodes import BIN, ROOT, eventually
+
+# Finds its host in the name of its worker's folder. It waits while HOST.hold exists.
+INSTALL = """
+    #!/bin/sh
+    cd "$(dirname "$0")"
+    host=$(echo "$CARILLON_PAYLOAD" | grep -o '/hv[0-9]/' | tr -d /)
+    [ -e $host.full ] && exit 100
+    echo "begin $host $*" >> journal
+    while [ -e $host.hold ]; do sleep 0.05; done
+    echo "end $host $*" >> journal
+"""
+READERS = {
+    "large.py": "def run(c):\n    return c.step[0] * 200_000\n",
+    "read.py": """
+        def run(c):
+            sizes = [len(c.results[step]) for step in "abc"]
+            return [c.parent, c.step, sizes, c.results["each"], c.children[-1].state]
+    """,
+    "read.ts": """
+        export default (c: any) => {
+          const sizes = [..."abc"].map((step) => c.results[step].length);
+          return [c.parent, c.step, sizes, c.results.each, c.children.at(-1).state];
+        };
+    """,
+    "read.sh": """
+        #!/bin/sh
+        jq -s '[env.CARILLON_PARENT, env.CARILLON_STEP, (.[0] | [.a, .b, .c | length], .each), .[1][-1].state]' \\
+          "$CARILLON_RESULTS" "$CARILLON_CHILDREN" >&3
+    """,
+}
+
+
+class FlowCase(NodeCase):
+    def host(self, name):
+        labels = ["--label", f"host={name}", "--label", "role=hypervisor"]
+        return self.worker(name, *labels, "--worker-path", PATH)
+
+    def json(self, *arguments):
+        return [json.loads(line) for line in self.ctl(*arguments, "-o", "json").stdout.splitlines()]
+
+    def result_of(self, execution):
+        return self.json("execution", "get", execution)[0]["result"]
+
+
+class Flows(FlowCase):
+    def test_results_beyond_a_lease_reach_every_kind_of_handler(self):
+        readers = {"py": "read.py#run", "ts": "read.ts", "sh": "read.sh"}
+        needs = ["a", "b", "c", "each", "broken"]
+        steps = [{"name": name, "job": name if name[1:] else "large"} for name in needs]
+        steps += [{"name": name, "needs": needs} for name in readers]
+        jobs = [{"name": name, "handler": one, "retries": 0} for name, one in readers.items()] + [
+            {"name": "large", "handler": "large.py#run"},
+            {"name": "each", "command": "echo 7 >&3", "target": {"mode": "all"}},
+            {"name": "broken", "command": "false"},
+            {"name": "all", "steps": steps, "childPolicy": "ignore"},
+        ]
+        files = READERS | {"module.json": json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})}
+        self.ctl("module", "apply", write(self.folder / "m", files))
+        self.host("hv1")
+        self.assertIn("7 of 8 COMPLETED", self.ctl("execution", "run", "all", "--wait").stdout)
+        parent = self.json("execution", "get", "all")[0]["id"]
+        for name in readers:
+            self.assertEqual(self.result_of(name), [parent, name, [200_000] * 3, {"hv1": 7}, "FAILED"])
+
+    def test_children_from_a_file_and_a_run_that_keeps_the_waves_of_its_job(self):
+        self.host("hv1")
+        self.ctl("job", "create", "part", "--command", "cat >&3")
+        self.ctl("job", "create", "sum", "--command", "jq 'map(.result) | add' $CARILLON_CHILDREN >&3")
+        run = ["execution", "run", "sum", "--children", "-", "--wait"]
+        refused = self.ctl(*run, stdin='[\n{"job": "part", "paylaod": 1}]', status=65)
+        self.assertRegex(refused.stderr, "line 2.*\n.*did you mean payload")
+        parts = json.dumps([{"job": "part", "payload": n} for n in (3, 4)])
+        self.assertRegex(self.ctl(*run, stdin=parts).stdout, "(?s)✓ part.*✓ part.*result 7")
+
+        self.ctl("job", "update", "part", "--target", "all", "--wave", "5", "--stop-after", "2")
+        [ran] = self.json("execution", "run", "part", "--target", "1", "--stop-after", "0", "--wait")
+        self.assertEqual(ran["target"], {"mode": "COUNT", "count": 1, "wave": 5})
+        self.assertEqual(self.json("execution", "get", "part")[0]["id"], ran["id"])
+
+
+class Fleet(FlowCase):
+    def setUp(self):
+        Case.setUp(self)
+        addresses = {f"n{number}": f"127.0.0.1:{free_port()}" for number in (1, 2, 3)}
+        self.endpoint, self.nodes = ",".join(addresses.values()), {}
+        for name, address in addresses.items():
+            flags = ["--name", name, "--listen", address, "--join", self.endpoint]
+            flags += ["--data", self.folder / name] + ["--found"] * (name == "n1")
+            self.nodes[name] = self.start(BIN / "clusterd", *flags)
+
+        def is_ready():
+            status = json.loads(self.ctl("status", "-o", "json", status=None).stdout or "{}")
+            return status.get("votersUp") == 3 and int(status.get("machineVersion", 0)) >= 9
+
+        eventually("three voters at the newest machine version", is_ready)
+
+    def follow(self, *arguments):
+        command = [BIN / "clusterctl", "execution", *arguments, "--wait", "--endpoint", self.endpoint]
+        process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        self.addCleanup(process.kill)
+        return process
+
+    def journal(self):
+        return (self.folder / "journal").read_text().splitlines()
+
+    def approve(self, lines):
+        [waiting] = eventually("an approval is wanted", lambda: self.json("execution", "approvals"))
+        self.assertRegex(self.ctl("execution", "flow", waiting["id"]).stdout, "hv7 +PLANNED")
+        self.assertEqual(len(self.journal()), lines)
+        self.ctl("execution", "approve", waiting["id"])
+
+    def test_the_example_patches_each_host_once_in_waves_while_the_leader_is_killed(self):
+        hosts = [f"hv{number}" for number in range(1, 8)]
+        write(self.folder, {"install": INSTALL, "journal": "", "hv3.hold": "", "hv6.full": ""})
+        for name in hosts:
+            self.host(name)
+        self.ctl("module", "apply", ROOT / "cluster/examples/fleet")
+        config = json.dumps({"command": [str(self.folder / "install")]})
+        self.ctl("job", "update", "patch-host", "--config", config, "--wave-pause", "100ms")
+
+        run = self.follow("run", "rollout", "--payload", '{"packages": ["openssl"]}')
+        self.approve(lines=0)
+        middle = {"begin hv3 openssl", "end hv4 openssl"}
+        eventually("the middle of the second wave", lambda: middle <= set(self.journal()))
+        self.nodes[self.json("status")[0]["leader"]].kill()
+        # The new leader answers, and knows that the wave has not ended.
+        self.assertRegex(self.ctl("execution", "flow", "rollout").stdout, "(?s)hv3 +RUNNING.*hv5 +PLANNED")
+        (self.folder / "hv3.hold").unlink()
+        said = run.communicate(timeout=60)[0]
+        self.assertEqual(run.returncode, 1, said)
+        self.assertEqual(
+            re.findall("patch: (wave .*)", said),
+            [
+                "wave 1 of 4  ✓ hv1 ✓ hv2",
+                "wave 2 of 4  ✓ hv3 ✓ hv4",
+                "wave 3 of 4  ✓ hv5 ✗ hv6 the installation ended with exit code 100",
+            ],
+        )
+
+        (self.folder / "hv6.full").unlink()
+        run = self.follow(*re.search("again on those: clusterctl execution (.*)", said)[1].split())
+        self.approve(lines=10)
+        said = run.communicate(timeout=60)[0]
+        self.assertEqual(run.returncode, 0, said)
+        once = [f"{what} {host} openssl" for what in ("begin", "end") for host in hosts]
+        self.assertEqual(sorted(self.journal()), once)
+        wave = dict(zip(hosts, (1, 1, 2, 2, 3, 4, 4), strict=True))
+        order = [wave[line.split()[1]] for line in self.journal()]
+        self.assertEqual(order, sorted(order))
+        self.assertEqual(self.result_of("report-patch"), {"packages": ["openssl"], "hosts": hosts})
+        self.assertEqual(len(self.json("execution", "list", "--job", "plan-patch")), 1)
