@@ -7,11 +7,15 @@ class Flows(ConsoleTest):
     def join(self, host):
         """A worker that is only a session."""
         hello = {"name": host, "labels": {"host": host}, "queues": ["fleet"], "capacity": 1}
-        return self.site.post("/sessions", **hello, handlers=[{"name": "patch"}])["welcome"]["session"]
+        return self.site.post("/sessions", **hello, handlers=[{"name": "patch"}])["welcome"][
+            "session"
+        ]
 
     def end(self, session, how, **more):
         [lease] = self.site.post(f"/sessions/{session}:lease", count=1, wait="10s")["leases"]
-        self.site.post(f"/sessions/{session}:{how}", execution=lease["execution"], token=lease["token"], **more)
+        self.site.post(
+            f"/sessions/{session}:{how}", execution=lease["execution"], token=lease["token"], **more
+        )
 
     def look(self, name):
         self.assertEqual(violations(self.page), [])
@@ -38,8 +42,10 @@ class Flows(ConsoleTest):
         self.fill({"Name": "rollout", "Steps": "a=patch:b\nb=patch:a"})
         self.tolerate(400, 422)
         self.press("Create")
-        self.sees("cycle")
-        steps = 'keys=rotate-keys {"password":"hunter2"}\nbackup-database\npatch:keys,backup-database'
+        self.sees("wait for each other")
+        steps = (
+            'keys=rotate-keys {"password":"hunter2"}\nbackup-database\npatch:keys,backup-database'
+        )
         self.fill({"Steps": steps + "\ncheck=rotate-keys:patch,keys"})
         self.press("Create")
         self.assertNotIn("hunter2", self.page.content())

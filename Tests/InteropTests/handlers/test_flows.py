@@ -32,8 +32,8 @@ READERS = {
     """,
     "read.sh": """
         #!/bin/sh
-        jq -s '[env.CARILLON_PARENT, env.CARILLON_STEP, (.[0] | [.a, .b, .c | length], .each), .[1][-1].state]' \\
-          "$CARILLON_RESULTS" "$CARILLON_CHILDREN" >&3
+        jq -s '[env.CARILLON_PARENT, env.CARILLON_STEP, (.[0] | [.a, .b, .c | length], .each),
+          .[1][-1].state]' "$CARILLON_RESULTS" "$CARILLON_CHILDREN" >&3
     """,
 }
 
@@ -62,18 +62,24 @@ class Flows(FlowCase):
             {"name": "broken", "command": "false"},
             {"name": "all", "steps": steps, "childPolicy": "ignore"},
         ]
-        files = READERS | {"module.json": json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})}
+        files = READERS | {
+            "module.json": json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})
+        }
         self.ctl("module", "apply", write(self.folder / "m", files))
         self.host("hv1")
         self.assertIn("7 of 8 COMPLETED", self.ctl("execution", "run", "all", "--wait").stdout)
         parent = self.json("execution", "get", "all")[0]["id"]
         for name in readers:
-            self.assertEqual(self.result_of(name), [parent, name, [200_000] * 3, {"hv1": 7}, "FAILED"])
+            self.assertEqual(
+                self.result_of(name), [parent, name, [200_000] * 3, {"hv1": 7}, "FAILED"]
+            )
 
     def test_children_from_a_file_and_a_run_that_keeps_the_waves_of_its_job(self):
         self.host("hv1")
         self.ctl("job", "create", "part", "--command", "cat >&3")
-        self.ctl("job", "create", "sum", "--command", "jq 'map(.result) | add' $CARILLON_CHILDREN >&3")
+        self.ctl(
+            "job", "create", "sum", "--command", "jq 'map(.result) | add' $CARILLON_CHILDREN >&3"
+        )
         run = ["execution", "run", "sum", "--children", "-", "--wait"]
         refused = self.ctl(*run, stdin='[\n{"job": "part", "paylaod": 1}]', status=65)
         self.assertRegex(refused.stderr, "line 2.*\n.*did you mean payload")
@@ -81,7 +87,9 @@ class Flows(FlowCase):
         self.assertRegex(self.ctl(*run, stdin=parts).stdout, "(?s)✓ part.*✓ part.*result 7")
 
         self.ctl("job", "update", "part", "--target", "all", "--wave", "5", "--stop-after", "2")
-        [ran] = self.json("execution", "run", "part", "--target", "1", "--stop-after", "0", "--wait")
+        [ran] = self.json(
+            "execution", "run", "part", "--target", "1", "--stop-after", "0", "--wait"
+        )
         self.assertEqual(ran["target"], {"mode": "COUNT", "count": 1, "wave": 5})
         self.assertEqual(self.json("execution", "get", "part")[0]["id"], ran["id"])
 
@@ -103,8 +111,17 @@ class Fleet(FlowCase):
         eventually("three voters at the newest machine version", is_ready)
 
     def follow(self, *arguments):
-        command = [BIN / "clusterctl", "execution", *arguments, "--wait", "--endpoint", self.endpoint]
-        process = subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True)
+        command = [
+            BIN / "clusterctl",
+            "execution",
+            *arguments,
+            "--wait",
+            "--endpoint",
+            self.endpoint,
+        ]
+        process = subprocess.Popen(
+            command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True
+        )
         self.addCleanup(process.kill)
         return process
 
@@ -132,7 +149,9 @@ class Fleet(FlowCase):
         eventually("the middle of the second wave", lambda: middle <= set(self.journal()))
         self.nodes[self.json("status")[0]["leader"]].kill()
         # The new leader answers, and knows that the wave has not ended.
-        self.assertRegex(self.ctl("execution", "flow", "rollout").stdout, "(?s)hv3 +RUNNING.*hv5 +PLANNED")
+        self.assertRegex(
+            self.ctl("execution", "flow", "rollout").stdout, "(?s)hv3 +RUNNING.*hv5 +PLANNED"
+        )
         (self.folder / "hv3.hold").unlink()
         said = run.communicate(timeout=60)[0]
         self.assertEqual(run.returncode, 1, said)

@@ -38,7 +38,7 @@ enum ExecutionsPage {
       [
         .heading("Executions", actions: actions),
         views(
-          query, listing, list.counts, deadLetters: try? await visit.status().deadLetters, at: first
+          query, listing, list.counts, status: try? await visit.status(), at: first
         ),
         bar.html(
           .executions, listing,
@@ -116,7 +116,7 @@ enum ExecutionsPage {
 
   /// The counts are those of the cluster, so they are shown only where nothing else narrows the list.
   private static func views(
-    _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], deadLetters: UInt64?,
+    _ query: ExecutionQuery, _ listing: Listing, _ counts: [Count], status: ClusterStatus?,
     at page: Link
   ) -> HTML {
     let rest = FilterText.replacingState(in: listing.filter, with: "")
@@ -124,11 +124,13 @@ enum ExecutionsPage {
     let typed =
       query.search.isFilter ? FilterText.replacingState(in: query.typed, with: "") : listing.typed
     let base = page.with("filter", listing.isRefused ? "" : typed)
+    let blocked: UInt64? = status?.queues.reduce(0) { $0 + $1.blocked }
+    let ofStatus = ["dead": status?.deadLetters, "blocked": blocked]
     return .tabs(
       "States",
       ExecutionQuery.views.map { view in
         let sum = counts.filter { view.counts.contains($0.name) }.reduce(0) { $0 + $1.count }
-        let count = view.key == "dead" ? deadLetters : view.counts.isEmpty ? nil : sum
+        let count = ofStatus[view.key] ?? (view.counts.isEmpty ? nil : sum)
         let number = rest.isEmpty && !counts.isEmpty ? count?.grouped : nil
         let label: HTML = "\(view.title) \(HTML.muted(.text(number ?? "")))"
         return (label, base.with("state", view.key), asked == Set(FilterText.terms(of: view.term)))
