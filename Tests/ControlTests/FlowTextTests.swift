@@ -53,7 +53,8 @@ import Units
     #expect(third.lines == [" wave 2 of 2  ? gone away"] && third.current.isEmpty)
     #expect(
       FlowText.summary(nodes)
-        == "1 of 3 COMPLETED, 1 FAILED: a, 1 AWAY: gone      again on those: clusterctl execution requeue P --failed"
+        == "1 of 3 COMPLETED, 1 FAILED: a, 1 AWAY: gone      "
+        + "again on those: clusterctl execution requeue P --failed"
     )
   }
 

@@ -241,6 +241,7 @@ struct ExecutionLogs: ClusterCommand {
   func run(on cluster: Cluster) async throws {
     let id = try await ExecutionID.resolve(execution, on: cluster)
     let isText = cluster.output == .table || cluster.output == .wide
+    if isText { await reportChildren(of: id, on: cluster) }
     if follow {
       return try await ExecutionWaiter.wait(for: id, on: cluster) {
         let printer = LogPrinter(text: isText)
@@ -269,6 +270,16 @@ struct ExecutionLogs: ClusterCommand {
       request.pageToken = page.lines.isEmpty ? "" : page.nextPageToken
     } while !request.pageToken.isEmpty
     printer.finish()
+  }
+
+  /// Errors are left to the call that reads the log.
+  private func reportChildren(of id: String, on cluster: Cluster) async {
+    let found: Execution? = try? await cluster.read(
+      Methods.ExecutionService.getExecution, GetExecutionRequest(execution: id, omitPayload: true),
+      timeout: .seconds(1))
+    guard let found, found.children > 0, found.attempt == 0 else { return }
+    Terminal.printError(
+      "its steps, hosts or children have the logs: clusterctl execution flow \(id)")
   }
 
   /// Without `--attempt` the newest one is shown. Says once, at the beginning, that there were

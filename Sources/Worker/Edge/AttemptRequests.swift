@@ -6,7 +6,8 @@ import Sandbox
 import Units
 
 /// Fetches the secrets and results of attempts that are about to start. It asks again until the cluster
-/// answers or the attempt is ended, so that a change of leader fails nothing. Only used on the event loop.
+/// answers or the attempt is ended, so that a change of leader fails nothing.
+/// Only used on the event loop.
 final class AttemptRequests {
   typealias Completion<Value> = (Result<Value, HandlerProgram.Refusal>) -> Void
 

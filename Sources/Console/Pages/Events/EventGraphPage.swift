@@ -62,7 +62,8 @@ struct EventGraphPage {
     let about = (state.isEmpty ? "" : state + " ") + kind + (module.isEmpty ? "" : " of " + module)
     return """
       <a href="\(link(node))" class="\(node.isEvent ? "signal" : "actor")" data-state="\(state)" \
-      \(GraphPicture.position(cell))>\(GraphPicture.box(node.name, about: about, isRound: node.isEvent))</a>
+      \(GraphPicture.position(cell))>\
+      \(GraphPicture.box(node.name, about: about, isRound: node.isEvent))</a>
       """
   }
 

@@ -57,7 +57,7 @@ enum ExecutionPage {
       case .running: "for \(age) \(execution.why)"
       case .pending: "for \(age)"
       case .blocked where execution.children > 0:
-        "until \(execution.childrenOpen.grouped) more of \(execution.children.grouped) have ended"
+        "with \(execution.childrenOpen.grouped) of \(execution.children.grouped) to go"
       case .blocked: "since \(HTML.time(execution.createTime))"
       case .delayed: execution.why
       case _ where execution.isOnlyParent:

@@ -51,8 +51,8 @@ struct FlowGraph {
 
   private func html(_ box: Box) -> HTML {
     """
-    <a href="\(box.link)" class="step \(box.look?.rawValue ?? "")" \(GraphPicture.position(cell(box.key)))>\
-    \(GraphPicture.box(box.title, about: box.about))</a>
+    <a href="\(box.link)" class="step \(box.look?.rawValue ?? "")" \
+    \(GraphPicture.position(cell(box.key)))>\(GraphPicture.box(box.title, about: box.about))</a>
     """
   }
 }

@@ -45,6 +45,7 @@ struct FlowFollower: Sendable {
   private func followMembers() async throws -> String? {
     var (progress, answered) = (FlowProgress(), TimeText.now())
     var pause = Timeout.milliseconds(50)
+    var isAnnounced = false
     defer { show(current: "") }
     while true {
       do {
@@ -52,6 +53,10 @@ struct FlowFollower: Sendable {
         answered = TimeText.now()
         let (lines, current) = progress.update(nodes)
         show(current: "")
+        if !isAnnounced, nodes.count > 1 {
+          Terminal.print("execution \(id)")
+          isAnnounced = true
+        }
         for line in lines { Terminal.print(line) }
         guard let top = nodes.first?.execution else { return nil }
         guard top.state == .blocked else {
