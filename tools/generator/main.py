@@ -10,6 +10,7 @@ import carriers
 import comments
 import methods
 import model
+import python
 import rules
 import swift
 
@@ -21,6 +22,7 @@ OWNED = (
     "Sources/Functions/Generated",
     "Sources/Messages/Generated",
     "Sources/Gateway/Generated",
+    "proto/python/carillon/api",
 )
 BY_HAND = {
     "Sources/CMessages/include/arena.h",
@@ -62,6 +64,7 @@ def make():
     outputs.update(methods.methods(files, table))
     outputs.update(comments.comments(files))
     outputs.update(assets.assets())
+    outputs.update(python.outputs(files))
     return outputs
 
 
@@ -72,7 +75,7 @@ def present():
         for folder, _, files in os.walk(owned):
             for name in files:
                 path = os.path.join(folder, name)
-                if path not in BY_HAND:
+                if path not in BY_HAND and "__pycache__" not in path:
                     with open(path) as source:
                         found[path] = source.read()
     return found

@@ -1,0 +1,152 @@
+"""Calls with their retries. They are generators of steps, so that one text serves threads and asyncio."""
+
+from __future__ import annotations
+
+import asyncio
+import contextlib
+import math
+import random
+import time
+import uuid
+from collections.abc import Generator, Sequence
+from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar, Union
+
+import grpc
+
+from ._errors import error_of_call, trailers
+from ._method import Method, Request, Response
+from ._nodes import Credentials, Nodes, logger
+
+if TYPE_CHECKING:
+    from typing_extensions import Unpack
+
+#: After this many seconds a silent node is left for the next. It doubles, for calls that are slow.
+FIRST_PATIENCE = 2.0
+#: An election takes less, and is not worth a warning.
+QUIET_OUTAGE = 2.0
+
+
+class Send(NamedTuple):
+    stub: grpc.UnaryUnaryMultiCallable[bytes, bytes]
+    body: bytes
+    timeout: float
+    metadata: tuple[tuple[str, str], ...]
+
+
+T = TypeVar("T")
+#: Yields seconds to sleep, or a request, for which it gets the ended call.
+Steps = Generator[Union[Send, float], Any, T]
+
+
+class Caller:
+    def __init__(
+        self,
+        endpoints: str | Sequence[str] | None = None,
+        *,
+        timeout: float = 30,
+        **credentials: Unpack[Credentials],
+    ) -> None:
+        """`timeout` is for how many seconds a call is tried."""
+        if not 0 < timeout < math.inf:
+            raise ValueError(f"timeout is a positive number of seconds, not {timeout!r}")
+        self._nodes = Nodes(endpoints, credentials)
+        self._timeout = timeout
+
+    def close(self) -> None:
+        self._nodes.close()
+
+
+def retried(
+    nodes: Nodes,
+    method: Method[Request, Response],
+    request: Request,
+    timeout: float,
+    key: str | None = None,
+    patience: float = FIRST_PATIENCE,
+) -> Steps[Response]:
+    # The same key needs the same bytes, also from another process.
+    body = request.SerializeToString(deterministic=True)
+    keys: tuple[tuple[str, str], ...] = ()
+    if key is not None:
+        if not (0 < len(key) <= 128 and key.isascii() and key.isprintable()):
+            raise ValueError(
+                f"an idempotency key has 1 to 128 printable ASCII characters, not {key!r}"
+            )
+        keys = (("idempotency-key", key),)
+    elif method.needs_key:
+        keys = (("idempotency-key", uuid.uuid4().hex), ("idempotency-ttl", f"{int(timeout) + 60}s"))
+    start, pause, has_warned = time.monotonic(), 0.02, False
+    while True:
+        address = nodes.preferred
+        left = start + timeout - time.monotonic()
+        call = yield Send(
+            nodes.channel(address).unary_unary(method.path),
+            body,
+            min(patience, left),
+            keys + nodes.metadata(),
+        )
+        if call.code() == grpc.StatusCode.OK:
+            nodes.follow(trailers(call).get("carillon-leader", ""))
+            return method.response.FromString(call.result())
+        error = error_of_call(call)
+        if error.is_outage:
+            nodes.avoid(address, error)
+        elif error.retry_after is None:
+            raise error
+        if error.code == grpc.StatusCode.DEADLINE_EXCEEDED:
+            patience = max(patience, min(patience * 2, 60))
+        wait = max(error.retry_after or 0, pause * random.uniform(0.5, 1))
+        spent = time.monotonic() - start
+        # A try without time to be answered would only hide this error.
+        if spent + wait + 0.05 >= timeout:
+            raise error
+        if spent >= QUIET_OUTAGE and not has_warned:
+            has_warned = True
+            logger.warning("waiting for the cluster at %s: %s", ",".join(nodes.addresses), error)
+        yield wait
+        pause = min(pause * 1.6, 1)
+
+
+def run(steps: Steps[T]) -> T:
+    call: Any = None
+    while True:
+        try:
+            step = steps.send(call)
+        except StopIteration as end:
+            value: T = end.value
+            return value
+        if isinstance(step, Send):
+            try:
+                _, call = step.stub.with_call(step.body, step.timeout, step.metadata)
+            except grpc.RpcError as failed:
+                call = failed.with_traceback(None)
+        else:
+            time.sleep(step)
+
+
+async def run_async(steps: Steps[T]) -> T:
+    call: Any = None
+    while True:
+        try:
+            step = steps.send(call)
+        except StopIteration as end:
+            value: T = end.value
+            return value
+        call = await (_send(step) if isinstance(step, Send) else asyncio.sleep(step))
+
+
+async def _send(step: Send) -> Any:
+    """Without `grpc.aio`, whose channels belong to one event loop."""
+    loop, ended = asyncio.get_running_loop(), asyncio.Event()
+
+    def wake(_: object) -> None:
+        with contextlib.suppress(RuntimeError):  # The loop is closed.
+            loop.call_soon_threadsafe(ended.set)
+
+    call = step.stub.future(step.body, step.timeout, step.metadata)
+    call.add_done_callback(wake)
+    try:
+        await ended.wait()
+    finally:
+        call.cancel()
+    return call

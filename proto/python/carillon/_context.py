@@ -1,0 +1,174 @@
+from __future__ import annotations
+
+import base64
+import re
+from datetime import datetime, timezone
+from typing import Any
+
+from google.protobuf.duration_pb2 import Duration
+
+from . import api
+from ._values import Child, Event, decode, duration, encode, sendable, time_of, timestamp
+from ._work.attempt import Attempt
+
+_MAX_EVENTS = 1000
+_MAX_EVENT_BYTES = 4 << 20
+_MAX_DELAY = 31 * 24 * 3600
+# A requeue of a listener's execution has the event in its payload, and nowhere else.
+_EVENT_ORIGINS = (api.Execution.EVENT, api.Execution.REQUEUE)
+
+
+class Context:
+    """What a handler is told, and how it reports. A module's functions get the same."""
+
+    def __init__(
+        self, attempt: Attempt, secrets: dict[str, bytes], children: list[api.ChildResult]
+    ) -> None:
+        lease = attempt.lease
+        self._attempt, self._secrets = attempt, secrets
+        self._events: list[api.EventDraft] = []
+        self._event_bytes = 0
+        self._retry: dict[str, Any] = {}
+        #: `{}` if there is none; bytes if it is not JSON. For a listener: its event's payload.
+        self.payload: Any = decode(lease.payload, lease.content_type, {})
+        #: Only a listener has one.
+        self.event = _event(self.payload) if lease.origin in _EVENT_ORIGINS else None
+        if self.event:
+            self.payload = self.event.payload
+        #: The job's config; `{}` if there is none.
+        self.config: Any = decode(lease.config, "", {})
+        self.execution = lease.execution
+        self.job = lease.job
+        #: The execution of which this one is a step, a host or a child; else None.
+        self.parent = lease.parent or None
+        self.step = lease.step or None
+        #: The steps that it needs, and then its children.
+        self.children = list(map(_child, children))
+        #: The result of each step that it needs; of a step with a target, the result of each host.
+        self.results = _results(self.children) if children else {}
+        #: From 1.
+        self.attempt = lease.attempt
+        self.max_attempts = lease.max_attempts
+        #: The fencing token.
+        self.token = lease.token
+        #: Set at a cancellation, a timeout, the end of a drain, or the loss of the lease.
+        self.signal = attempt.signal
+
+    @property
+    def due(self) -> datetime:
+        """When the schedule was due; without one, when the execution was requested."""
+        return time_of(self._attempt.lease.due.due_time)
+
+    @property
+    def deadline(self) -> datetime:
+        """When the attempt times out."""
+        return time_of(self._attempt.lease.deadline_time)
+
+    def log(self, *values: object) -> None:
+        """Writes one line to the attempt's log, like `print`."""
+        self._attempt.write(" ".join(map(str, values)) + "\n", api.LogLine.STDOUT)
+
+    def secret(self, name: str) -> str:
+        """The value of a secret that the job names. Raises `LookupError` for any other."""
+        return self.secret_bytes(name).decode()
+
+    def secret_bytes(self, name: str) -> bytes:
+        if name not in self._secrets:
+            raise LookupError(f'the job has no secret {name!r}: name it under its "secrets"')
+        return self._secrets[name]
+
+    def progress(self, percent: float, message: str = "") -> None:
+        """`percent` is from 0 to 100."""
+        if not 0 <= percent <= 100:
+            raise ValueError(f"progress is a number from 0 to 100, not {percent!r}")
+        self._attempt.activity += 1
+        if self._attempt.end is None:
+            self._attempt.progress = (
+                int(percent),
+                sendable(self._attempt.masker.text(str(message)), 512),
+            )
+
+    def emit(
+        self, name: str, payload: Any = None, *, key: str = "", not_before: datetime | None = None
+    ) -> None:
+        """Publishes an event when the attempt completes. A failed attempt publishes none."""
+        masker = self._attempt.masker
+        if not isinstance(name, str) or not re.fullmatch(
+            r"[\w-]+(\.[\w-]+)*", masker.secrets(name), re.ASCII
+        ):
+            raise ValueError(
+                f"{name!r} is no event name: dotted parts of letters, digits, '_' and '-'"
+            )
+        event = api.EventDraft(
+            name=name,
+            payload=masker.json(encode(payload, f"the payload of {name}")),
+            key=masker.secrets(str(key)),
+            not_before_time=timestamp(not_before),
+        )
+        size = self._event_bytes + event.ByteSize()
+        if len(self._events) >= _MAX_EVENTS or size > _MAX_EVENT_BYTES:
+            raise ValueError(f"an attempt emits at most {_MAX_EVENTS} events, with 4 MiB in all")
+        self._attempt.activity += 1
+        self._event_bytes = size
+        self._events.append(event)
+
+    def retry_after(self, seconds: float) -> None:
+        """If this attempt fails, the next one starts after so many seconds at the earliest."""
+        self._retry = {"retry_after": _span(seconds, 0)}
+
+    def no_retry(self) -> None:
+        """If this attempt fails, there is no further one."""
+        self._retry = {"final": True}
+
+    def snooze(self, seconds: float) -> None:
+        """Runs the execution again after so many seconds. This attempt uses up no try."""
+        self._retry = {"snooze": _span(seconds, 1)}
+
+    def hold(self, seconds: float, scope: str = "key", name: str = "") -> None:
+        """Like `snooze`, and nothing else of its "key", "job", "queue" or "pool" starts meanwhile."""
+        if scope not in ("key", "job", "queue", "pool"):
+            raise ValueError(f"the scope of hold is one of key, job, queue, pool, not {scope!r}")
+        name = self._attempt.masker.secrets(str(name))
+        self._retry = {"hold": api.Hold(scope=scope.upper(), name=name, span=_span(seconds, 1))}
+
+
+def _span(seconds: float, min_seconds: float) -> Duration | None:
+    if not isinstance(seconds, (int, float)) or not 0 <= seconds <= _MAX_DELAY:
+        raise ValueError(f"a delay is a number of seconds from 0 to {_MAX_DELAY}, not {seconds!r}")
+    return duration(max(seconds, min_seconds))
+
+
+def _child(one: api.ChildResult) -> Child:
+    state, result = api.Execution.State.Name(one.state), decode(one.result, one.content_type)
+    return Child(one.execution, one.job, one.step, one.host, state, one.error, result)
+
+
+def _results(children: list[Child]) -> dict[str, Any]:
+    hosts: dict[str, dict[str, Any]] = {}
+    for child in children:
+        if child.step and child.host:
+            hosts.setdefault(child.step, {})[child.host] = child.result
+    return {child.step: hosts.get(child.step, child.result) for child in children if child.step}
+
+
+def _event(payload: Any) -> Event | None:
+    if (
+        not isinstance(payload, dict)
+        or not {"event", "id", "offset", "time", "source"} <= payload.keys()
+    ):
+        return None
+    inner = payload.get("payload")
+    if "payload_base64" in payload:
+        inner = base64.b64decode(payload["payload_base64"])
+    form = "%Y-%m-%dT%H:%M:%S.%fZ" if "." in payload["time"] else "%Y-%m-%dT%H:%M:%SZ"
+    return Event(
+        name=payload["event"],
+        id=payload["id"],
+        offset=payload["offset"],
+        time=datetime.strptime(payload["time"], form).replace(tzinfo=timezone.utc),
+        source=payload["source"],
+        key=payload.get("key", ""),
+        payload={} if inner is None else inner,
+        count=payload.get("count", 1),
+        replayed=payload.get("replayed", False),
+    )

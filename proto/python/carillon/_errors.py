@@ -1,0 +1,83 @@
+from __future__ import annotations
+
+from typing import Any
+
+from grpc import StatusCode
+
+from . import api
+from ._values import seconds
+
+_CODES = {code.value[0]: code for code in StatusCode}
+
+
+class Error(Exception):
+    """The cluster has refused a call, or has not answered in time."""
+
+    def __init__(
+        self,
+        code: StatusCode,
+        message: str,
+        reason: str = "",
+        field: str = "",
+        retry_after: float | None = None,
+    ) -> None:
+        super().__init__(code, message)
+        self.code = code
+        self.message = message
+        #: Stable, such as `QUEUE_FULL`. Empty if no node has answered.
+        self.reason = reason
+        #: The path of the request's wrong field.
+        self.field = field
+        #: Seconds, if the cluster says that a retry helps.
+        self.retry_after = retry_after
+
+    def __str__(self) -> str:
+        return f"{self.reason or self.code.name}: {self.message}"
+
+    @property
+    def is_outage(self) -> bool:
+        """Whether another node, or a later call, may answer."""
+        if self.code in (StatusCode.UNAVAILABLE, StatusCode.DEADLINE_EXCEEDED):
+            return True
+        # grpcio reports a broken connection with any of these.
+        return not self.reason and self.code in (
+            StatusCode.CANCELLED,
+            StatusCode.INTERNAL,
+            StatusCode.UNKNOWN,
+        )
+
+
+class ExecutionFailed(Exception):
+    """An execution has ended in another state than COMPLETED."""
+
+    def __init__(self, execution: api.Execution) -> None:
+        super().__init__(execution)
+        self.execution = execution
+
+    def __str__(self) -> str:
+        ended = self.execution
+        text = f"{ended.id} of {ended.job} is {api.Execution.State.Name(ended.state)}"
+        why = ended.error or ended.end_reason
+        return f"{text}: {why}" if why else text
+
+
+def trailers(call: Any) -> dict[str, Any]:
+    return dict(call.trailing_metadata() or ())
+
+
+def error_of_call(call: Any) -> Error:
+    error = Error(call.code(), call.details() or "")
+    for detail in api.Status.FromString(trailers(call).get("grpc-status-details-bin", b"")).details:
+        if detail.type_url.endswith(".ErrorInfo"):
+            error.reason = api.ErrorInfo.FromString(detail.value).reason
+        elif detail.type_url.endswith(".RetryInfo"):
+            error.retry_after = seconds(api.RetryInfo.FromString(detail.value).retry_delay)
+        elif detail.type_url.endswith(".BadRequest"):
+            violations = api.BadRequest.FromString(detail.value).field_violations
+            error.field = violations[0].field if violations else ""
+    return error
+
+
+def error_of_item(item: api.ItemError) -> Error:
+    code = _CODES.get(item.code, StatusCode.UNKNOWN)
+    return Error(code, item.message, item.reason, item.field, seconds(item.retry_after) or None)

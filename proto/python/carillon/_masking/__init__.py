@@ -1,0 +1,77 @@
+"""Hides secrets and credentials in what a handler writes, as docs/masking.md describes it."""
+
+from __future__ import annotations
+
+import json
+import re
+from collections.abc import Iterable
+from typing import Any
+
+from .. import api
+from .._values import encode
+from . import patterns, rules, secrets
+
+_LINE = re.compile(r"[^\r\n]+")
+
+
+class Masker:
+    def __init__(self, values: Iterable[bytes], policy: api.MaskingPolicy) -> None:
+        self._forms = {form for value in values for form in secrets.forms(value)}
+        self._policy = policy
+
+    def text(
+        self, text: str, keys: patterns.PrivateKeys | None = None, is_cut: bool = False
+    ) -> str:
+        """`keys` carries on from the lines before. With `is_cut` the text may end within a secret."""
+        hidden = list(secrets.find(self._forms, text))
+        if is_cut:
+            hidden += secrets.beginnings(self._forms, text)
+        uses_defaults = self._policy.defaults or not self._policy.HasField("defaults")
+        keys = keys or patterns.PrivateKeys()
+        for line in _LINE.finditer(text):
+            found = rules.find(self._policy.rules, line[0])
+            if uses_defaults:
+                found += [*patterns.find(line[0]), *keys.find(line[0])]
+            hidden += [(line.start() + start, line.start() + end) for start, end in found]
+        return _hide(text, hidden)
+
+    def secrets(self, text: str) -> str:
+        return _hide(text, secrets.find(self._forms, text))
+
+    def json(self, data: bytes) -> bytes:
+        """Only secrets are hidden, and the JSON stays valid."""
+        return encode(self._value(json.loads(data)), "it") if self._forms and data else data
+
+    def _value(self, value: Any, is_secret: bool = False) -> Any:
+        if isinstance(value, str):
+            return "***" if is_secret else self.secrets(value)
+        written = encode(value, "it").decode()
+        is_secret = is_secret or written in self._forms
+        if isinstance(value, list):
+            return [self._value(item, is_secret) for item in value]
+        if isinstance(value, dict):
+            members = {}
+            for place, (key, item) in enumerate(value.items()):
+                shown = self.secrets(key)
+                members[f"{shown}{place}" if shown in members else shown] = self._value(
+                    item, is_secret
+                )
+            return members
+        return "***" if is_secret or self.secrets(written) != written else value
+
+
+def _hide(text: str, ranges: Iterable[tuple[int, int]]) -> str:
+    merged: list[list[int]] = []
+    for start, end in sorted(ranges):
+        if merged and start <= merged[-1][1]:
+            merged[-1][1] = max(merged[-1][1], end)
+        else:
+            merged.append([start, end])
+    parts, position = [], 0
+    for start, end in merged:
+        parts += [
+            text[position:start],
+            _LINE.sub(lambda line: "***"[: len(line[0])], text[start:end]),
+        ]
+        position = end
+    return "".join(parts) + text[position:]

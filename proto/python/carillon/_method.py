@@ -1,0 +1,18 @@
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+from google.protobuf.message import Message
+
+Request = TypeVar("Request", bound=Message)
+Response = TypeVar("Response", bound=Message)
+
+
+@dataclass(frozen=True)
+class Method(Generic[Request, Response]):
+    """A unary method, such as `api.JobService.GetJob`."""
+
+    path: str
+    request: type[Request]
+    response: type[Response]
+    #: Whether it is safe to repeat only with an idempotency key.
+    needs_key: bool

@@ -1,0 +1,142 @@
+"""The addresses of a cluster, and the channels and credentials for them."""
+
+from __future__ import annotations
+
+import ipaddress
+import logging
+import os
+import re
+import threading
+from collections.abc import Sequence
+from pathlib import Path
+from typing import TypedDict
+
+import grpc
+
+from ._errors import Error
+
+logger = logging.getLogger("carillon")
+_OPTIONS = [("grpc.max_receive_message_length", 64 << 20), ("grpc.use_local_subchannel_pool", 1)]
+
+
+class Credentials(TypedDict, total=False):
+    """All but `token` are files. What is left out comes from `clusterctl`'s variables."""
+
+    authority: str | Path | None
+    certificate: str | Path | None
+    key: str | Path | None
+    token: str | None
+    token_file: str | Path | None
+
+
+class Nodes:
+    def __init__(self, endpoints: str | Sequence[str] | None, given: Credentials) -> None:
+        for name in given.keys() - Credentials.__annotations__.keys():
+            raise TypeError(f"unexpected keyword argument {name!r}")
+        self.addresses = _addresses(endpoints or os.environ.get("CARILLON_ENDPOINTS", ""))
+        #: Where the next call goes.
+        self.preferred = self.addresses[0]
+        self._files = (
+            given.get("authority") or os.environ.get("CARILLON_TLS_AUTHORITY"),
+            given.get("key") or os.environ.get("CARILLON_TLS_KEY"),
+            given.get("certificate") or os.environ.get("CARILLON_TLS_CERTIFICATE"),
+        )
+        if bool(self._files[1]) != bool(self._files[2]):
+            raise ValueError("a certificate and its key go together: give both or neither")
+        self._tls = self._read_tls()
+        self._token_file = given.get("token_file")
+        self._token = _checked(
+            Path(self._token_file).read_text()
+            if self._token_file
+            else given.get("token") or os.environ.get("CARILLON_TOKEN", "")
+        )
+        if (
+            (self._token or self._token_file)
+            and not self._tls
+            and not all(map(_is_loopback, self.addresses))
+        ):
+            raise ValueError("a token is sent beyond loopback only with TLS: give authority=")
+        self._channels: dict[str, grpc.Channel] = {}
+        self._lock = threading.Lock()
+        self._is_closed = False
+
+    def metadata(self) -> tuple[tuple[str, str], ...]:
+        if self._token_file:
+            try:
+                self._token = _checked(Path(self._token_file).read_text()) or self._token
+            except (OSError, ValueError):
+                pass  # It is being replaced, and the last one may still be valid.
+        return (("authorization", f"Bearer {self._token}"),) if self._token else ()
+
+    def channel(self, address: str) -> grpc.Channel:
+        with self._lock:
+            if self._is_closed:
+                raise ValueError("the client is closed")
+            if address not in self._channels:
+                try:
+                    self._tls = self._read_tls()
+                except OSError:
+                    pass  # As for the token.
+                self._channels[address] = (
+                    grpc.secure_channel(address, self._tls, _OPTIONS)
+                    if self._tls
+                    else grpc.insecure_channel(address, _OPTIONS)
+                )
+            return self._channels[address]
+
+    def follow(self, leader: str) -> None:
+        """Any node forwards, so an address that the program has not named is never needed."""
+        if leader in self.addresses:
+            self.preferred = leader
+
+    def avoid(self, address: str, error: Error) -> None:
+        with self._lock:
+            if self.preferred == address:
+                self.preferred = self.addresses[
+                    (self.addresses.index(address) + 1) % len(self.addresses)
+                ]
+            # A new channel has no dead connection, no backoff of grpcio's, and renewed certificates. The old
+            # one closes after its last call.
+            if not error.reason:
+                self._channels.pop(address, None)
+
+    def close(self) -> None:
+        with self._lock:
+            self._is_closed = True
+            while self._channels:
+                self._channels.popitem()[1].close()
+
+    def _read_tls(self) -> grpc.ChannelCredentials | None:
+        if not any(self._files):
+            return None
+        return grpc.ssl_channel_credentials(
+            *(Path(file).read_bytes() if file else None for file in self._files)
+        )
+
+
+def _addresses(endpoints: str | Sequence[str]) -> list[str]:
+    if not endpoints:
+        raise ValueError("name the nodes, as in '127.0.0.1:7601', or set CARILLON_ENDPOINTS")
+    parts = endpoints.split(",") if isinstance(endpoints, str) else endpoints
+    addresses = list(dict.fromkeys(part.strip() for part in parts))
+    for address in addresses:
+        found = re.fullmatch(r"(?:[\w.-]+|\[[\w:.%]+\]):(\d{1,5})", address)
+        if not found or not 0 < int(found[1]) < 65536:
+            raise ValueError(f"{address!r} is no address: write HOST:PORT")
+    return addresses
+
+
+def _checked(token: str) -> str:
+    if not re.fullmatch(r"[!-~]*", token.strip()):
+        raise ValueError(
+            "a token is one word of ASCII, as 'clusterctl access grant -o name' prints it"
+        )
+    return token.strip()
+
+
+def _is_loopback(address: str) -> bool:
+    host = address.rpartition(":")[0].strip("[]")
+    try:
+        return ipaddress.ip_address(host).is_loopback
+    except ValueError:
+        return host == "localhost"

@@ -1,0 +1,84 @@
+from __future__ import annotations
+
+import math
+import threading
+from collections.abc import Callable
+from typing import Any
+
+from .. import api
+from .._errors import Error
+from .._masking import Masker
+from .._values import seconds, sendable
+from .log import Log
+
+_MAX_ERROR_BYTES = 4000
+_creating = threading.RLock()
+
+
+class Attempt:
+    """What the session and the handler's thread know of one lease."""
+
+    # The handler sets these.
+    masker: Masker
+    log: Log | None = None
+    progress: tuple[int, str] | None = None
+    #: Counts its lines and its progress.
+    activity = 0
+    cancel_task: Callable[[], object] | None = None
+    has_started = False
+
+    # The session sets these.
+    #: What is reported, whatever the handler returns, once it is asked to stop.
+    stop: api.WorkRequest | None = None
+    abandon_time = math.inf
+    end: api.WorkRequest | None = None
+    #: Its one unanswered message. Logs and the end therefore arrive in order.
+    change: api.WorkRequest | None = None
+    retry_time = math.inf
+    sent_progress: tuple[int, str] | None = None
+    seen_activity = 0
+
+    def __init__(self, lease: api.Lease, session: str, now: float) -> None:
+        self.lease, self.session, self.token = lease, session, lease.token
+        self.start = self.activity_time = now
+        self.signal = threading.Event()
+
+    @property
+    def grace(self) -> float:
+        return seconds(self.lease.kill_grace)
+
+    def write(self, text: str, stream: int) -> None:
+        if self.end is not None:
+            return
+        self.activity += 1
+        with _creating:
+            log = self.log = self.log or Log(self.lease, self.masker)
+        log.write(text, stream)
+
+    def failure(self, outcome: str, error: str, reason: str = "", **retry: Any) -> api.WorkRequest:
+        fail = api.Fail(
+            execution=self.lease.execution,
+            token=self.token,
+            outcome=outcome,
+            error=sendable(error, _MAX_ERROR_BYTES),
+            reason=reason,
+            **retry,
+        )
+        return api.WorkRequest(fail=fail)
+
+    def log_failure(self) -> api.WorkRequest | None:
+        if self.log and self.log.overflow and self.lease.logs.overflow == api.LogPolicy.FAIL:
+            return self.failure("FAILED", "it wrote more output than allowed", "OUTPUT_LIMIT")
+        return None
+
+    def reduced(self, end: api.WorkRequest, refusal: Error) -> api.WorkRequest | None:
+        """What to report after `end` was refused for good; None if nothing is left to leave out."""
+        if end.HasField("complete"):
+            return self.failure("FAILED", refusal.message, refusal.reason)
+        if end.fail.HasField("hold"):
+            error = f"{end.fail.error}; nothing else is held: {refusal.message}"
+            return self.failure("SNOOZED", error, "SNOOZED", snooze=end.fail.hold.span)
+        if end.fail.reason == "REFUSED":
+            return None
+        error = f"{end.fail.error}; the cluster refused that report: {refusal.message}"
+        return self.failure("FAILED", error, "REFUSED", final=end.fail.final or None)

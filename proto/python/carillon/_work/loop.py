@@ -1,0 +1,241 @@
+"""Gives a session its clock, its stream and its threads. All of them use it under one lock."""
+
+from __future__ import annotations
+
+import contextlib
+import contextvars
+import logging
+import math
+import queue
+import random
+import re
+import sys
+import threading
+import time
+from collections.abc import Callable, Iterator
+from typing import Any
+
+import grpc
+
+from .. import api
+from .._calls import QUIET_OUTAGE
+from .._errors import Error, error_of_call
+from .._nodes import Nodes, logger
+from .attempt import Attempt
+from .session import Session
+
+_TICK = 0.05
+_GOODBYE_SECONDS = 2
+_MAX_NOTES = 1000
+_REFUSALS = (
+    grpc.StatusCode.UNAUTHENTICATED,
+    grpc.StatusCode.PERMISSION_DENIED,
+    grpc.StatusCode.INVALID_ARGUMENT,
+    grpc.StatusCode.OUT_OF_RANGE,
+    grpc.StatusCode.UNIMPLEMENTED,
+)
+
+
+def _now() -> float:
+    # Leases also run out while the host is suspended.
+    if sys.platform == "linux":
+        return time.clock_gettime(time.CLOCK_BOOTTIME)
+    return time.monotonic()
+
+
+class Loop:
+    def __init__(
+        self,
+        nodes: Nodes,
+        hello: api.Hello,
+        perform: Callable[[Attempt], api.WorkRequest],
+        stops: queue.SimpleQueue[float],
+    ) -> None:
+        self._nodes, self._name, self._perform, self._stops = nodes, hello.name, perform, stops
+        self._session = Session(hello, self._start, self._note)
+        self._lock = threading.Lock()
+        self._changed = threading.Condition(self._lock)
+        self._call: Any = None
+        #: Grows when a stream ends, which ends the thread that writes to it.
+        self._stream = 0
+        self._is_leaving = self._has_connected = False
+        self._ended = threading.Event()
+        self._failure: BaseException | None = None
+        self._failing_since = math.inf
+        self._said: set[str] = set()
+        self._pause = 0.02
+        self._notes: queue.SimpleQueue[tuple[int, str] | None] = queue.SimpleQueue()
+        self._ready: queue.SimpleQueue[Attempt | None] = queue.SimpleQueue()
+        self._idle_threads = 0
+
+    def run(self) -> None:
+        """The calling thread only logs, so a log that blocks delays no beat."""
+        threads = [self._spawn(self._connect), self._spawn(self._keep_time)]
+        try:
+            # With a timeout, since a signal that another thread receives does not wake this one.
+            while not (self._ended.is_set() and self._notes.empty()):
+                with contextlib.suppress(queue.Empty):
+                    if note := self._notes.get(timeout=0.2):
+                        logger.log(note[0], "%s", note[1])
+        finally:
+            with self._lock:
+                self._end()
+                self._session.forget(_now())
+                if self._call:
+                    self._call.cancel()
+            self._ready.put(None)
+            for thread in threads:
+                thread.join()
+        if self._failure:
+            raise self._failure
+
+    def _spawn(self, work: Callable[[], None]) -> threading.Thread:
+        def guarded() -> None:
+            try:
+                work()
+            except BaseException as error:
+                self._failure = error
+                self._end()
+
+        thread = threading.Thread(target=guarded, name=f"carillon{work.__name__}", daemon=True)
+        thread.start()
+        return thread
+
+    def _end(self) -> None:
+        self._ended.set()
+        self._notes.put(None)
+
+    def _note(self, text: str, level: int = logging.WARNING) -> None:
+        if self._notes.qsize() < _MAX_NOTES:
+            self._notes.put((level, text))
+
+    def _keep_time(self) -> None:
+        session, last_work = self._session, _now()
+        while not self._is_leaving and not self._ended.wait(_TICK):
+            with self._lock:
+                now = _now()
+                while not self._stops.empty():
+                    session.stop(now + self._stops.get(), now)
+                    level = logging.WARNING if session.running else logging.INFO
+                    self._note(
+                        f"the worker stops; attempts that still run: {len(session.running)}", level
+                    )
+                session.tick(now)
+                if self._call and session.is_silent(now):
+                    self._call.cancel()
+                if session.running:
+                    last_work = now
+                elif session.stop_time is not None:
+                    is_late = now >= max(session.stop_time, last_work) + _GOODBYE_SECONDS
+                    self._is_leaving = is_late or session.is_idle(now)
+                    if is_late and session.attempts:
+                        self._note(
+                            f"the cluster has not confirmed the ends of {len(session.attempts)} attempts"
+                        )
+                self._changed.notify_all()
+        self._ended.wait(_GOODBYE_SECONDS if session.is_open else 0)
+        self._end()
+
+    # The stream
+
+    def _connect(self) -> None:
+        while True:
+            address = self._nodes.preferred
+            error = self._read(address)
+            with self._lock:
+                self._call = None
+                self._stream += 1
+                self._changed.notify_all()
+                if self._is_leaving or self._ended.is_set():
+                    return self._end()
+                if error.code in _REFUSALS and not self._has_connected:
+                    raise error
+                self._session.closed(error, _now())
+            self._nodes.avoid(address, error)
+            self._say_outage(error)
+            self._ended.wait(max(error.retry_after or 0, self._pause * random.uniform(0.5, 1)))
+            self._pause = min(self._pause * 1.6, 1)
+
+    def _read(self, address: str) -> Error:
+        work: Any = self._nodes.channel(address).stream_stream("/carillon.v1.WorkerService/Work")
+        metadata = self._nodes.metadata()
+        with self._lock:
+            requests = self._write(self._session.hello(_now()), self._stream)
+            call = self._call = work(requests, metadata=metadata)
+            if self._ended.is_set():
+                call.cancel()
+        try:
+            for data in call:
+                response = api.WorkResponse.FromString(data)
+                with self._lock:
+                    if not self._is_leaving and not self._ended.is_set():
+                        self._session.receive(response, _now(), time.time())
+                        if self._session.has_messages:
+                            self._changed.notify_all()
+                if response.HasField("beat"):
+                    self._say_contact(address)
+        except grpc.RpcError as error:
+            error.__traceback__ = (
+                None  # It is the call, and would keep its channel open in a cycle.
+            )
+            if not call.cancelled():
+                return error_of_call(call)
+        return Error(grpc.StatusCode.UNAVAILABLE, f"{address} does not answer")
+
+    def _write(self, hello: api.WorkRequest, stream: int) -> Iterator[bytes]:
+        yield hello.SerializeToString()
+        while True:
+            with self._lock:
+                if stream != self._stream:
+                    return
+                request = self._session.next_message(_now())
+                if request is None and self._is_leaving and self._session.is_open:
+                    break
+                if request is None:
+                    self._changed.wait()
+                    continue
+                data = request.SerializeToString()
+            yield data
+        yield api.WorkRequest(goodbye={"reason": "drained"}).SerializeToString()
+        # The cluster ends the stream when it has closed the session.
+        self._ended.wait()
+
+    def _say_outage(self, error: Error) -> None:
+        """Each reason once. Those of different nodes often differ only in numbers."""
+        self._failing_since = min(self._failing_since, _now())
+        reason = re.sub(r"\d", "", str(error))
+        if (
+            _now() >= self._failing_since + QUIET_OUTAGE
+            and reason not in self._said
+            and len(self._said) < 64
+        ):
+            self._said.add(reason)
+            self._note(f"waiting for the cluster at {','.join(self._nodes.addresses)}: {error}")
+
+    def _say_contact(self, address: str) -> None:
+        if self._said or not self._has_connected:
+            self._note(
+                f"the worker {self._name} is connected to {address}",
+                logging.WARNING if self._said else logging.INFO,
+            )
+        self._said.clear()
+        self._has_connected, self._failing_since, self._pause = True, math.inf, 0.02
+
+    # Handlers
+
+    def _start(self, attempt: Attempt) -> None:
+        if self._idle_threads:
+            self._idle_threads -= 1
+        else:
+            self._spawn(self._handle)
+        self._ready.put(attempt)
+
+    def _handle(self) -> None:
+        while attempt := self._ready.get():
+            end = contextvars.Context().run(self._perform, attempt)
+            with self._lock:
+                self._idle_threads += 1
+                self._session.finished(attempt, end, _now())
+                self._changed.notify_all()
+            del attempt, end  # An idle thread keeps no payload or secret.
+        self._ready.put(None)

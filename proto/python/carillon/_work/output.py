@@ -1,0 +1,63 @@
+"""Sends what a handler prints to its attempt's log. All other output stays where it was."""
+
+from __future__ import annotations
+
+import contextlib
+import sys
+import threading
+from collections.abc import Iterable, Iterator
+from contextvars import ContextVar
+from typing import Any, TextIO
+
+from .. import api
+from .attempt import Attempt
+
+current: ContextVar[Attempt | None] = ContextVar("carillon_attempt", default=None)
+_STREAMS = {"stdout": api.LogLine.STDOUT, "stderr": api.LogLine.STDERR}
+_lock = threading.Lock()
+_workers = 0
+#: Kept after their use: `print` in another thread holds no reference to the stream that it writes to.
+_outputs: dict[str, _Output] = {}
+
+
+class _Output:
+    def __init__(self, original: TextIO, stream: int) -> None:
+        self.original, self._stream = original, stream
+
+    def write(self, text: str) -> int:
+        attempt = current.get()
+        if attempt is None:
+            return self.original.write(text)
+        if attempt.end is None:
+            attempt.write(text, self._stream)
+        else:
+            self.original.write(attempt.masker.text(text))
+        return len(text)
+
+    def writelines(self, lines: Iterable[str]) -> None:
+        self.write("".join(lines))
+
+    def isatty(self) -> bool:
+        return current.get() is None and self.original.isatty()
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self.original, name)
+
+
+@contextlib.contextmanager
+def captured() -> Iterator[None]:
+    global _workers
+    with _lock:
+        _workers += 1
+        for name, stream in _STREAMS.items():
+            if _workers == 1 and getattr(sys, name):
+                _outputs[name] = _Output(getattr(sys, name), stream)
+                setattr(sys, name, _outputs[name])
+    try:
+        yield
+    finally:
+        with _lock:
+            _workers -= 1
+            for name, output in _outputs.items():
+                if not _workers and getattr(sys, name) is output:
+                    setattr(sys, name, output.original)

@@ -1,0 +1,378 @@
+"""The protocol of `WorkerService.Work`.
+
+- Every beat and `Hello` lists each lease up to its `last_grant` whose end is not answered.
+- A change is sent on each new stream until it is answered.
+- A lease lasts for the time-to-live from the *sending* of the last message that the cluster has confirmed.
+"""
+
+from __future__ import annotations
+
+import math
+from collections import deque
+from collections.abc import Callable
+
+from grpc import StatusCode
+
+from .. import api
+from .._errors import Error, error_of_item
+from .._values import seconds
+from .attempt import Attempt
+
+#: So many handlers may run on after their attempts before each takes up a slot.
+MAX_ABANDONED = 64
+_MAX_UNANSWERED = 1024
+_LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND")
+_PASSING = (
+    StatusCode.UNAVAILABLE,
+    StatusCode.ABORTED,
+    StatusCode.DEADLINE_EXCEEDED,
+    StatusCode.RESOURCE_EXHAUSTED,
+)
+_ABOUT_A_MESSAGE = (
+    StatusCode.INVALID_ARGUMENT,
+    StatusCode.OUT_OF_RANGE,
+    StatusCode.UNIMPLEMENTED,
+    StatusCode.RESOURCE_EXHAUSTED,
+)
+
+
+class Session:
+    def __init__(
+        self, hello: api.Hello, start: Callable[[Attempt], None], warn: Callable[[str], None]
+    ) -> None:
+        self.is_open = False
+        self.attempts: dict[int, Attempt] = {}
+        self.running: set[Attempt] = set()
+        self.stop_time: float | None = None
+        self._hello, self._start, self._warn = hello, start, warn
+        self._id = ""
+        self._ttl = 10.0
+        self._last_grant = self._sequence = self._beat_number = self._known_credit = 0
+        self._hello_time = self._lease_end = self._beat_time = 0.0
+        self._drain_time = math.inf
+        self._beats: dict[int, float] = {}
+        self._changes: dict[int, Attempt] = {}
+        self._outbox: deque[api.WorkRequest] = deque()
+        self._sent: set[int] = set()
+        self._since_credit = 0
+        #: Changes up to this one go singly, to find the one for which the cluster has ended a stream.
+        self._last_suspect = 0
+        #: Attempts that keep their slots: until the handler has returned and the log is sent.
+        self._busy: set[Attempt] = set()
+        self._abandoned: set[Attempt] = set()
+
+    # The stream
+
+    def hello(self, now: float) -> api.WorkRequest:
+        self._hello_time = now
+        request = api.WorkRequest(hello=self._hello)
+        request.hello.session, request.hello.last_grant = self._id, self._last_grant
+        request.hello.held.extend(self._held())
+        return request
+
+    @property
+    def has_messages(self) -> bool:
+        return bool(self._outbox) or self._free_slots() != self._known_credit
+
+    def next_message(self, now: float) -> api.WorkRequest | None:
+        """Credit is counted when the stream has room, so one message stands for many free slots."""
+        if not self.is_open:
+            return None
+        has_change = self._outbox and not (
+            self._last_suspect and any(one <= self._last_suspect for one in self._sent)
+        )
+        if not has_change or self._since_credit >= 32:
+            self._since_credit, free = 0, self._free_slots()
+            if free != self._known_credit:
+                self._known_credit = free
+                return api.WorkRequest(last_grant=self._last_grant, credit={"count": free})
+        if now >= self._beat_time:
+            self._beat_number += 1
+            self._beats[self._beat_number], self._beat_time = now, now + self._ttl / 3
+            beat = api.WorkRequest.Beat(held=self._held())
+            return api.WorkRequest(
+                sequence=self._beat_number, last_grant=self._last_grant, beat=beat
+            )
+        if not has_change:
+            return None
+        self._since_credit += 1
+        request = self._outbox.popleft()
+        if request.sequence:
+            self._sent.add(request.sequence)
+        return request
+
+    def receive(self, response: api.WorkResponse, now: float, wall: float) -> None:
+        kind = response.WhichOneof("message")
+        if kind == "lease":
+            self._lease(response.lease, now)
+        elif kind == "results":
+            for result in response.results.results:
+                self._answered(
+                    result.sequence,
+                    error_of_item(result.error) if result.HasField("error") else None,
+                    now,
+                )
+        elif kind == "beat":
+            for number in [one for one in self._beats if one <= response.beat.confirmed_sequence]:
+                self._lease_end = self._beats.pop(number) + self._ttl
+            self._offer_capabilities(response.beat)
+        elif kind == "cancel":
+            self._cancel(response.cancel, now)
+        elif kind == "welcome":
+            self._welcome(response.welcome, now)
+        elif kind == "drain" and response.drain.HasField("deadline_time"):
+            self._drain_time = now + seconds(response.drain.deadline_time) - wall
+
+    def closed(self, error: Error, now: float) -> None:
+        self.is_open = False
+        # ABORTED is a stream of ours that was given up and has arrived late. The session lives.
+        if error.reason == "SESSION_EXPIRED" and error.code != StatusCode.ABORTED:
+            self.forget(now)
+        elif (
+            error.code == StatusCode.PERMISSION_DENIED
+            and not self.running
+            and now >= self._lease_end
+        ):
+            # A new token may be another principal's, who cannot continue this session.
+            self.forget(now)
+        elif error.code in _ABOUT_A_MESSAGE and error.reason != "RATE_LIMITED":
+            if len(self._sent) == 1:
+                self._answered(
+                    self._sent.pop(), Error(StatusCode.INVALID_ARGUMENT, error.message), now
+                )
+            elif self._sent:
+                self._last_suspect = self._sequence
+        self._sent.clear()
+
+    def is_silent(self, now: float) -> bool:
+        """Whether to give the stream up, while there is time to renew the leases at another node."""
+        if not self.is_open:
+            return now >= self._hello_time + 2
+        return now >= min(self._beats.values(), default=self._beat_time) + self._ttl / 3
+
+    def forget(self, now: float) -> None:
+        for attempt in list(self.attempts.values()):
+            self._void(attempt, now)
+        self._id, self._last_grant = "", 0
+
+    def _welcome(self, welcome: api.Welcome, now: float) -> None:
+        if welcome.session != self._id:
+            self.forget(now)
+            for warning in welcome.warnings:
+                self._warn(warning)
+        self._id, self._ttl = welcome.session, seconds(welcome.ttl)
+        self._lease_end = self._hello_time + self._ttl
+        self._beats, self._beat_time, self._known_credit = {}, now, 0
+        if not welcome.draining:
+            self._drain_time = math.inf
+        still_held = {lease.token for lease in welcome.still_held}
+        self._outbox.clear()
+        for attempt in list(self.attempts.values()):
+            if attempt.token not in still_held:
+                self._void(attempt, now)
+            elif attempt.change is not None:
+                attempt.retry_time = math.inf
+                self._outbox.append(attempt.change)
+        self.is_open = True
+
+    def _offer_capabilities(self, beat: api.WorkResponse.Beat) -> None:
+        """A session that began during an upgrade has none."""
+        if beat.HasField("capabilities") and not beat.capabilities.features:
+            self._outbox.append(api.WorkRequest(capabilities=self._hello.capabilities))
+
+    def _held(self) -> list[api.HeldLease]:
+        return [
+            api.HeldLease(execution=one.lease.execution, token=one.token, ended=one.end is not None)
+            for one in self.attempts.values()
+        ]
+
+    def _free_slots(self) -> int:
+        if self.stop_time is not None or len(self._changes) >= _MAX_UNANSWERED:
+            return 0
+        return max(
+            0, self._hello.capacity - len(self._busy) - max(0, len(self._abandoned) - MAX_ABANDONED)
+        )
+
+    # Attempts
+
+    def finished(self, attempt: Attempt, end: api.WorkRequest, now: float) -> None:
+        """The handler has returned. What was cut short is no result."""
+        self._abandoned.discard(attempt)
+        if attempt.end is None:
+            self._conclude(attempt, attempt.stop or end, now)
+
+    def stop(self, time: float, now: float) -> None:
+        """Takes nothing new, and interrupts at `time` what still runs."""
+        self.stop_time = time if self.stop_time is None else min(time, self.stop_time)
+        # Grants that are on their way arrive before the answer to this beat, and are handed back.
+        self._beat_time = min(self._beat_time, now)
+
+    def is_idle(self, now: float) -> bool:
+        return not self.attempts and not (self.is_open and (self._beats or now >= self._beat_time))
+
+    def tick(self, now: float) -> None:
+        for attempt in list(self.running):
+            self._check_time(attempt, now)
+        if now >= self._drain_time:
+            self._drain_time = math.inf
+        for attempt in self.attempts.values():
+            if attempt.change is not None and now >= attempt.retry_time:
+                attempt.retry_time = math.inf
+                self._outbox.append(attempt.change)
+            self._advance(attempt)
+
+    def _lease(self, lease: api.Lease, now: float) -> None:
+        if lease.grant <= self._last_grant or lease.token in self.attempts:
+            return
+        self._last_grant, self._known_credit = lease.grant, max(0, self._known_credit - 1)
+        attempt = self.attempts[lease.token] = Attempt(lease, self._id, now)
+        if self.stop_time is not None or now >= self._lease_end:
+            why = "the lease came too late" if self.stop_time is None else "the worker drains"
+            return self._conclude(attempt, attempt.failure("INTERRUPTED", why, "NOT_STARTED"), now)
+        self.running.add(attempt)
+        self._busy.add(attempt)
+        try:
+            self._start(attempt)
+        except RuntimeError as error:  # The host has no more threads.
+            self._conclude(attempt, attempt.failure("FAILED", str(error), "NOT_STARTED"), now)
+
+    def _check_time(self, attempt: Attempt, now: float) -> None:
+        lease = attempt.lease
+        if attempt.activity != attempt.seen_activity or (attempt.log and attempt.log.backlog):
+            attempt.seen_activity, attempt.activity_time = attempt.activity, now
+        timeout, patience = seconds(lease.timeout), seconds(lease.progress_timeout)
+        stop, grace = attempt.log_failure(), attempt.grace
+        if now >= self._lease_end + seconds(lease.without_contact):
+            stop = attempt.failure("INTERRUPTED", "the lease was not renewed in time", "LEASE_LOST")
+        elif timeout and now >= attempt.start + timeout:
+            stop = attempt.failure("TIMEOUT", f"it ran longer than {timeout:g} s")
+        elif patience and now >= attempt.activity_time + patience:
+            stop = attempt.failure(
+                "TIMEOUT", f"it showed no progress for {patience:g} s", "NO_PROGRESS"
+            )
+        elif now >= self._drain_time or (self.stop_time is not None and now >= self.stop_time):
+            stop = attempt.failure("INTERRUPTED", "the worker drains", "DRAIN")
+        if stop is not None:
+            self._signal(attempt, stop, now + grace)
+        if attempt.stop is not None and now >= attempt.abandon_time:
+            self._abandoned.add(attempt)
+            self._warn(
+                f"the handler of {lease.execution} ({lease.job}) ignores context.signal and runs on; "
+                f"its attempt has ended: {attempt.stop.fail.error}"
+            )
+            self._conclude(attempt, attempt.stop, now)
+
+    def _cancel(self, cancel: api.WorkResponse.Cancel, now: float) -> None:
+        attempt = self.attempts.get(cancel.token)
+        if attempt is None:
+            return
+        if cancel.void:
+            return self._void(attempt, now)
+        if cancel.reason == "timeout":
+            stop = attempt.failure("TIMEOUT", "it ran longer than allowed")
+        else:
+            stop = attempt.failure("CANCELLED", cancel.reason, "CANCELLED")
+        self._signal(
+            attempt,
+            stop,
+            now + (seconds(cancel.grace) if cancel.HasField("grace") else attempt.grace),
+        )
+
+    def _signal(self, attempt: Attempt, stop: api.WorkRequest, abandon_time: float) -> None:
+        """Only the first cause is reported."""
+        attempt.abandon_time = min(attempt.abandon_time, abandon_time)
+        if attempt.stop is None and attempt.end is None:
+            attempt.stop = stop
+            attempt.signal.set()
+            if not attempt.has_started and stop.fail.outcome == api.Attempt.INTERRUPTED:
+                stop.fail.reason = "NOT_STARTED"
+            if attempt.cancel_task:
+                attempt.cancel_task()
+
+    def _void(self, attempt: Attempt, now: float) -> None:
+        """The lease is not this worker's, so nothing of it is reported."""
+        del self.attempts[attempt.token]
+        if attempt.change is not None:
+            del self._changes[attempt.change.sequence]
+        if attempt.log:
+            attempt.log.close()
+        if attempt.end is None:
+            self._warn(
+                f"the lease of {attempt.lease.execution} is lost; its handler is asked to stop"
+            )
+            self._signal(attempt, attempt.failure("LOST", "the lease is lost"), now + attempt.grace)
+        else:
+            self._busy.discard(attempt)
+
+    def _conclude(self, attempt: Attempt, end: api.WorkRequest, now: float) -> None:
+        attempt.end = end
+        self.running.discard(attempt)
+        if attempt.log:
+            attempt.log.close()
+        if attempt.token in self.attempts:
+            _report(end).duration.FromMicroseconds(int((now - attempt.start) * 1e6))
+            self._advance(attempt)
+        else:
+            self._busy.discard(attempt)
+
+    # Changes
+
+    def _advance(self, attempt: Attempt, may_report_progress: bool = True) -> None:
+        if attempt.change is not None:
+            return
+        progress = attempt.progress
+        if may_report_progress and progress and progress != attempt.sent_progress:
+            attempt.sent_progress = progress
+            report = api.ProgressReport(
+                execution=attempt.lease.execution,
+                token=attempt.token,
+                percent=progress[0],
+                message=progress[1],
+            )
+            change = api.WorkRequest(progress=report)
+        elif attempt.log and (chunk := attempt.log.take()):
+            change = api.WorkRequest(log=chunk)
+        elif attempt.end is not None:
+            change = attempt.end
+            self._busy.discard(attempt)
+            if attempt.log:
+                attempt.log.count(_report(change))
+        else:
+            return
+        self._sequence += 1
+        change.sequence, attempt.change = self._sequence, change
+        self._changes[self._sequence] = attempt
+        self._outbox.append(change)
+
+    def _answered(self, sequence: int, error: Error | None, now: float) -> None:
+        self._sent.discard(sequence)
+        attempt = self._changes.get(sequence)
+        if attempt is None or attempt.change is None:
+            return
+        change, is_log = attempt.change, attempt.change.HasField("log")
+        if error:
+            if error.reason in _LEASE_IS_OVER:
+                return self._void(attempt, now)
+            # Full disks take ends but no logs, so a log does not wait for room.
+            if error.code in _PASSING and error.reason != (
+                "DISK_FULL" if is_log else "RESULT_TOO_LARGE"
+            ):
+                attempt.retry_time = now + (error.retry_after or 0.2)
+                return
+        del self._changes[sequence]
+        attempt.change = None
+        if change is attempt.end:
+            reduced = attempt.reduced(change, error) if error else None
+            if reduced is None:
+                del self.attempts[attempt.token]
+                return
+            attempt.end = reduced
+        elif attempt.log and is_log:
+            attempt.log.answered(change.log, error is None)
+        # Progress and lines take turns, and a chunk that is not full waits for the next tick.
+        if attempt.end is not None or not is_log or (attempt.log and attempt.log.backlog > 1):
+            self._advance(attempt, may_report_progress=is_log or attempt.end is not None)
+
+
+def _report(end: api.WorkRequest) -> api.AttemptReport:
+    return end.fail.report if end.HasField("fail") else end.complete.report

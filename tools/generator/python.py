@@ -1,0 +1,150 @@
+"""`carillon.api` of the Python library: the messages and methods, with their types.
+
+They get a protobuf package of their own and no options, so they share a process with stubs that were generated
+from any version of proto/, and need no googleapis-common-protos.
+"""
+
+import base64
+import keyword
+import textwrap
+
+from model import BOOL, BYTES, ENUM, MESSAGE, STRING
+from wire import LENGTH, encoded, every, parse
+
+PACKAGE = "carillon.api"
+SOURCES = ("carillon.v1", "google.rpc")
+WELL_KNOWN = {
+    "Any": "any",
+    "Duration": "duration",
+    "Empty": "empty",
+    "FieldMask": "field_mask",
+    "Timestamp": "timestamp",
+}
+SCALARS = {1: "float", 2: "float", BOOL: "bool", BYTES: "bytes", STRING: "str"}
+HEAD = [
+    "# Made by tools/generate; do not edit.",
+    '"""The messages and unary methods of proto/carillon/v1."""',
+    "",
+    *(f"from google.protobuf import {file}_pb2 as _{file}" for file in WELL_KNOWN.values()),
+    "from .._method import Method as _Method",
+]
+# In descriptor.proto: the options of each kind of descriptor, and its parts.
+OPTIONS = {"message": None, "field": 8, "enum": 3, "value": 3}
+PARTS = {"message": {2: "field", 3: "message", 4: "enum"}, "enum": {2: "value"}}
+TYPE_NAME = 6
+
+
+def moved(raw, kind):
+    fields = []
+    for number, wire_type, value in parse(raw):
+        if number in PARTS.get(kind, {}):
+            value = moved(value, PARTS[kind][number])
+        elif kind == "field" and number == TYPE_NAME:
+            for source in SOURCES:
+                value = value.replace(source.encode(), PACKAGE.encode())
+        if number != OPTIONS[kind]:
+            fields.append((number, wire_type, value))
+    return encoded(fields)
+
+
+def descriptor(files):
+    """One part for each declaration, so that a change of one leaves the lines of the others alone."""
+    head = [(1, "carillon/api.proto"), (2, PACKAGE), (12, "proto3")]
+    head += [(3, f"google/protobuf/{file}.proto") for file in WELL_KNOWN.values()]
+    yield encoded([(number, LENGTH, text.encode()) for number, text in head])
+    for file in files:
+        for number, kind in (4, "message"), (5, "enum"):
+            for raw in every(parse(file.raw), number):
+                yield encoded([(number, LENGTH, moved(raw, kind))])
+
+
+def class_name(full_name, prefix=""):
+    name = full_name.split(".", 2)[2]
+    return f"_{WELL_KNOWN[name]}.{name}" if "google.protobuf" in full_name else prefix + name
+
+
+def services(files, line_of):
+    for service in (service for file in files for service in file.services):
+        yield from ["", f"class {service.name}:"]
+        for method in service.methods:
+            if not method.client_streaming and not method.server_streaming:
+                types = f"{class_name(method.input)}, {class_name(method.output)}"
+                yield f"    {method.name}{line_of(method, types)}"
+
+
+def module(files):
+    def value(method, types):
+        is_read = any(route.verb == "GET" for route in method.routes)
+        return f' = _Method("{method.path}", {types}, needs_key={not is_read})'
+
+    yield from HEAD
+    yield "from base64 import b64decode as _decode"
+    yield "from google.protobuf import descriptor_pool as _pool"
+    yield "from google.protobuf.internal import builder as _builder"
+    yield from ["", '_PARTS = """']
+    for part in descriptor(files):
+        yield from textwrap.wrap(base64.b64encode(part).decode(), 100)
+    yield '""".split()'
+    yield 'DESCRIPTOR = _pool.Default().AddSerializedFile(b"".join(map(_decode, _PARTS)))'
+    yield "_builder.BuildMessageAndEnumDescriptors(DESCRIPTOR, globals())"
+    yield "_builder.BuildTopDescriptorsAndMessages(DESCRIPTOR, __name__, globals())"
+    yield from services(files, value)
+
+
+def types_of(field, entries):
+    """The type of the attribute, and what the constructor takes for it."""
+    if field.type_name in entries:
+        key, value = (types_of(part, {})[0] for part in entries[field.type_name].fields)
+        return f"_t.MutableMapping[{key}, {value}]", f"_t.Mapping[{key}, {value}]"
+    if field.type == MESSAGE:
+        own = class_name(field.type_name, "_api.")
+        taken, container = f"{own} | _b.dict[_b.str, _t.Any]", "Composite"
+    else:
+        own = "_b." + SCALARS.get(field.type, "int")
+        taken, container = f"{own} | _b.str" if field.type == ENUM else own, "Scalar"
+    if field.is_repeated:
+        return f"_containers.Repeated{container}FieldContainer[{own}]", f"_t.Iterable[{taken}]"
+    return own, taken
+
+
+def declarations(scope):
+    for enum in scope.enums:
+        yield f"{enum.name}: _Enum"
+        yield from (f"{name}: _b.int" for name, _, _ in enum.values)
+    for message in scope.messages:
+        if message.is_map_entry:
+            continue
+        entries = {one.full_name: one for one in message.messages if one.is_map_entry}
+        fields = [
+            (field.name, *types_of(field, entries))
+            for field in message.fields
+            if not field.is_deprecated and not keyword.iskeyword(field.name)
+        ]
+        yield f"class {message.name}(_Message):"
+        yield from (f"    {line}" for line in declarations(message))
+        yield from (f"    {name}: {own}" for name, own, _ in fields)
+        yield "    def __init__(_self" + (", *," if fields else "")
+        yield from (f"        {name}: {taken} | None = ...," for name, _, taken in fields)
+        yield "    ) -> None: ..."
+
+
+def stubs(files):
+    yield from HEAD
+    yield from ["import builtins as _b", "import typing as _t", "import carillon.api as _api"]
+    yield "from google.protobuf.internal import containers as _containers"
+    yield "from google.protobuf.message import Message as _Message"
+    yield from ["", "class _Enum:"]
+    yield "    def Name(self, number: int) -> str: ..."
+    yield "    def Value(self, name: str) -> int: ..."
+    yield "    def __getattr__(self, name: str) -> int: ..."
+    for file in files:
+        yield from ["", f"# {file.name}", *declarations(file)]
+    yield from services(files, lambda _, types: f": _Method[{types}]")
+
+
+def outputs(files):
+    files = [file for file in files if file.package in SOURCES]
+    return {
+        "proto/python/carillon/api/__init__.py": "\n".join(module(files)) + "\n",
+        "proto/python/carillon/api/__init__.pyi": "\n".join(stubs(files)) + "\n",
+    }
