@@ -42,18 +42,7 @@ public struct HandlerContext: Sendable {
   }
 
   /// How the steps that it needs and its children have ended.
-  public func children() async throws -> [ChildResult] {
-    var (all, page) = (lease.children, lease.childrenPageToken)
-    while !page.isEmpty {
-      let response: ListChildResultsResponse = try await client.call(
-        Methods.WorkerService.listChildResults,
-        ListChildResultsRequest(
-          session: running.session, execution: execution, token: token, pageToken: page))
-      all += response.children
-      page = response.nextPageToken
-    }
-    return all
-  }
+  public var children: [ChildResult] { running.lease.children }
 
   /// Writes a line to the attempt's log. Blocks while the cluster is far behind with it.
   public func log(_ line: String) { running.log(line) }

@@ -34,7 +34,6 @@ package final class InProcessAttempt: Sendable {
   }
 
   package let lease: Lease
-  package let session: String
   package let secrets: [String: Bytes]
   private let maxLogBytes: UInt64
   private let maxUnsentLogBytes: UInt64
@@ -44,11 +43,10 @@ package final class InProcessAttempt: Sendable {
 
   /// - Parameter onWrite: called for the first write after each `take`.
   init(
-    _ lease: Lease, _ grant: Grant, session: String, secrets: [String: Bytes],
+    _ lease: Lease, _ grant: Grant, secrets: [String: Bytes],
     onWrite: @escaping @Sendable (InProcessAttempt) -> Void
   ) {
     self.lease = lease
-    self.session = session
     self.secrets = secrets
     self.onWrite = onWrite
     maxLogBytes = grant.logLimit.rawValue

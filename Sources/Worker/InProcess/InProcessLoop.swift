@@ -18,7 +18,7 @@ package final class InProcessLoop {
   private let handlers: [String: InProcessAttempt.Handler]
   private let logger: Logger
   private let server: ServerLink
-  private let secrets: AttemptRequests
+  private let requests: AttemptRequests
   private let supervisor: TaskSupervisor
   private var hello: Hello
   private var state: WorkerState
@@ -45,7 +45,7 @@ package final class InProcessLoop {
     settings.longestOutage = .seconds(2)
     state = WorkerState(settings: settings)
     server = ServerLink(channel, hasSpans: false)
-    secrets = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)
+    requests = AttemptRequests(channel, eventLoop: channel.turn.eventLoop)
     supervisor = TaskSupervisor(eventLoop: channel.turn.eventLoop, capacity: settings.capacity)
     self.hello.handlers = handlers.keys.sorted().map { HandlerName(name: $0) }
     self.hello.host = HostFiles.hostName
@@ -148,7 +148,7 @@ package final class InProcessLoop {
     case .send(let message): server.send(message.withoutProcess.request(hello))
     case .start(let grant, let deadline): start(grant, deadline)
     case .command(let command):
-      if case .terminate(let token, _) = command { secrets.stopWaiting(token) }
+      if case .terminate(let token, _) = command { requests.stopWaiting(token) }
       supervisor.send(command)
     case .note(let text), .noteAttempt(_, let text): logger.info("\(text)")
     case .warn(let text): logger.warning("\(text)")
@@ -166,14 +166,20 @@ package final class InProcessLoop {
       return feed(
         .report(.refused(attempt: grant.token, message: "this worker has no such handler")))
     }
-    secrets.resolve(lease, session: state.session, until: deadline) { [self] result in
-      switch result {
-      case .success(let values):
-        supervisor.start(
-          handler, lease, grant, session: state.session, secrets: values, deadline: deadline)
-        if !values.isEmpty { wake(at: supervisor.wakeUp) }
-      case .failure(let refusal):
-        feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
+    let refuse = { (refusal: HandlerProgram.Refusal) in
+      self.feed(.report(.refused(attempt: grant.token, message: "\(refusal)")))
+    }
+    requests.resolve(lease, session: state.session, until: deadline) { [self] secrets in
+      if case .failure(let refusal) = secrets { return refuse(refusal) }
+      requests.children(of: lease, session: state.session, until: deadline) { [self] children in
+        do throws(HandlerProgram.Refusal) {
+          var lease = lease
+          (lease.children, lease.childrenPageToken) = (try children.get(), "")
+          supervisor.start(handler, lease, grant, secrets: try secrets.get(), deadline: deadline)
+          wake(at: min(deadline, state.leaseUntil))
+        } catch {
+          refuse(error)
+        }
       }
     }
   }

@@ -49,7 +49,7 @@ final class TaskSupervisor {
   }
 
   func start(
-    _ handler: @escaping InProcessAttempt.Handler, _ lease: Lease, _ grant: Grant, session: String,
+    _ handler: @escaping InProcessAttempt.Handler, _ lease: Lease, _ grant: Grant,
     secrets: [String: Bytes], deadline: Monotonic
   ) {
     let now = BootClock.now
@@ -58,7 +58,7 @@ final class TaskSupervisor {
       return
     }
     let bound = NIOLoopBound(self, eventLoop: eventLoop)
-    let attempt = InProcessAttempt(lease, grant, session: session, secrets: secrets) {
+    let attempt = InProcessAttempt(lease, grant, secrets: secrets) {
       [writers] attempt in
       let isFirst = writers.attempts.withLock {
         $0.append(attempt)

@@ -94,7 +94,7 @@ extension ProcessTests {
           for _ in 0..<1_000 { context.log(String(repeating: "x", count: 999)) }
         }
         worker.handle("child") { _ in 2 }
-        worker.handle("parent") { try await $0.children().map { try $0.result(as: Int.self) } }
+        worker.handle("parent") { try $0.children.map { try $0.result(as: Int.self) } }
         try await worker.running(concurrency: 16) {
           let ended = try await client.finish("reports")
           #expect(ended.state == .completed && seen.count("reports") == 3, "\(ended.error)")
