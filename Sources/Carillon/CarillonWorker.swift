@@ -22,8 +22,6 @@ public struct CarillonWorker: Sendable {
   /// The queues that it serves; empty means all.
   public var queues: [String] = []
   public var labels: [String: String] = [:]
-  /// How long it may be silent before the cluster gives its attempts to others.
-  public var ttl = Duration.seconds(10)
   /// How long handlers may go on after a stop. Then they are cancelled, and run again elsewhere.
   public var drainTime = Duration.seconds(30)
   /// Whether SIGTERM and SIGINT stop it; a second one ends the drain. Turn it off in a program that
@@ -72,7 +70,7 @@ public struct CarillonWorker: Sendable {
     let client = try await CarillonClient(endpoints, options: options)
     let hello = Hello(
       name: name, version: Release.version, queues: queues, capacity: UInt32(concurrency),
-      labels: labels.sorted { $0.key < $1.key }.map { Label($0.key, $0.value) }, ttl: Timeout(ttl))
+      labels: labels.sorted { $0.key < $1.key }.map { Label($0.key, $0.value) })
     let bodies = handlers.mapValues { body -> InProcessAttempt.Handler in
       { try await body(HandlerContext(running: $0, client: client)) }
     }

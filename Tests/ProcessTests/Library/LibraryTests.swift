@@ -36,7 +36,7 @@ extension ProcessTests {
       let source = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "../../LibraryExample/main.swift")
       let text = try String(contentsOf: source, encoding: .utf8)
-      #expect(try ManualPage("clients").blocks(of: "swift").contains(String(text.dropLast())))
+      #expect(try ManualPage("libraries").blocks(of: "swift").contains(String(text.dropLast())))
       try await LiveCluster.run { cluster in
         let program = try Program(
           Products.directory + "/library-example", [],
@@ -156,7 +156,6 @@ extension ProcessTests {
 
     @Test func cancellationsDrainsAndLostLeasesCancelTheTask() async throws {
       try await withCluster { cluster, client, worker in
-        worker.ttl = .seconds(3)
         worker.handle("sleeps") { [seen] context in
           seen.add("sleeps")
           try context.progress(40, "asleep")
