@@ -30,7 +30,7 @@ run_schedule() {
   side_by_side 'processes handlers' 'commands notices'
   alone failpoints power-cuts
   side_by_side 'console python' 'rest package'
-  alone alarms
+  alone alarms py-library languages
 
   for kit in "${kits[@]}"; do older+=" $newest" newest=kit-${kit##*/}; done
   if has_namespaces; then side_by_side "$older" "$newest upgrade"; else alone "$older $newest upgrade"; fi

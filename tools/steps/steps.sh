@@ -25,6 +25,7 @@ step_libraries() { if [ "$quick" = yes ]; then tools/setup; else tools/setup --p
 describe setup "Debian packages, .venv, and a bare Debian root for the package"
 step_setup() {
   if [ "$quick" = yes ]; then tools/setup --unit-tests; else tools/setup --tests; fi
+  if is_selected languages && [ "$full" = yes ]; then tools/setup --languages; fi
   if is_selected package && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
       echo "the step 'package' tries that again"
@@ -125,6 +126,19 @@ step_power_cuts() {
 
 describe python "a stock Python gRPC client through every node"
 step_python() { tests Tests/InteropTests/run --bin $bin; }
+
+describe py-library "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
+  "a silent leader, and the oldest and the newest grpcio"
+step_py_library() {
+  tests Tests/InteropTests/library/run --bin $bin
+  [ "$full" = no ] || tests Tests/InteropTests/library/run --bin $bin test_faults.Silence test_versions
+}
+
+describe languages "nothing" "the examples in Go and Java, while the leader is killed"
+step_languages() {
+  [ "$full" = yes ] || { echo "left out: only --full and --step languages run it"; return; }
+  tests Tests/InteropTests/library/run --bin $bin test_languages
+}
 
 describe fuzz "300 mutated inputs for each of our parsers" "20,000"
 step_fuzz() {

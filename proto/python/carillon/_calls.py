@@ -15,7 +15,7 @@ import grpc
 
 from ._errors import error_of_call, trailers
 from ._method import Method, Request, Response
-from ._nodes import Credentials, Nodes, logger
+from ._nodes import Credentials, Nodes
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -102,7 +102,7 @@ def retried(
             raise error
         if spent >= QUIET_OUTAGE and not has_warned:
             has_warned = True
-            logger.warning("waiting for the cluster at %s: %s", ",".join(nodes.addresses), error)
+            nodes.warn(f"waiting for the cluster at {','.join(nodes.addresses)}: {error}")
         yield wait
         pause = min(pause * 1.6, 1)
 

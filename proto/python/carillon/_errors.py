@@ -66,7 +66,11 @@ def trailers(call: Any) -> dict[str, Any]:
 
 
 def error_of_call(call: Any) -> Error:
-    error = Error(call.code(), call.details() or "")
+    return error_of_status(call.code().value[0], call)
+
+
+def error_of_status(code: int, call: Any) -> Error:
+    error = Error(_CODES.get(code, StatusCode.UNKNOWN), call.details() or "")
     for detail in api.Status.FromString(trailers(call).get("grpc-status-details-bin", b"")).details:
         if detail.type_url.endswith(".ErrorInfo"):
             error.reason = api.ErrorInfo.FromString(detail.value).reason

@@ -7,6 +7,7 @@ import logging
 import os
 import re
 import threading
+import time
 from collections.abc import Sequence
 from pathlib import Path
 from typing import TypedDict
@@ -16,7 +17,11 @@ import grpc
 from ._errors import Error
 
 logger = logging.getLogger("carillon")
-_OPTIONS = [("grpc.max_receive_message_length", 64 << 20), ("grpc.use_local_subchannel_pool", 1)]
+_OPTIONS = [
+    ("grpc.max_receive_message_length", 64 << 20),
+    ("grpc.use_local_subchannel_pool", 1),
+    ("grpc.enable_retries", 0),
+]
 
 
 class Credentials(TypedDict, total=False):
@@ -59,6 +64,17 @@ class Nodes:
         self._channels: dict[str, grpc.Channel] = {}
         self._lock = threading.Lock()
         self._is_closed = False
+        self._warned: dict[str, float] = {}
+
+    def warn(self, text: str) -> None:
+        """Once a minute, however many calls have the same to say."""
+        now = time.monotonic()
+        with self._lock:
+            self._warned = {said: when for said, when in self._warned.items() if now < when + 60}
+            if text in self._warned or len(self._warned) >= 64:
+                return
+            self._warned[text] = now
+        logger.warning("%s", text)
 
     def metadata(self) -> tuple[tuple[str, str], ...]:
         if self._token_file:

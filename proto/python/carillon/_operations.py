@@ -41,7 +41,7 @@ def call(
     response = yield from retried(self._nodes, method, request, self._timeout, idempotency_key)
     if method.needs_key:
         for warning in getattr(response, "warnings", ()):
-            logger.warning("%s", warning)
+            self._nodes.warn(warning)
     return response
 
 

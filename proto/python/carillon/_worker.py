@@ -14,7 +14,6 @@ from typing import TYPE_CHECKING, TypeVar
 
 from . import api
 from ._nodes import Credentials, Nodes
-from ._values import duration
 from ._version import __version__
 from ._work import output
 from ._work.loop import Loop
@@ -36,13 +35,11 @@ class Worker:
         name: str = "",
         queues: Sequence[str] = (),
         labels: Mapping[str, str] | None = None,
-        ttl: float | None = None,
         drain_time: float = 30,
         capture_output: bool = True,
         **credentials: Unpack[Credentials],
     ) -> None:
-        """Without `queues` it serves all. `ttl` replaces the cluster's `session_ttl`, and `drain_time` is
-        how long attempts may go on after a stop, both in seconds."""
+        """Without `queues` it serves all. After a stop, attempts may go on for `drain_time` seconds."""
         self._nodes = Nodes(endpoints, credentials)
         self._drain_time, self._captures_output = drain_time, capture_output
         host = socket.gethostname()
@@ -51,9 +48,7 @@ class Worker:
             version=__version__,
             host=host,
             labels={"host": host, **(labels or {})},
-            ttl=duration(ttl),
             queues=[queues] if isinstance(queues, str) else queues,
-            capabilities={"features": ["masking", "secrets"]},
         )
         self._handlers: dict[tuple[str, str], Handler] = {}
         self._stops: queue.SimpleQueue[float] = queue.SimpleQueue()

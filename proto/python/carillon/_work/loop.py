@@ -12,17 +12,17 @@ import re
 import sys
 import threading
 import time
-from collections.abc import Callable, Iterator
-from typing import Any
+from collections.abc import Callable
 
 import grpc
 
 from .. import api
 from .._calls import QUIET_OUTAGE
-from .._errors import Error, error_of_call
+from .._errors import Error
 from .._nodes import Nodes, logger
 from .attempt import Attempt
 from .session import Session
+from .streams import DirectStream, PublicStream, Stream, Unsupported
 
 _TICK = 0.05
 _GOODBYE_SECONDS = 2
@@ -54,11 +54,9 @@ class Loop:
         self._nodes, self._name, self._perform, self._stops = nodes, hello.name, perform, stops
         self._session = Session(hello, self._start, self._note)
         self._lock = threading.Lock()
-        self._changed = threading.Condition(self._lock)
-        self._call: Any = None
-        #: Grows when a stream ends, which ends the thread that writes to it.
-        self._stream = 0
-        self._is_leaving = self._has_connected = False
+        self._stream: Stream | None = None
+        self._stream_type: type[Stream] = DirectStream
+        self._is_leaving = self._has_left = self._has_connected = False
         self._ended = threading.Event()
         self._failure: BaseException | None = None
         self._failing_since = math.inf
@@ -81,8 +79,8 @@ class Loop:
             with self._lock:
                 self._end()
                 self._session.forget(_now())
-                if self._call:
-                    self._call.cancel()
+                if self._stream:
+                    self._stream.cancel()
             self._ready.put(None)
             for thread in threads:
                 thread.join()
@@ -121,8 +119,8 @@ class Loop:
                         f"the worker stops; attempts that still run: {len(session.running)}", level
                     )
                 session.tick(now)
-                if self._call and session.is_silent(now):
-                    self._call.cancel()
+                if self._stream and session.is_silent(now):
+                    self._stream.cancel()
                 if session.running:
                     last_work = now
                 elif session.stop_time is not None:
@@ -132,7 +130,7 @@ class Loop:
                         self._note(
                             f"the cluster has not confirmed the ends of {len(session.attempts)} attempts"
                         )
-                self._changed.notify_all()
+                self._wake()
         self._ended.wait(_GOODBYE_SECONDS if session.is_open else 0)
         self._end()
 
@@ -143,9 +141,7 @@ class Loop:
             address = self._nodes.preferred
             error = self._read(address)
             with self._lock:
-                self._call = None
-                self._stream += 1
-                self._changed.notify_all()
+                self._stream = None
                 if self._is_leaving or self._ended.is_set():
                     return self._end()
                 if error.code in _REFUSALS and not self._has_connected:
@@ -157,48 +153,45 @@ class Loop:
             self._pause = min(self._pause * 1.6, 1)
 
     def _read(self, address: str) -> Error:
-        work: Any = self._nodes.channel(address).stream_stream("/carillon.v1.WorkerService/Work")
-        metadata = self._nodes.metadata()
+        def receive(data: bytes) -> None:
+            response = api.WorkResponse.FromString(data)
+            with self._lock:
+                if not self._is_leaving and not self._ended.is_set():
+                    self._session.receive(response, _now(), time.time())
+                    stream.wake()
+            if response.HasField("beat"):
+                self._say_contact(address)
+
+        channel, metadata = self._nodes.channel(address), self._nodes.metadata()
         with self._lock:
-            requests = self._write(self._session.hello(_now()), self._stream)
-            call = self._call = work(requests, metadata=metadata)
-            if self._ended.is_set():
-                call.cancel()
-        try:
-            for data in call:
-                response = api.WorkResponse.FromString(data)
-                with self._lock:
-                    if not self._is_leaving and not self._ended.is_set():
-                        self._session.receive(response, _now(), time.time())
-                        if self._session.has_messages:
-                            self._changed.notify_all()
-                if response.HasField("beat"):
-                    self._say_contact(address)
-        except grpc.RpcError as error:
-            error.__traceback__ = (
-                None  # It is the call, and would keep its channel open in a cycle.
+            hello = self._session.hello(_now()).SerializeToString()
+            stream = self._stream = self._stream_type(
+                channel, metadata, hello, self._messages, self._lock
             )
-            if not call.cancelled():
-                return error_of_call(call)
+            if self._ended.is_set():
+                stream.cancel()
+        try:
+            error = stream.read(receive)
+            if not stream.is_cancelled:
+                return error
+        except Unsupported as reason:
+            self._note(f"grpcio's slower public streams are used: {reason}", logging.INFO)
+            self._stream_type = PublicStream
         return Error(grpc.StatusCode.UNAVAILABLE, f"{address} does not answer")
 
-    def _write(self, hello: api.WorkRequest, stream: int) -> Iterator[bytes]:
-        yield hello.SerializeToString()
-        while True:
-            with self._lock:
-                if stream != self._stream:
-                    return
-                request = self._session.next_message(_now())
-                if request is None and self._is_leaving and self._session.is_open:
-                    break
-                if request is None:
-                    self._changed.wait()
-                    continue
-                data = request.SerializeToString()
-            yield data
-        yield api.WorkRequest(goodbye={"reason": "drained"}).SerializeToString()
-        # The cluster ends the stream when it has closed the session.
-        self._ended.wait()
+    def _messages(self) -> list[bytes]:
+        if self._has_left or not self._session.is_open:
+            return []
+        requests = self._session.messages(_now())
+        if self._is_leaving:
+            # The cluster ends the stream when it has closed the session.
+            self._has_left = True
+            requests.append(api.WorkRequest(goodbye={"reason": "drained"}))
+        return [request.SerializeToString() for request in requests]
+
+    def _wake(self) -> None:
+        if self._stream:
+            self._stream.wake()
 
     def _say_outage(self, error: Error) -> None:
         """Each reason once. Those of different nodes often differ only in numbers."""
@@ -236,6 +229,6 @@ class Loop:
             with self._lock:
                 self._idle_threads += 1
                 self._session.finished(attempt, end, _now())
-                self._changed.notify_all()
+                self._wake()
             del attempt, end  # An idle thread keeps no payload or secret.
         self._ready.put(None)

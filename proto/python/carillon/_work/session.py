@@ -21,6 +21,8 @@ from .attempt import Attempt
 #: So many handlers may run on after their attempts before each takes up a slot.
 MAX_ABANDONED = 64
 _MAX_UNANSWERED = 1024
+#: A beat waits behind one batch at most.
+_MAX_BATCH_BYTES = 32 << 10
 _LEASE_IS_OVER = ("TOKEN_STALE", "LEASE_LOST", "SESSION_EXPIRED", "EXECUTION_TERMINAL", "NOT_FOUND")
 _PASSING = (
     StatusCode.UNAVAILABLE,
@@ -54,7 +56,6 @@ class Session:
         self._changes: dict[int, Attempt] = {}
         self._outbox: deque[api.WorkRequest] = deque()
         self._sent: set[int] = set()
-        self._since_credit = 0
         #: Changes up to this one go singly, to find the one for which the cluster has ended a stream.
         self._last_suspect = 0
         #: Attempts that keep their slots: until the handler has returned and the log is sent.
@@ -70,36 +71,29 @@ class Session:
         request.hello.held.extend(self._held())
         return request
 
-    @property
-    def has_messages(self) -> bool:
-        return bool(self._outbox) or self._free_slots() != self._known_credit
-
-    def next_message(self, now: float) -> api.WorkRequest | None:
-        """Credit is counted when the stream has room, so one message stands for many free slots."""
-        if not self.is_open:
-            return None
-        has_change = self._outbox and not (
-            self._last_suspect and any(one <= self._last_suspect for one in self._sent)
-        )
-        if not has_change or self._since_credit >= 32:
-            self._since_credit, free = 0, self._free_slots()
-            if free != self._known_credit:
-                self._known_credit = free
-                return api.WorkRequest(last_grant=self._last_grant, credit={"count": free})
+    def messages(self, now: float) -> list[api.WorkRequest]:
+        """What to send on an open stream that has room. One credit stands for all slots that have become free."""
+        requests, size = [], 0
+        while self._outbox and size < _MAX_BATCH_BYTES:
+            if self._last_suspect and any(one <= self._last_suspect for one in self._sent):
+                break
+            request = self._outbox.popleft()
+            requests.append(request)
+            size += request.ByteSize()
+            if request.sequence:
+                self._sent.add(request.sequence)
+        free = self._free_slots()
+        if free != self._known_credit:
+            self._known_credit = free
+            requests.append(api.WorkRequest(last_grant=self._last_grant, credit={"count": free}))
         if now >= self._beat_time:
             self._beat_number += 1
             self._beats[self._beat_number], self._beat_time = now, now + self._ttl / 3
             beat = api.WorkRequest.Beat(held=self._held())
-            return api.WorkRequest(
-                sequence=self._beat_number, last_grant=self._last_grant, beat=beat
+            requests.append(
+                api.WorkRequest(sequence=self._beat_number, last_grant=self._last_grant, beat=beat)
             )
-        if not has_change:
-            return None
-        self._since_credit += 1
-        request = self._outbox.popleft()
-        if request.sequence:
-            self._sent.add(request.sequence)
-        return request
+        return requests
 
     def receive(self, response: api.WorkResponse, now: float, wall: float) -> None:
         kind = response.WhichOneof("message")
@@ -174,11 +168,12 @@ class Session:
                 attempt.retry_time = math.inf
                 self._outbox.append(attempt.change)
         self.is_open = True
+        self._offer_capabilities(welcome)
 
-    def _offer_capabilities(self, beat: api.WorkResponse.Beat) -> None:
-        """A session that began during an upgrade has none."""
-        if beat.HasField("capabilities") and not beat.capabilities.features:
-            self._outbox.append(api.WorkRequest(capabilities=self._hello.capabilities))
+    def _offer_capabilities(self, answer: api.Welcome | api.WorkResponse.Beat) -> None:
+        """Not in `Hello`: a cluster takes them only when its upgrade has ended."""
+        if answer.HasField("capabilities") and not answer.capabilities.features:
+            self._outbox.append(api.WorkRequest(capabilities={"features": ["secrets", "masking"]}))
 
     def _held(self) -> list[api.HeldLease]:
         return [

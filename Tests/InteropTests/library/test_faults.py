@@ -1,0 +1,133 @@
+import os
+import signal
+import subprocess
+import sys
+import threading
+from concurrent.futures import ThreadPoolExecutor
+from unittest import mock
+
+import carillon
+from carillon import api
+from carillon._work.streams import DirectStream, PublicStream
+from cluster import PORT, Case, Cluster, eventually
+
+SLEEPER = """
+import asyncio, carillon
+worker = carillon.Worker(name="sleeper", capture_output=False)
+worker.handler("sleep")(lambda c: print(end="started\\n", flush=True) or asyncio.sleep(c.payload))
+worker.run()
+"""
+
+
+class FaultCase(Case):
+    def freeze(self, *nodes):
+        def send(number=signal.SIGCONT):
+            for node in nodes:
+                os.kill(self.cluster.pid(node), number)
+
+        self.addCleanup(send)
+        send(signal.SIGSTOP)
+        return send
+
+    def outlast(self, job, fault):
+        """Each execution is created and run once, and a running attempt keeps its lease."""
+        seen, release = [], threading.Event()
+        handlers = {
+            job: lambda c: seen.append(c.payload) or c.log(c.payload),
+            "long": lambda c: release.wait(60),
+        }
+        self.work(handlers, endpoints=self.cluster.leader_first())
+        self.client.ensure_job(job)
+        long, leader = self.begin("long"), self.cluster.leader()
+
+        def one(n):
+            if n == 60:
+                fault(leader)
+            return self.client.enqueue(job, n)
+
+        with ThreadPoolExecutor(8) as pool:
+            logs = [ended.logs for ended in pool.map(self.ended, list(pool.map(one, range(200))))]
+        release.set()
+        self.assertEqual(logs, [f"{n}\n" for n in range(200)])
+        self.assertEqual(sorted(seen), list(range(200)))
+        self.assertEqual(
+            [one.outcome for one in self.ended(long).attempts], [api.Attempt.COMPLETED]
+        )
+
+
+class Silence(FaultCase):
+    def test_the_leader_goes_silent(self):
+        self.outlast("silent", self.freeze)
+
+
+class Faults(FaultCase):
+    @mock.patch.object(PublicStream, "read", None)
+    def test_the_leader_dies(self):
+        self.addCleanup(self.cluster.start)
+        self.outlast("killed", lambda node: os.kill(self.cluster.pid(node), signal.SIGKILL))
+
+    def test_the_leader_dies_under_public_streams(self):
+        self.addCleanup(self.cluster.start)
+        with mock.patch.object(DirectStream, "_open", side_effect=AttributeError) as opening:
+            self.outlast("public", lambda node: os.kill(self.cluster.pid(node), signal.SIGKILL))
+        opening.assert_called_once()
+
+    def test_leases_end_without_contact(self):
+        self.cluster.ctl("settings", "set", "session_ttl=2s")
+        self.addCleanup(self.cluster.ctl, "settings", "reset", "session_ttl")
+        contexts = []
+        self.work({"cut": lambda c: contexts.append(c) or len(contexts) > 1 or c.signal.wait(60)})
+        id = self.begin("cut")
+        eventually("its start", lambda: contexts)
+        thaw = self.freeze("n1", "n2", "n3")
+        self.assertTrue(contexts[0].signal.wait(6))
+        thaw()
+        ended = self.ended(id)
+        self.assertIn(ended.attempts[0].outcome, [api.Attempt.INTERRUPTED, api.Attempt.LOST])
+        self.assertEqual(ended.result, b"true")
+
+    def test_signals_drain(self):
+        short, long = self.begin("sleep", 1), self.begin("sleep", 600)
+        worker = self.spawn(sys.executable, "-c", SLEEPER, stdout=subprocess.PIPE)
+        self.assertEqual(worker.stdout.read(16), "started\n" * 2)
+        worker.terminate()
+        self.client.result(short, 20)
+        late = self.begin("sleep", 0)
+        worker.send_signal(signal.SIGINT)
+        self.assertEqual(worker.wait(20), 0)
+        self.assertEqual(self.client.execution(long).attempts[0].reason, "DRAIN")
+        self.assertFalse(self.client.execution(late).attempts)
+        self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
+
+    def test_an_absent_cluster_with_tls_and_tokens(self):
+        cluster = self.cluster = Cluster(PORT + 3, tls=True)
+        self.addCleanup(cluster.tool, "stop")
+        pki, file, tls = (
+            cluster.folder / "nodes/pki",
+            self.folder / "token",
+            {"authority": cluster.authority},
+        )
+        pki.parent.mkdir()
+        cluster.ctl(
+            "cert", "init", pki, *(f"--node=n{n}=127.0.0.1" for n in "123"), "--client", "ci"
+        )
+        file.touch()
+        with self.assertLogs("carillon", "WARNING") as logs:
+            self.work({"safe": lambda c: c.secret("s")[0]}, token_file=file, **tls)
+            eventually("a warning", lambda: "waiting for the cluster" in str(logs.output))
+            cluster.start()
+            eventually("contact", lambda: "is connected" in str(logs.output))
+        cluster.ctl("secret", "set", "s", input="value")
+        file.write_text(cluster.ctl("access", "grant", "w", "worker", "-o", "name"))
+        cluster.ctl("access", "grant", "ci", "admin", "--certificate", pki / "ci")
+        cluster.ctl("access", "enable")
+        own = {"certificate": pki / "ci/certificate.pem", "key": pki / "ci/key.pem"}
+        with carillon.Client(cluster.addresses, **tls, **own) as self.client:
+            self.assertEqual(
+                self.client.result(self.begin("safe", secrets=[{"name": "s"}]), 40), "v"
+            )
+        stranger = carillon.Worker(cluster.addresses, token="cl_wrong", **tls)
+        stranger.handler("safe")(print)
+        with self.assertRaises(carillon.Error) as caught:
+            stranger.run()
+        self.assertEqual(caught.exception.code.name, "UNAUTHENTICATED")

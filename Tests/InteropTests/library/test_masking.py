@@ -1,0 +1,83 @@
+import base64
+import json
+import random
+import re
+import time
+import unittest
+from urllib.parse import quote_plus
+
+from carillon import api
+from carillon._masking import Masker, rules
+from cluster import ROOT
+
+
+def masker(*secrets, **policy):
+    return Masker([one.encode() for one in secrets], api.MaskingPolicy(**policy))
+
+
+class Masking(unittest.TestCase):
+    def check(self, marked, **policy):
+        self.assertEqual(
+            masker(**policy).text(re.sub("[«»]", "", marked)), re.sub("«.*?»", "***", marked)
+        )
+
+    def test_the_cases_of_the_nodes_own_worker(self):
+        source = (ROOT / "Tests/MaskingTests/PatternTests.swift").read_text()
+        table = re.sub(
+            r"\\#?\(data\)", "MIIEvQ+/" * 8, source.split("cases = [")[1].split('"no ---')[0]
+        )
+        cases = re.findall(r'#"(.*?)"#|("[^"]*")', table)
+        self.assertGreater(len(cases), 30)
+        for raw, plain in cases:
+            self.check(raw or json.loads(plain))
+        self.check("no -----BEGIN PRIVATE KEY-----" + "\n«text»" * 7 + "\ntext")
+        self.check("password=hunter2", defaults=False)
+
+    def test_forms_of_a_secret(self):
+        secret = "p'ä\"ss/w ord\\" * 9
+        hide = masker(secret).text
+        for form in repr(secret), repr(secret.encode()), json.dumps(secret), quote_plus(secret):
+            self.assertEqual(hide(form).strip("b'\""), "***")
+        for prefix in "", "u:", "abc:":
+            self.assertLess(len(hide(base64.encodebytes((prefix + secret).encode()).decode())), 20)
+        self.assertEqual(hide("it is " + secret[:9], is_cut=True), "it is ***")
+
+    def test_json_stays_valid(self):
+        data = masker("4711", "0815", '{"a": [1]}').json(
+            b'{"4711":147110,"0815":["x4711",{"a":[1]},2]}'
+        )
+        self.assertEqual(json.loads(data), {"***": "***", "***1": ["x***", {"a": ["***"]}, 2]})
+
+    def test_rules(self):
+        for rule, marked in [
+            (r"\b\d{4}(-\d{4})+\b", "é «1234-5678-9012» and 1234"),
+            (r"(?<=pin +)\d+?", "pin  «4711», bin 4711"),
+            (r"^k\w+$", "«key»\r\nmonkey\n«kin»"),
+            ("ab?c(?!d)x*", "«acx» abcd"),
+            (r"(?<name>\p{Lu})[^\s\]a-c-]\u{41}\x42\.", "«ÄxAB.» ÄbAB."),
+            ("(unreadable", "«all of it»"),
+        ]:
+            self.check(marked, rules=[rule])
+
+    def test_random_rules_cover_what_re_can_match(self):
+        pick = random.Random(1).choice
+
+        def rule(depth):
+            if not depth:
+                return pick(["a", "b", ".", "[^a]", "[b-c]"])
+            shape = pick(["%s%s", "(%s|%s)", "(%s)*%s", "%s(?:%s)+", "(%s){1,2}%s", "(%s)?%s"])
+            return shape % (rule(depth - 1), rule(pick(range(depth))))
+
+        for _ in range(500):
+            pattern, text = rule(3), "".join(pick("abc") for _ in range(8))
+            spans = [(i, j) for j in range(9) for i in range(j) if re.fullmatch(pattern, text[i:j])]
+            wanted, found = (
+                {i for span in one for i in range(*span)}
+                for one in (spans, rules.find([pattern], text))
+            )
+            self.assertEqual(found, wanted, (pattern, text))
+
+    def test_no_rule_takes_exponential_time(self):
+        start = time.process_time()
+        self.check("a" * 5000, rules=["(a+)+b"])
+        self.assertLess(time.process_time() - start, 2)

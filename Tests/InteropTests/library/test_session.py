@@ -1,0 +1,146 @@
+"""The worker's protocol in virtual time."""
+
+import unittest
+
+from grpc import StatusCode
+
+from carillon import Error, api
+from carillon._masking import Masker
+from carillon._work.session import MAX_ABANDONED, Session
+
+
+class Protocol(unittest.TestCase):
+    def setUp(self):
+        self.now, self.grants, self.started = 0, 0, []
+        hello = api.Hello(capacity=2)
+        self.session = Session(hello, self.started.append, lambda _: None)
+        self.connect()
+        self.sent("credit")
+
+    def connect(self, session="s1"):
+        hello = self.session.hello(self.now).hello
+        self.receive(
+            welcome={"session": session, "ttl": {"seconds": 9}, "still_held": list(hello.held)}
+        )
+        return hello
+
+    def close(self, code=StatusCode.UNAVAILABLE, reason=""):
+        self.session.closed(Error(code, "why", reason), self.now)
+
+    def receive(self, **message):
+        self.session.receive(api.WorkResponse(**message), self.now, self.now)
+
+    def sent(self, kind):
+        return [one for one in self.session.messages(self.now) if one.HasField(kind)]
+
+    def answer(self, request, **error):
+        self.receive(results={"results": [{"sequence": request.sequence, "error": error or None}]})
+
+    def grant(self, **fields):
+        self.grants += 1
+        self.receive(lease={"token": self.grants, "grant": self.grants, **fields})
+        attempt = self.session.attempts[self.grants]
+        attempt.masker, attempt.has_started = Masker([], attempt.lease.masking), True
+        return attempt
+
+    def complete(self, attempt):
+        self.session.finished(attempt, api.WorkRequest(complete={"token": attempt.token}), self.now)
+
+    def at(self, now):
+        self.now = now
+        self.session.tick(now)
+
+    def test_a_lease_counts_from_the_sending_of_its_beat(self):
+        short, long = self.grant(), self.grant(without_contact={"seconds": 60})
+        self.at(3)
+        [beat] = self.sent("beat")
+        self.at(5)
+        self.receive(beat={"confirmed_sequence": beat.sequence})
+        for now, stopped in (11.9, 0), (12, 1), (71.9, 1), (72, 2):
+            self.at(now)
+            self.assertEqual(short.signal.is_set() + long.signal.is_set(), stopped)
+        self.assertEqual([one.fail.reason for one in self.sent("fail")], ["LEASE_LOST"] * 2)
+
+    def test_an_end_is_repeated_until_it_is_answered(self):
+        self.complete(self.grant())
+        [end] = self.sent("complete")
+        self.close()
+        self.assertTrue(self.connect().held[0].ended)
+        self.assertEqual(self.sent("complete"), [end])
+        self.answer(end, code=8, retry_after={"seconds": 1})
+        self.at(0.9)
+        self.assertEqual(self.sent("complete"), [])
+        self.at(1)
+        self.assertEqual(self.sent("complete"), [end])
+        self.answer(end)
+        self.assertFalse(self.session.attempts)
+
+    def test_nothing_of_a_lost_session_is_reported(self):
+        attempt = self.grant()
+        self.close()
+        self.connect("s2")
+        self.assertTrue(attempt.signal.is_set())
+        self.assertEqual(
+            [(one.credit.count, one.last_grant) for one in self.sent("credit")], [(1, 0)]
+        )
+        self.complete(attempt)
+        self.assertEqual(self.sent("fail"), [])
+
+    def test_a_repeated_or_late_grant_does_not_start(self):
+        lease = self.grant().lease
+        self.receive(lease=lease)
+        self.session.stop(30, self.now)
+        self.grant()
+        self.assertEqual(len(self.started), 1)
+        self.assertEqual([one.fail.reason for one in self.sent("fail")], ["NOT_STARTED"])
+
+    def test_the_report_that_ends_streams_fails_alone(self):
+        self.complete(self.grant())
+        self.complete(self.grant())
+        for count in 2, 1:
+            self.assertEqual(len(self.sent("complete")), count)
+            self.close(StatusCode.RESOURCE_EXHAUSTED)
+            self.connect()
+        self.assertEqual([one.fail.token for one in self.sent("fail")], [1])
+        self.assertTrue(self.started[1].change.HasField("complete"))
+
+    def test_a_refused_hold_becomes_a_snooze(self):
+        attempt = self.grant()
+        self.session.finished(
+            attempt, attempt.failure("SNOOZED", "", hold={"span": {"seconds": 7}}), 0
+        )
+        self.answer(self.sent("fail")[0], code=3)
+        self.assertEqual(self.sent("fail")[0].fail.snooze.seconds, 7)
+
+    def test_a_refused_chunk_leaves_no_gap(self):
+        attempt = self.grant()
+        attempt.write("first\n", 1)
+        self.at(1)
+        attempt.write("second\n", 1)
+        self.complete(attempt)
+        self.answer(self.sent("log")[0], code=8, reason="DISK_FULL")
+        [chunk] = self.sent("log")
+        self.assertEqual((chunk.log.offset, chunk.log.dropped_bytes), (0, 6))
+
+    def test_abandoned_handlers_are_bounded(self):
+        for _ in range(MAX_ABANDONED + 1):
+            self.receive(cancel={"token": self.grant().token})
+            self.at(0)
+        self.assertEqual(self.sent("credit")[-1].credit.count, 1)
+        self.complete(self.started[0])
+        self.assertEqual(self.sent("credit")[-1].credit.count, 2)
+
+    def test_progress_and_the_deadline_of_a_drain(self):
+        quiet, busy = (self.grant(progress_timeout={"seconds": 2}) for _ in range(2))
+        self.receive(drain={"deadline_time": {"seconds": 3}})
+        busy.activity += 1
+        self.at(2)
+        self.assertEqual((quiet.stop.fail.reason, busy.stop), ("NO_PROGRESS", None))
+        self.at(3)
+        self.assertEqual(busy.stop.fail.reason, "DRAIN")
+
+    def test_capabilities_follow_an_upgrade(self):
+        self.receive(beat={"confirmed_sequence": 1})
+        self.assertFalse(self.sent("capabilities"))
+        self.receive(beat={"capabilities": {}})
+        self.assertTrue(self.sent("capabilities"))

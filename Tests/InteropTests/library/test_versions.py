@@ -1,0 +1,37 @@
+"""The library with the oldest grpcio and protobuf that it allows, and with the newest."""
+
+import os
+import sys
+import tempfile
+import tomllib
+import unittest
+
+from cluster import PORT, ROOT, run
+
+PROJECT = tomllib.loads((ROOT / "proto/python/pyproject.toml").read_text())["project"]
+
+
+class Versions(unittest.TestCase):
+    def check(self, *pins):
+        with tempfile.TemporaryDirectory() as folder:
+            run(sys.executable, "-m", "venv", folder)
+            run(f"{folder}/bin/pip", "install", ROOT / "proto/python", *pins)
+            env = os.environ | {
+                "PYTHONPATH": os.path.dirname(__file__),
+                "CARILLON_INTEROP_PORT": str(PORT + 10),
+            }
+            run(
+                f"{folder}/bin/python",
+                "-m",
+                "unittest",
+                "test_client",
+                "test_worker",
+                "test_faults",
+                env=env,
+            )
+
+    def test_oldest(self):
+        self.check(*(one.replace(">=", "==") for one in PROJECT["dependencies"]))
+
+    def test_newest(self):
+        self.check()

@@ -1,0 +1,209 @@
+import asyncio
+import json
+import runpy
+import sys
+import threading
+
+import carillon
+from carillon import api
+from cluster import Case, eventually
+
+BOTH_WAYS = """
+import inspect
+from carillon_handler import Child, Context, Event
+
+def run(context: Context):
+    print("printed")
+    members = {name: getattr(context, name) for name in dir(context) if name[0] != "_"}
+    members.update(Child=Child, Event=Event)
+    shape = {k: str(inspect.signature(v)) if callable(v) else type(v).__name__ for k, v in members.items()}
+    return [context.payload, context.config, context.attempt, context.due.year > 2000, shape]
+"""
+
+
+class Unprintable(Exception):
+    def __str__(self):
+        raise ValueError
+
+
+def throw(error):
+    raise error
+
+
+class Handlers(Case):
+    maxDiff = None
+
+    def test_one_function_runs_both_ways(self):
+        (self.folder / "both.py").write_text(BOTH_WAYS)
+        job = {"name": "both", "handler": "both.py#run", "config": {"a": 1}}
+        manifest = {"name": "ways", "capabilities": {"jobs": {"handlers": [job]}}}
+        (self.folder / "module.json").write_text(json.dumps(manifest))
+        printed = self.cluster.ctl(
+            "module", "run", self.folder, "both", "--payload", "[7]", "-o", "json"
+        )
+        self.work({"both": runpy.run_path(self.folder / "both.py")["run"]})
+        ended = self.ended(self.begin("both", [7], config={"a": 1}))
+        self.assertEqual(ended.logs, "printed\n")
+        self.assertEqual(json.loads(ended.result), json.loads(printed)["result"])
+
+    def test_a_listener_of_a_module(self):
+        (self.folder / "hear.py").write_text("def run(context): pass")
+        listener = {"name": "hear", "event": "bell.rang", "handler": "hear.py#run"}
+        manifest = {"name": "ears", "capabilities": {"events": {"listeners": [listener]}}}
+        (self.folder / "module.json").write_text(json.dumps(manifest))
+        self.cluster.ctl("module", "apply", self.folder)
+        self.client.publish("bell.rang", 3)
+        [waiting] = self.client.executions("module = ears")
+        worker = carillon.Worker(self.cluster.addresses)
+        worker.handler("hear.py#run", module="ears")(
+            lambda c: worker.stop() or [c.event.name, c.payload]
+        )
+        threading.Thread(target=worker.run, daemon=True).start()
+        self.assertEqual(self.client.result(waiting.id, 20), ["bell.rang", 3])
+
+    def test_each_mistake_ends_only_its_attempt(self):
+        release = threading.Event()
+        self.addCleanup(release.set)
+        mistakes = {
+            "KeyError: 'n'": lambda c: {}["n"],
+            "exited with 3": lambda c: sys.exit(3),
+            "KeyboardInterrupt": lambda c: throw(KeyboardInterrupt()),
+            "Unprintable": lambda c: throw(Unprintable()),
+            "a\ufffd?b": lambda c: throw(OSError("a\0\udc80b" * 30_000)),
+            "no JSON: Object of type set": lambda c: {1},
+            "no JSON: Out of range": lambda c: float("nan"),
+            "at most 1 MiB": lambda c: "x" * (5 << 20),
+            "at most 1000 events": lambda c: [c.emit("a.b") for _ in range(1001)],
+            "events[0].key": lambda c: c.emit("a.b", key="k" * 999),
+            "no secret": lambda c: c.secret("other"),
+        }
+        self.work(
+            {
+                "wrong": lambda c: mistakes[c.payload](c),
+                "block": lambda c: release.wait(),
+                "fine": lambda c: 1,
+            },
+            concurrency=1,
+        )
+        with self.assertLogs("carillon") as logs:
+            blocked = self.ended(self.begin("block", timeouts={"attempt": {"seconds": 1}}))
+            eventually("a warning", lambda: "runs on" in str(logs.output))
+        self.assertEqual(blocked.state, api.Execution.TIMEOUT)
+        for words in mistakes:
+            self.assertIn(words, self.ended(self.begin("wrong", words)).error)
+        fine = self.ended(self.begin("fine"))
+        self.assertEqual(
+            (fine.result, fine.attempts[0].session), (b"1", blocked.attempts[0].session)
+        )
+
+    def test_secrets_stay_in_the_worker(self):
+        def leak(context):
+            value = context.secret("db")
+            print(value[:3], end="")
+            print(value[3:], "pin 4711 password=abc")
+            context.emit("leak.seen", [value], key=value)
+            return throw(ValueError(value)) if context.payload else [value, len(value)]
+
+        self.cluster.ctl("secret", "set", "db", input="hunter-two")
+        self.client.ensure_consumer("leaks", "leak.*")
+        self.work({"leak": leak})
+        ended = self.ended(
+            self.begin("leak", secrets=[{"name": "db"}], masking={"rules": [r"(?<=pin )\d+"]})
+        )
+        self.assertEqual((ended.result, ended.logs), (b'["***",10]', "*** pin *** password=***\n"))
+        event = next(self.client.consume("leaks")).event
+        self.assertEqual((event.key, event.payload), ("***", ["***"]))
+        failed = self.ended(self.begin("leak", True))
+        self.assertIn("ValueError: ***", failed.logs)
+        self.assertNotIn("hunter", str(failed))
+
+    def test_a_long_log_is_whole(self):
+        lines = [f"{n} ä" for n in range(3000)] + ["", "€" * 6000]
+        self.work({"talk": lambda context: [*map(context.log, lines)] and None})
+        ended = self.ended(self.begin("talk"))
+        self.assertEqual(ended.logs.replace("€\n€", "€€").splitlines(), lines)
+
+    def test_limits_of_logs(self):
+        self.work({"flood": lambda context: context.log("line\n" * 1000)})
+        cut, failed = (
+            self.ended(
+                self.begin(
+                    how.lower(), handler="flood", logs={"limit_bytes": 1024, "overflow": how}
+                )
+            )
+            for how in ("TRUNCATE", "FAIL")
+        )
+        self.assertEqual((cut.state, cut.log_dropped_bytes), (api.Execution.COMPLETED, 3981))
+        self.assertIn("3981 bytes of output", cut.logs)
+        self.assertEqual(failed.attempts[0].reason, "OUTPUT_LIMIT")
+
+    def test_requests_for_retries(self):
+        def ask(context):
+            getattr(context, context.payload[0])(*context.payload[1:])
+            raise OSError("busy")
+
+        self.work({"ask": ask})
+        self.assertEqual(
+            self.ended(self.begin("ask", ["no_retry"], retry={"retries": 3})).attempt, 1
+        )
+        for request, outcome in (["retry_after", 600], "FAILED"), (["snooze", 600], "SNOOZED"):
+            id = self.begin("ask", request)
+            found = eventually(
+                "a delay",
+                lambda id=id: (one := self.client.execution(id)).state == one.DELAYED and one,
+            )
+            self.assertEqual(api.Attempt.Outcome.Name(found.attempts[0].outcome), outcome)
+            self.assertGreater(found.waiting.until_time.seconds - found.create_time.seconds, 590)
+
+    def test_a_hold(self):
+        self.work({"spare": lambda context: context.hold(600, "job")})
+        self.begin("spare")
+        eventually(
+            "the hold",
+            lambda: self.client.call(api.QueueService.ListHolds, api.ListHoldsRequest()).holds,
+        )
+
+    def test_steps_and_pages_of_children(self):
+        self.work(
+            {
+                "part": lambda c: c.payload,
+                "sum": lambda c: [c.step, c.results, sum(one.result for one in c.children)],
+            }
+        )
+        self.client.ensure_job("part")
+        self.client.ensure_job("sum")
+        parent = self.client.enqueue("sum", children=[{"job": "part", "payload": b"2"}] * 120)
+        self.assertEqual(self.client.result(parent, 60), [None, {}, 240])
+        self.client.ensure_job("flow", steps=[{"name": "part"}, {"name": "sum", "needs": ["part"]}])
+        flow = self.ended(self.client.enqueue("flow", 5))
+        [step] = self.client.executions(f"parent = {flow.id}", job="sum")
+        self.assertEqual(self.client.result(step.id), ["sum", {"part": 5}, 5])
+
+    def test_coroutines_on_the_programs_loop(self):
+        worker, loops = carillon.Worker(self.cluster.addresses), []
+
+        @worker.handler("nap")
+        async def nap(context):
+            loops.append(asyncio.get_running_loop())
+            context.progress(50, "half")
+            return await asyncio.sleep(context.payload or sys.exit(), "rested")
+
+        def use():
+            self.assertIn("exited", self.ended(self.begin("nap", 0)).error)
+            id = self.begin("nap", 600)
+            eventually("progress", lambda: self.client.execution(id).progress.message == "half")
+            self.client.cancel(id)
+            self.assertIn("CancelledError", self.ended(id).logs)
+            last = self.begin("nap", 0.5)
+            eventually("its start", lambda: len(loops) == 3)
+            return last
+
+        async def main():
+            serving = asyncio.create_task(worker.serve())
+            last = await asyncio.to_thread(use)
+            serving.cancel()
+            await asyncio.wait([serving])
+            self.assertEqual(set(loops), {asyncio.get_running_loop()})
+            self.assertEqual(self.client.result(last, 10), "rested")
+
+        asyncio.run(main())
