@@ -6,8 +6,8 @@ struct CompactCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "compact", abstract: "Give the space of deleted records back to the nodes' disks.",
     discussion: """
-      Each node rewrites its state while it serves, one after the other. The command waits an hour for each,
-      or as --timeout says; the node goes on after that.
+      Each node rewrites its state while it serves, one after the other. The command waits an hour
+      for each, or as --timeout says; the node goes on after that.
 
       Examples:
         clusterctl compact
@@ -29,10 +29,9 @@ struct CompactCommand: ClusterCommand {
           .init("bytesBefore", .string("\(sizes.bytesBefore)")),
           .init("bytesAfter", .string("\(sizes.bytesAfter)")),
         ])
+        let (before, after) = (ByteCount(sizes.bytesBefore), ByteCount(sizes.bytesAfter))
         Printer(format: cluster.output).trees([(tree, member.name)]) { _ in
-          [
-            "\(member.name) compacted from \(ByteCount(sizes.bytesBefore)) to \(ByteCount(sizes.bytesAfter))"
-          ]
+          ["\(member.name) compacted from \(before) to \(after)"]
         }
       } catch let problem as Problem where problem.status != .notPermitted {
         failures.append("\(member.name): \(problem.message)")
