@@ -755,9 +755,9 @@ follow(stream, {
 .hosts .failed::before { clip-path: path("M3 1.6 10.4 9 9 10.4 1.6 3zM9 1.6 10.4 3 3 10.4 1.6 9z") }
 .hosts .warning::before { clip-path: path("M6 1.5 11 10H1z") }
 .hosts .quiet::before { clip-path: inset(5px 2px) }
-.squares { gap: 2px 8px }
-.squares p { gap: 2px }
-.squares b { min-width: 30px; padding-right: 3px; text-align: right }
+.squares { gap: 2px }
+.squares p { display: contents }
+.squares b { min-width: 24px; text-align: center }
 .squares :is(a, i) { width: 24px; padding: 0 5px }
 .table + [data-key=view] { margin-top: 8px }
 
