@@ -9,13 +9,21 @@ from unittest import mock
 import carillon
 from carillon import api
 from carillon._work.streams import DirectStream, PublicStream
-from cluster import PORT, Case, Cluster, eventually
+from cluster import PORT, Case, Cluster, eventually, run
 
 SLEEPER = """
 import asyncio, carillon
 worker = carillon.Worker(name="sleeper", capture_output=False)
 worker.handler("sleep")(lambda c: print(end="started\\n", flush=True) or asyncio.sleep(c.payload))
 worker.run()
+"""
+FORKER = """
+import os, time
+from carillon._work import signals
+with signals.handled(print, 15):
+    child = os.fork() or time.sleep(5) or os._exit(0)
+    os.kill(child, 15)
+    print(os.wait()[1])
 """
 
 
@@ -98,6 +106,9 @@ class Faults(FaultCase):
         self.assertEqual(self.client.execution(long).attempts[0].reason, "DRAIN")
         self.assertFalse(self.client.execution(late).attempts)
         self.assertNotIn("sleeper", self.cluster.ctl("worker", "list"))
+
+    def test_sigterm_ends_a_forked_process(self):
+        self.assertEqual(run(sys.executable, "-c", FORKER), "15\n")
 
     def test_an_absent_cluster_with_tls_and_tokens(self):
         cluster = self.cluster = Cluster(PORT + 3, tls=True)

@@ -8,14 +8,14 @@ import queue
 import signal
 import socket
 import threading
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from typing import TYPE_CHECKING, TypeVar
 
 from . import api
 from ._nodes import Credentials, Nodes
 from ._version import __version__
-from ._work import output
+from ._work import output, signals
 from ._work.loop import Loop
 from ._work.runner import Handler, Runner
 
@@ -77,7 +77,7 @@ class Worker:
     def run(self, concurrency: int = 4) -> None:
         """Works until `stop`, or in the main thread until SIGTERM or SIGINT. It waits for an absent cluster,
         and raises `Error` if its first session is refused."""
-        with self._stopping_at(signal.SIGTERM, signal.SIGINT):
+        with signals.handled(self._signalled, signal.SIGTERM, signal.SIGINT):
             self._work(concurrency, None)
 
     async def serve(self, concurrency: int = 4) -> None:
@@ -86,9 +86,9 @@ class Worker:
         loop, thread = asyncio.get_running_loop(), ThreadPoolExecutor(1)
         work = loop.run_in_executor(thread, self._work, concurrency, loop)
         thread.shutdown(wait=False)
-        signals = [signal.SIGTERM] if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL else []
+        numbers = [signal.SIGTERM] if signal.getsignal(signal.SIGTERM) == signal.SIG_DFL else []
         cancellation = None
-        with self._stopping_at(*signals):
+        with signals.handled(self._signalled, *numbers):
             while not work.done():
                 try:
                     await asyncio.wait([work])
@@ -125,22 +125,5 @@ class Worker:
             self._stops = queue.SimpleQueue()
             self._running.release()
 
-    @contextlib.contextmanager
-    def _stopping_at(self, *signals: int) -> Iterator[None]:
-        """A second signal ends the drain."""
-        drain_times, process = iter([self._drain_time]), os.getpid()
-
-        def stop(number: int, _: object) -> None:
-            if os.getpid() != process:  # A process that a handler has forked ends as usual.
-                signal.signal(number, signal.SIG_DFL)
-                signal.raise_signal(number)
-            self.stop(next(drain_times, 0))
-
-        is_main = threading.current_thread() is threading.main_thread()
-        before = {number: signal.signal(number, stop) for number in signals if is_main}
-        try:
-            yield
-        finally:
-            for number, handler in before.items():
-                if signal.getsignal(number) is stop:
-                    signal.signal(number, handler or signal.SIG_DFL)
+    def _signalled(self, is_repeat: bool) -> None:
+        self.stop(0 if is_repeat else None)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import sys
 import threading
 from collections.abc import Iterable, Iterator
@@ -18,6 +19,10 @@ _lock = threading.Lock()
 _workers = 0
 #: Kept after their use: `print` in another thread holds no reference to the stream that it writes to.
 _outputs: dict[str, _Output] = {}
+
+if sys.platform != "win32":
+    # Nobody would send the log of a forked process.
+    os.register_at_fork(after_in_child=lambda: current.set(None))
 
 
 class _Output:

@@ -1,0 +1,62 @@
+"""Lets signals stop a worker, and still end the processes that its handlers fork."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import signal
+import sys
+import threading
+from collections.abc import Callable, Iterator
+from typing import Any
+
+#: The handlers from before the first worker.
+_replaced: dict[int, Any] = {}
+_stops: list[Callable[[bool], None]] = []
+_has_arrived = False
+_forking = threading.local()
+
+
+@contextlib.contextmanager
+def handled(stop: Callable[[bool], None], *numbers: int) -> Iterator[None]:
+    """`stop` is told whether the signal is a repeat. All workers of the main thread stop together."""
+    global _has_arrived
+    if threading.current_thread() is not threading.main_thread():
+        yield
+        return
+    _stops.append(stop)
+    for number in numbers:
+        _replaced.setdefault(number, signal.signal(number, _arrived))
+    try:
+        yield
+    finally:
+        _stops.remove(stop)
+        if not _stops:
+            _has_arrived = False
+            _restore()
+
+
+def _arrived(*_: object) -> None:
+    global _has_arrived
+    for stop in _stops:
+        stop(_has_arrived)
+    _has_arrived = True
+
+
+def _restore() -> None:
+    while _replaced:
+        number, handler = _replaced.popitem()
+        if signal.getsignal(number) is _arrived:
+            signal.signal(number, handler or signal.SIG_DFL)
+
+
+if sys.platform != "win32":
+    # Python drops a signal that a child catches right after the fork, and its pool would wait for ever.
+    def _block() -> None:
+        _forking.mask = signal.pthread_sigmask(signal.SIG_BLOCK, list(_replaced))
+
+    def _unblock() -> None:
+        signal.pthread_sigmask(signal.SIG_SETMASK, _forking.mask)
+
+    os.register_at_fork(after_in_child=_restore)
+    os.register_at_fork(before=_block, after_in_parent=_unblock, after_in_child=_unblock)
