@@ -49,4 +49,8 @@ package struct StateMutations: OptionSet, Sendable {
   package static let ignoresKeyOrder = StateMutations(rawValue: 1 << 20)
   /// A replay counts the last event of its range and does not deliver it.
   package static let endsReplayEarly = StateMutations(rawValue: 1 << 21)
+  /// A start takes no permit of its rates.
+  package static let keepsPermits = StateMutations(rawValue: 1 << 22)
+  /// A running execution counts for no pool and no key.
+  package static let takesNoUnits = StateMutations(rawValue: 1 << 23)
 }

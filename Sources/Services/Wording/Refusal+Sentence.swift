@@ -13,6 +13,7 @@ extension Refusal {
     // Access control.
     case .denied(let denial): denial.sentence
     case .flow(let refusal): refusal.sentence
+    case .gate(let refusal): refusal.sentence
     case .secret(let refusal): refusal.sentence
     case .calendar(let refusal): refusal.sentence
     case .approval(let refusal): refusal.sentence

@@ -20,6 +20,8 @@ enum Admission {
     case jobOutOfService
     case jobLimit
     case queueLimit
+    /// Only in `ReadyIndex`: a closed `Gate` keeps all of its job back.
+    case gate
     /// No worker runs it, or those that do drain.
     case noWorker
     case workersBusy
@@ -82,6 +84,9 @@ enum Admission {
     guard machine.executions[slot].phase == .waiting, machine.executions[slot].isReady,
       machine.sessions[place].room > 0, waitReason(of: slot, in: machine) == nil
     else { return false }
+    if machine.hasGates(slot), machine.firstClosed(of: machine.allGates(of: slot)) != nil {
+      return false
+    }
     if machine.access.isOn,
       !permits(machine.access.rights(of: machine.sessions[place].principal), slot, in: machine)
     {

@@ -24,8 +24,8 @@ extension StateMachine {
   /// Pairs of executions that may start and sessions that may run them, for a `GrantCommand`.
   ///
   /// The order is: priority; then one execution of each job in turn, starting with the job whose
-  /// last start is oldest; within a job the first due time, then the id. `Admission` says what may
-  /// start. No other grant may be in flight at this call.
+  /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and gates say
+  /// what may start. No other grant may be in flight at this call.
   ///
   /// - Complexity: O(sessions + queues with ready work + kinds that the sessions may run + pairs),
   ///   without logarithms. Work that no session may run and jobs at their limit cost nothing, but for
@@ -36,6 +36,7 @@ extension StateMachine {
     guard Admission.waitReason(ofAllIn: self) == nil, !sessions.isEmpty else { return [] }
     let demanding = jobs.ready.demanding.filter {
       Admission.waitReason(ofQueue: jobs.ready[kind: $0].name.queue, in: queues) == nil
+        && !queues[jobs.ready[kind: $0].name.queue].isGated
         && cache.prepare($0, in: self)
     }
     guard !jobs.ready.queues.isEmpty || !demanding.isEmpty else { return [] }
@@ -61,6 +62,7 @@ private struct Dispatch {
   private var plannedByJob: [Int32: Int] = [:]
   private var plannedByQueue: [Int32: Int] = [:]
   private var matches: [Match] = []
+  private var gates = GatePlan()
 
   /// Sessions with free capacity that run the same queues and handlers.
   private struct SessionGroup {
@@ -180,7 +182,9 @@ private struct Dispatch {
   private mutating func findMatches(_ machine: StateMachine) {
     let ready = machine.jobs.ready
     for queue in ready.queues
-    where Admission.waitReason(ofQueue: queue, in: machine.queues) == nil {
+    where Admission.waitReason(ofQueue: queue, in: machine.queues) == nil
+      && !machine.queues[queue].isGated
+    {
       let name = machine.queues[queue].name
       let serving = sessionGroups.indices.filter {
         (sessionGroups[$0].queues.isEmpty || sessionGroups[$0].queues.contains(name))
@@ -295,11 +299,15 @@ private struct Dispatch {
   private mutating func start(
     _ machine: StateMachine, _ candidate: inout Candidate, _ priority: UInt8
   ) -> Outcome {
-    let next = machine.jobs.ready[group: candidate.sortKey.group].items.next(
-      priority: priority, &candidate.offset, isReady: { machine.executions.isReady($0) })
-    guard let item = next else { return .groupIsDone }
-    let job = machine.executions[item.slot].job
-    let queue = machine.executions[item.slot].queue
+    let group = candidate.sortKey.group
+    let next =
+      machine.jobs.ready[group: group].hasKeys
+      ? gates.next(in: group, priority: priority, machine)
+      : machine.jobs.ready[group: group].items.next(
+        priority: priority, &candidate.offset, isReady: { machine.executions.isReady($0) })?.slot
+    guard let slot = next else { return .groupIsDone }
+    let job = machine.executions[slot].job
+    let queue = machine.executions[slot].queue
     let ofJob = Admission.waitReason(
       ofJob: job, in: machine.jobs, planned: plannedByJob[job] ?? 0)
     guard ofJob == nil else { return .groupIsDone }
@@ -308,11 +316,14 @@ private struct Dispatch {
     guard ofQueue == nil, let place = place(for: candidate.match, machine) else {
       return .matchIsDone
     }
+    if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
     free[place].credits -= 1
     plannedByJob[job, default: 0] += 1
     plannedByQueue[queue, default: 0] += 1
     credits -= 1
-    pairs.append(GrantCommand.Pair(execution: item.id, session: machine.sessions[place].id))
+    pairs.append(
+      GrantCommand.Pair(execution: machine.executions[slot].id, session: machine.sessions[place].id)
+    )
     return .started
   }
 

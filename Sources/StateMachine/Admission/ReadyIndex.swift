@@ -56,6 +56,10 @@ struct ReadyIndex: Sendable {
     fileprivate var sortKey = SortKey(started: LastStart(), job: .none, group: -1)
     /// One bit for each priority under which the group is in its kind's `sortKeys`.
     fileprivate var listed: UInt16 = 0
+    /// One bit for each priority at which closed keys hold all of its executions back.
+    fileprivate var closed: UInt16 = 0
+    /// Whether its order is that of a `LaneTree`.
+    fileprivate(set) var hasKeys = false
 
     var started: LastStart { sortKey.started }
   }
@@ -129,12 +133,19 @@ struct ReadyIndex: Sendable {
 
   mutating func insert(_ item: ReadyQueue.Item, priority: UInt8, in group: Int32) {
     groups[Int(group)].items.insert(item, priority: priority)
+    groups[Int(group)].hasKeys = item.hasKeys
     updateListing(group, Int(priority) - 1)
   }
 
   /// Removes an item. `table` must not list it as ready.
   mutating func remove(priority: UInt8, in group: Int32, _ table: ExecutionTable) {
     groups[Int(group)].items.remove(priority: priority, table)
+    updateListing(group, Int(priority) - 1)
+  }
+
+  mutating func setOpen(_ isOpen: Bool, priority: UInt8, in group: Int32) {
+    let bit: UInt16 = 1 << (priority - 1)
+    if isOpen { groups[Int(group)].closed &= ~bit } else { groups[Int(group)].closed |= bit }
     updateListing(group, Int(priority) - 1)
   }
 
@@ -167,6 +178,7 @@ struct ReadyIndex: Sendable {
     let isWanted =
       groups[Int(group)].jobReason == nil
       && groups[Int(group)].items.first(priority: UInt8(level + 1)) != nil
+      && groups[Int(group)].closed & (1 << UInt16(level)) == 0
     let isListed = groups[Int(group)].listed & (1 << UInt16(level)) != 0
     guard isWanted != isListed else { return }
     if isWanted { list(group, level) } else { unlist(group, level) }
@@ -304,6 +316,8 @@ extension ReadyIndex {
   struct QueueTallies {
     /// Of jobs that let nothing start: one for each reason.
     var stopped: [Tally] = []
+    /// One for each group that has gates.
+    var gated: [Tally] = []
     /// Of the other jobs: one for each kind.
     var startable: [Tally] = []
   }
@@ -318,9 +332,8 @@ extension ReadyIndex {
     return times
   }
 
-  /// Sums the counters of the first `limit` groups for each of the `wanted` queues. It reads no
-  /// execution and no job.
-  func tallies(in wanted: [Int32], limit: Int) -> [QueueTallies] {
+  /// Sums the counters of the first `limit` groups for each of the `wanted` queues.
+  func tallies(in wanted: [Int32], limit: Int, hasGates: (Int32) -> Bool) -> [QueueTallies] {
     var result = Array(repeating: QueueTallies(), count: wanted.count)
     guard let highest = wanted.max() else { return result }
     var queuePlaces = Array(repeating: -1, count: Int(highest) + 1)
@@ -332,13 +345,15 @@ extension ReadyIndex {
       let place = queuePlaces[Int(queue)]
       let (count, oldest) = (groups[group].items.count, groups[group].items.oldest)
       let new = Tally(group: Int32(group), kind: Int32(kind), count: count, oldest: oldest)
-      if let reason = groups[group].jobReason {
+      if let reason = groups[group].jobReason, reason != .gate {
         let known = result[place].stopped.firstIndex { groups[Int($0.group)].jobReason == reason }
         if let known {
           result[place].stopped[known].add(count, oldest: oldest)
         } else {
           result[place].stopped.append(new)
         }
+      } else if hasGates(Int32(group)) {
+        result[place].gated.append(new)
       } else if kind < kindPlaces.count, kindPlaces[kind] >= 0 {
         result[place].startable[Int(kindPlaces[kind])].add(count, oldest: oldest)
       } else {

@@ -13,6 +13,7 @@ struct ReadyQueue: Sendable {
     var slot: Int32
     /// Set by `insert`. An item is stale once its execution has another priority.
     var priority: UInt8 = 0
+    var hasKeys = false
 
     @inline(__always)
     static func < (left: Item, right: Item) -> Bool {

@@ -13,6 +13,7 @@ extension Rendering {
     var workers = Admission.Workers()
     var reason = Admission.waitReason(of: slot, in: machine)
     if reason == nil {
+      if machine.hasGates(slot), let waiting = machine.waitingAtGate(slot) { return waiting }
       workers = Admission.workers(for: slot, in: machine)
       reason = workers.waitReason
     }
@@ -52,7 +53,7 @@ extension Rendering {
         on: [queue.name])
     case .noWorker:
       return Waiting(reason: .noWorker, detail: noWorker(machine, live, workers))
-    case .workersBusy, nil:
+    case .workersBusy, .gate, nil:
       let behind = machine.jobs.readyBefore(live, at: slot)
       if behind > 0 {
         return Waiting(

@@ -50,7 +50,14 @@ extension StateMachine {
   ) {
     let answer: Bytes
     switch outcome {
-    case .success(let bytes):
+    case .success(var bytes):
+      // This count includes stale items of the ready index, which a restarted node does not have.
+      if version >= .functions, kind.answerRules == Execution.rules,
+        var execution = try? Execution(decoding: bytes), execution.waiting?.reason == .behind
+      {
+        execution.waiting?.behind = 0
+        bytes = execution.encoded()
+      }
       // All builds store the same, even if they answer with newer fields or other wording.
       answer = StoredAnswer.encode(kind.answerRules?.kept(bytes, at: version) ?? bytes)
     case .refused(let refusal):

@@ -162,7 +162,8 @@ extension ExecutionTable {
   @inline(__always)
   func isReady(_ item: ReadyQueue.Item) -> Bool {
     holds(item.slot, item.id) && self[item.slot].phase == .waiting && self[item.slot].isReady
-      && self[item.slot].priority == item.priority
+      && self[item.slot].priority == item.priority && self[item.slot].due == item.due
+      && self[item.slot].hasKeys == item.hasKeys
   }
 
   /// Whether a timer of `StateMachine.delays` still refers to an execution that waits for its time.

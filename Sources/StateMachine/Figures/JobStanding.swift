@@ -48,6 +48,7 @@ struct JobStanding {
       let reason = Admission.waitReason(of: next, in: machine)
       if served[kind] == false || [.queuePaused, .jobDisabled, .jobOutOfService].contains(reason)
         || machine.time - machine.executions[next].notBefore > JobStanding.longWait
+          && reason != .window && reason != .frozen
       {
         stuck = next
         return

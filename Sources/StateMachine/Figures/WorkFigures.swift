@@ -65,7 +65,7 @@ extension StateMachine {
       schedules: schedules.schedules.count - schedules.suspendedCount,
       nextDue: schedules.due.soonest, isHeld: heldSince != nil, freezes: freezes.inForce.count,
       keys: keyUsage)
-    figures.holds = holds.count
+    figures.holds = gates.buckets.held.count
     figures.pools = pools.all.prefix(limits.pools).map { pool in
       let usage = usage(ofPool: pool.name)
       return WorkFigures.PoolFigures(

@@ -46,6 +46,11 @@ struct PartitionedDictionary<Key: PartitionKey, Value: Sendable>: Sendable {
     }
   }
 
+  /// In no particular order.
+  func keys(where isWanted: (Key) -> Bool) -> [Key] {
+    partitions.flatMap { $0.keys.filter(isWanted) }
+  }
+
   /// All entries, in no particular order. For tests.
   func all() -> [(key: Key, value: Value)] { partitions.flatMap { $0.map { ($0.key, $0.value) } } }
 }

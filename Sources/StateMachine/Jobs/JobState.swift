@@ -42,7 +42,7 @@ struct JobState: Sendable {
   private var keptTurn: ReadyIndex.LastStart?
   /// Those of the newest definition; `JobTable` keeps them up to date.
   var limits: JobLimits?
-  /// Set while its rate, a hold or a full pool lets nothing start. Only matching reads it.
+  /// Set while its rate, a hold or a full pool lets nothing start.
   var isGated = false
   /// Set while a freeze of some jobs or modules covers it. Not stored.
   var isFrozen = false

@@ -11,12 +11,14 @@ struct JobVersion: Sendable {
       runtime = definition.runtime
       let job = definition.message
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
+      limits = JobLimits(job)
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
   private(set) var runtime: HandlerRuntime?
   private(set) var requirements: Requirements?
   private(set) var runsAtBoot = false
+  private(set) var limits: JobLimits?
   /// Decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?
   var queue: Int32 = -1
@@ -24,7 +26,7 @@ struct JobVersion: Sendable {
   fileprivate(set) var ready: ReadyQueue?
   /// Groups of `JobTable.ready`, one for each queue in which executions of this version are ready.
   fileprivate(set) var groups: [Int32] = []
-  /// The groups of executions that have a placement of their own.
+  /// The groups of executions that have a placement, claims or keys of their own.
   fileprivate(set) var placedGroups: [Destination: Int32] = [:]
   /// Live executions that use it.
   var live = 0
@@ -33,7 +35,17 @@ struct JobVersion: Sendable {
 
   struct Destination: Hashable, Sendable {
     var queue: Int32
-    var rule: PlacementRule
+    var rule: PlacementRule?
+    var claims: [PoolClaim]
+    var hasKeys: Bool
+
+    /// Nil for a common execution.
+    @inline(__always)
+    init?(_ live: LiveExecution) {
+      guard live.hasOwnGroup else { return nil }
+      (queue, rule) = (live.queue, live.placement)
+      (claims, hasKeys) = (live.options.limits?.pools ?? [], live.hasKeys)
+    }
   }
 }
 
@@ -51,6 +63,10 @@ struct JobTable: Sendable {
   private(set) var hiddenCount = 0
   private(set) var ready = ReadyIndex()
   private(set) var directory = JobDirectory()
+  /// By pool and job: the claims of its definition and of its waiting executions.
+  private var claims: [String: [Int32: Int]] = [:]
+  /// Jobs whose gates have to be looked at again at the end of the entry.
+  var changedLimits: [(job: Int32, ofKeys: Bool)] = []
   /// Set up to machine version 2, whose answers count the items of `JobVersion.ready`, stale ones
   /// included.
   var countsByVersion = true {
@@ -94,6 +110,28 @@ struct JobTable: Sendable {
   private mutating func updateDirectory(_ slot: Int32) {
     let current = Int(jobs[Int(slot)].current)
     if current >= 0 { directory.put(jobs[Int(slot)].id, versions[current].definition) }
+    setLimits(current < 0 ? nil : versions[current].limits, of: slot)
+  }
+
+  private mutating func setLimits(_ limits: JobLimits?, of job: Int32) {
+    let old = jobs[Int(job)].limits
+    guard old !== limits else { return }
+    jobs[Int(job)].limits = limits
+    countClaims(old?.pools ?? [], of: job, -1)
+    countClaims(limits?.pools ?? [], of: job, 1)
+    changedLimits.append((job, !JobLimits.agreeOnKeys(old, limits)))
+  }
+
+  mutating func countClaims(_ list: [PoolClaim], of job: Int32, _ change: Int) {
+    for claim in list {
+      GateTable.add(change, to: &claims[claim.pool, default: [:]][job])
+      if claims[claim.pool]?.isEmpty == true { claims[claim.pool] = nil }
+    }
+  }
+
+  /// In the order of their ids.
+  func claimants(of pool: String) -> [Int32] {
+    claims[pool]?.keys.sorted { jobs[Int($0)].id < jobs[Int($1)].id } ?? []
   }
 
   /// The parts of a job that determine where its ready executions are in the index.
@@ -102,6 +140,7 @@ struct JobTable: Sendable {
     var module: RecordID
     var deletion: JobState.Deletion
     var isFrozen: Bool
+    var isGated: Bool
     var running: Int
     var started: ReadyIndex.LastStart
 
@@ -110,8 +149,9 @@ struct JobTable: Sendable {
       module = job.module
       deletion = job.deletion
       isFrozen = job.isFrozen
+      isGated = job.isGated
       running = job.running
-      started = job.lastStart
+      started = job.turn
     }
   }
 
@@ -143,6 +183,7 @@ struct JobTable: Sendable {
     ids[job.id] = nil
     if job.isHidden { hiddenCount -= 1 }
     directory.remove(job.id)
+    setLimits(nil, of: slot)
     let place = order.lowerBound(where: { jobs[Int($0)].id < job.id })
     if place < order.count && order[place] == slot { order.remove(at: place) }
     for version in job.versions { free(version: version) }
@@ -204,10 +245,11 @@ struct JobTable: Sendable {
   }
 
   mutating func makeReady(
-    _ version: Int32, in queue: Int32, on rule: PlacementRule? = nil, _ item: ReadyQueue.Item,
+    _ version: Int32, in queue: Int32, to own: JobVersion.Destination? = nil,
+    _ item: ReadyQueue.Item,
     priority: UInt8
   ) {
-    let group = group(version, queue, rule) ?? addGroup(version, queue, rule)
+    let group = group(version, queue, own) ?? addGroup(version, queue, own)
     if countsByVersion {
       versions[Int(version)].ready = versions[Int(version)].ready ?? ReadyQueue()
       versions[Int(version)].ready?.insert(item, priority: priority)
@@ -215,12 +257,15 @@ struct JobTable: Sendable {
     ready.insert(item, priority: priority, in: group)
   }
 
-  private mutating func addGroup(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> Int32
+  private mutating func addGroup(_ version: Int32, _ queue: Int32, _ own: JobVersion.Destination?)
+    -> Int32
   {
     let job = versions[Int(version)].job
-    let group = ready.addGroup(kindName(version, queue, rule), job: jobs[Int(job)].id, status(job))
-    if let rule {
-      versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] = group
+    let group = ready.addGroup(
+      kindName(version, queue, own?.rule), job: jobs[Int(job)].id,
+      own == nil ? status(job) : statusApart(job))
+    if let own {
+      versions[Int(version)].placedGroups[own] = group
     } else {
       versions[Int(version)].groups.append(group)
     }
@@ -229,15 +274,15 @@ struct JobTable: Sendable {
 
   /// Removes an item. `table` must not list it as ready.
   mutating func removeReady(
-    _ version: Int32, in queue: Int32, on rule: PlacementRule? = nil, priority: UInt8,
+    _ version: Int32, in queue: Int32, to own: JobVersion.Destination? = nil, priority: UInt8,
     _ table: ExecutionTable
   ) {
-    guard let group = group(version, queue, rule) else { return }
+    guard let group = group(version, queue, own) else { return }
     versions[Int(version)].ready?.remove(priority: priority, table)
     ready.remove(priority: priority, in: group, table)
-    if let rule {
+    if let own {
       guard ready[group: group].items.count == 0 else { return }
-      versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] = nil
+      versions[Int(version)].placedGroups[own] = nil
       return ready.removeGroup(group)
     }
     // The group in the version's own queue is kept, since it is soon used again.
@@ -248,15 +293,21 @@ struct JobTable: Sendable {
     ready.removeGroup(group)
   }
 
-  /// Lets other groups come first, after an execution with a placement of its own has started.
+  /// Lets other groups come first, after an execution with a group of its own has started.
   mutating func endTurn(of started: LiveExecution) {
-    guard let group = group(started.version, started.queue, started.placement) else { return }
-    ready.update(group, status(started.job))
+    guard let group = group(of: started) else { return }
+    ready.update(group, statusApart(started.job))
   }
+
+  mutating func setOpen(_ isOpen: Bool, priority: UInt8, in group: Int32) {
+    ready.setOpen(isOpen, priority: priority, in: group)
+  }
+
+  func group(of live: LiveExecution) -> Int32? { group(live.version, live.queue, .init(live)) }
 
   /// How many executions of its group come before a ready one.
   func readyBefore(_ execution: LiveExecution, at slot: Int32) -> Int {
-    guard let group = group(execution.version, execution.queue, execution.placement) else {
+    guard let group = group(of: execution) else {
       return 0
     }
     let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: slot)
@@ -266,14 +317,14 @@ struct JobTable: Sendable {
   /// How many items an execution would displace if it became ready with another priority.
   func displaced(by execution: borrowing LiveExecution, priority: UInt8) -> Int {
     let item = ReadyQueue.Item(due: execution.due, id: execution.id, slot: 0)
-    guard let group = group(execution.version, execution.queue, execution.placement) else {
+    guard let group = group(of: execution) else {
       return 0
     }
     return ready[group: group].items.displaced(by: item, priority: priority)
   }
 
-  private func group(_ version: Int32, _ queue: Int32, _ rule: PlacementRule?) -> Int32? {
-    if let rule { return versions[Int(version)].placedGroups[.init(queue: queue, rule: rule)] }
+  private func group(_ version: Int32, _ queue: Int32, _ own: JobVersion.Destination?) -> Int32? {
+    if let own { return versions[Int(version)].placedGroups[own] }
     return versions[Int(version)].groups.first { ready[group: $0].queue == queue }
   }
 
@@ -287,8 +338,14 @@ struct JobTable: Sendable {
 
   private func status(_ job: Int32) -> ReadyIndex.JobStatus {
     ReadyIndex.JobStatus(
-      waitReason: Admission.waitReason(ofJob: job, in: self),
-      started: jobs[Int(job)].lastStart)
+      waitReason: Admission.waitReason(ofJob: job, in: self)
+        ?? (jobs[Int(job)].isGated ? .gate : nil),
+      started: jobs[Int(job)].turn)
+  }
+
+  /// For a group with a `Destination` that is new or has just had its turn.
+  private func statusApart(_ job: Int32) -> ReadyIndex.JobStatus {
+    ReadyIndex.JobStatus(waitReason: status(job).waitReason, started: jobs[Int(job)].lastStart)
   }
 
   private mutating func updateReady(_ job: Int32, isRenamed: Bool) {

@@ -35,7 +35,14 @@ struct QueueDepths {
       guard queues[place].pending > 0 else { return nil }
       return machine.queues.slot(named: queues[place].name).map { (place, $0) }
     }
-    let tallies = machine.jobs.ready.tallies(in: waiting.map(\.slot), limit: limits.groups)
+    let gates = machine.gates
+    let areAllOpen = gates.buckets.isEmpty && gates.pools.isEmpty && gates.lanes.isEmpty
+    let tallies = machine.jobs.ready.tallies(in: waiting.map(\.slot), limit: limits.groups) {
+      group in
+      !areAllOpen
+        && machine.jobs.ready[group: group].items.first.map { machine.hasGatesBesideQueue($0.slot) }
+          == true
+    }
     var comparisons = limits.comparisons
     for (number, (place, slot)) in waiting.enumerated() {
       // One queue with many handlers must leave the others their share.
@@ -72,9 +79,17 @@ struct QueueDepths {
     _ tallies: ReadyIndex.QueueTallies, of queue: Int32, in machine: StateMachine
   ) {
     for tally in tallies.stopped { add(tally, as: QueueDepths.rule(against: tally, in: machine)) }
-    guard let all = ReadyIndex.Tally.sum(tallies.startable[...]) else { return }
+    guard let free = ReadyIndex.Tally.sum((tallies.startable + tallies.gated)[...]) else { return }
     // Their jobs let them start, so a rule that stops one of them stops all.
-    if let reason = QueueDepths.rule(against: all, in: machine) { return add(all, as: reason) }
+    if let reason = QueueDepths.rule(against: free, in: machine) { return add(free, as: reason) }
+    if let closure = machine.closure(of: machine.queueGate(queue)) {
+      return add(free, as: closure.reason(at: .queue))
+    }
+    var open = tallies.startable
+    for tally in tallies.gated {
+      if let rest = addClosed(of: tally, in: machine) { open.append(rest) }
+    }
+    guard let all = ReadyIndex.Tally.sum(open[...]) else { return }
     let name = machine.queues[queue].name
     let workers = machine.sessions.sessions.filter {
       !$0.isDraining && ($0.queues.isEmpty || $0.queues.contains(name))
@@ -89,7 +104,6 @@ struct QueueDepths {
     }
     let ofModules = ofAll.union(
       QueueDepths.runtimes(of: general.filter { $0.handlers.contains("*") }))
-    var open = tallies.startable
     if !ofModules.isEmpty {
       let start = open.partition {
         ready[kind: $0.kind].name.requirements == nil
@@ -105,6 +119,29 @@ struct QueueDepths {
       add(tally, as: reason(for: tally, among: workers, in: machine))
     }
     if let rest = ReadyIndex.Tally.sum(open[...]) { add(rest, as: nil) }
+  }
+
+  /// Adds what waits at a gate, and returns the rest. All parts get the age of the group's oldest.
+  private mutating func addClosed(of tally: ReadyIndex.Tally, in machine: StateMachine)
+    -> ReadyIndex.Tally?
+  {
+    guard let slot = machine.jobs.ready[group: tally.group].items.first?.slot else { return nil }
+    if let closure = machine.closure(of: machine.jobGate(machine.executions[slot].job)) {
+      add(tally, as: closure.reason(at: .job))
+      return nil
+    }
+    var rest = tally
+    let counts = machine.gates.lanes.counts(of: tally.group)
+    for closure in Gate.Closure.allCases where counts[closure.rawValue] > 0 {
+      let count = Int(counts[closure.rawValue])
+      add(Sum(reason: closure.reason(at: nil), count: count, oldest: tally.oldest))
+      rest.count -= count
+    }
+    guard rest.count > 0 else { return nil }
+    let pools = machine.poolClaims(of: slot).map(machine.poolGate)
+    guard let closure = machine.firstClosed(of: pools)?.closure else { return rest }
+    add(rest, as: closure.reason(at: .pool))
+    return nil
   }
 
   /// The runtimes that any of the workers has. Nil stands for programs, which every worker runs.

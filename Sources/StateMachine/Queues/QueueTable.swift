@@ -35,7 +35,7 @@ struct QueueState: Sendable, Hashable {
   private(set) var blocked = 0
   private(set) var unapproved = 0
   private(set) var succeeding = 0
-  /// Set while its rate or a hold lets nothing start. Only matching reads it.
+  /// Set while its rate or a hold lets nothing start.
   var isGated = false
   /// These follow from its `WindowPlan`, and from the freezes with a filter.
   var isInWindow = false

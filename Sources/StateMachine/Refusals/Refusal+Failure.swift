@@ -49,6 +49,7 @@ extension Refusal {
     case .denied, .foreignSession, .rightsLost: (.permissionDenied, .permissionDenied)
     case .signIn(.credentialEnded), .signIn(.ticketUsed): (.unauthenticated, .unauthenticated)
     case .signIn: (.failedPrecondition, .fieldInvalid)
+    case .gate(let refusal): refusal.status
     case .secret(let refusal): refusal.status
     case .flow(let refusal): refusal.status
     case .calendar(let refusal): refusal.status
@@ -163,6 +164,7 @@ extension Refusal {
     case .secret(let refusal) where refusal.rule == .keyChanged: .milliseconds(50)
     case .flow(let refusal) where refusal.rule == .stillEnding || refusal.rule == .memoryFull:
       .seconds(5)
+    case .gate(let refusal) where refusal.rule == .keyFull: .seconds(1)
     case .queueFull: .seconds(1)
     case .eventTypeFull(_, _, isFinal: false): .seconds(10)
     case .quota(.session, _), .delayedEventsFull(_, _, false), .hookCallsFull: .seconds(10)

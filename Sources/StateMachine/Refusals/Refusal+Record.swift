@@ -312,6 +312,9 @@ extension Refusal {
     case .flow(let refusal):
       record.number(190)
       refusal.write(to: &record)
+    case .gate(let refusal):
+      record.number(196)
+      refusal.write(to: &record)
     case .secret(let refusal):
       record.number(155)
       refusal.write(to: &record)

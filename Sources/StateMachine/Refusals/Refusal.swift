@@ -164,6 +164,7 @@ public enum Refusal: Error, Hashable, Sendable {
   case publisherScope(String)
   case signIn(SignInRule)
   indirect case secret(SecretRefusal)
+  indirect case gate(GateRefusal)
   indirect case flow(FlowRefusal)
 
   /// What stands against a sign-in, or against a change of one.

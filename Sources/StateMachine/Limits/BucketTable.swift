@@ -1,0 +1,137 @@
+import HeapModule
+import Messages
+import Units
+
+/// What is stored of a gate: how much of its rate is used, and its hold. A gate without a bucket has
+/// its whole burst.
+struct Bucket: Sendable, Hashable {
+  /// The name of the queue or pool that it belongs to.
+  var owner = ""
+  var rate = Rate()
+  /// When the whole burst is there again. Each start adds one interval.
+  var refilled = Instant.epoch
+  var hold: Boxed<ActiveHold>?
+
+  var heldUntil: Instant { hold?.value.until ?? .epoch }
+  /// From then on it is as good as none.
+  var end: Instant { max(refilled, heldUntil) }
+  var nextPermit: Instant { refilled - rate.interval * (rate.burst - 1) }
+
+  func permits(of rate: Rate, at time: Instant) -> Int {
+    guard rate == self.rate, refilled > time else { return Int(rate.burst) }
+    let interval = rate.interval.microseconds
+    return Int(rate.burst - ((refilled - time).microseconds + interval - 1) / interval)
+  }
+
+  mutating func take(_ rate: Rate, at time: Instant) {
+    refilled = (rate == self.rate ? max(refilled, time) : time) + rate.interval
+    self.rate = rate
+  }
+
+  func encoded() -> Bytes {
+    var record = RecordWriter()
+    record.byte(1)
+    record.text(owner)
+    record.span(rate.interval)
+    record.signed(rate.burst)
+    record.time(refilled)
+    hold?.value.write(to: &record)
+    return record.bytes
+  }
+}
+
+struct BucketTable: Sendable {
+  private struct Alarm: Comparable, Sendable {
+    var when: Instant
+    var gate: GateID
+
+    static func < (left: Alarm, right: Alarm) -> Bool {
+      (left.when, left.gate) < (right.when, right.gate)
+    }
+  }
+
+  private var buckets = PartitionedDictionary<GateID, Bucket>()
+  /// The gates whose holds have not ended.
+  private(set) var held: Set<GateID> = []
+  private var openings = Heap<Alarm>()
+  /// At least one for each bucket, not after its end.
+  private var ends = Heap<Alarm>()
+
+  var isEmpty: Bool { buckets.count == 0 }
+  var nextOpening: Instant? { openings.min?.when }
+
+  subscript(gate: GateID) -> Bucket? { buckets[gate] }
+
+  mutating func change(
+    _ gate: GateID, owner: String, at time: Instant, _ output: inout ApplyOutput,
+    _ body: (inout Bucket) -> Void
+  ) {
+    var bucket = buckets[gate] ?? Bucket(owner: owner)
+    body(&bucket)
+    put(bucket, gate, at: time)
+    output.put(Keys.key(.bucket, gate.owner, gate.key), bucket.encoded())
+  }
+
+  private mutating func put(_ bucket: Bucket, _ gate: GateID, at time: Instant) {
+    if bucket.end < buckets[gate]?.end ?? .distantFuture {
+      ends.insert(Alarm(when: bucket.end, gate: gate))
+    }
+    buckets[gate] = bucket
+    if bucket.heldUntil > time { held.insert(gate) } else { held.remove(gate) }
+    for when in [bucket.nextPermit, bucket.heldUntil] where when > time {
+      openings.insert(Alarm(when: when, gate: gate))
+    }
+    removeStaleOpenings()
+  }
+
+  /// A gate whose next permit has come, or whose hold has ended.
+  mutating func takeOpened(at time: Instant) -> GateID? {
+    guard let first = openings.min, first.when <= time else { return nil }
+    openings.removeMin()
+    if buckets[first.gate]?.heldUntil == first.when { held.remove(first.gate) }
+    removeStaleOpenings()
+    return first.gate
+  }
+
+  private mutating func removeStaleOpenings() {
+    while let first = openings.min, buckets[first.gate]?.nextPermit != first.when,
+      buckets[first.gate]?.heldUntil != first.when
+    {
+      openings.removeMin()
+    }
+  }
+
+  /// Only removals count for the limit, since a restarted node has no outdated alarms.
+  mutating func removeEnded(at time: Instant, limit: Int, _ output: inout ApplyOutput) {
+    var left = limit
+    while left > 0, let first = ends.min, first.when <= time {
+      ends.removeMin()
+      guard let end = buckets[first.gate]?.end else { continue }
+      guard end <= first.when else {
+        ends.insert(Alarm(when: end, gate: first.gate))
+        continue
+      }
+      buckets[first.gate] = nil
+      output.delete(Keys.key(.bucket, first.gate.owner, first.gate.key))
+      left -= 1
+    }
+  }
+
+  mutating func load(_ key: RecordReader.KeyReader, _ value: Bytes, at time: Instant) -> Bool {
+    var record = RecordReader(value)
+    guard let (owner, number) = key.numbers(), record.byte() == 1 else { return false }
+    let gate = GateID(owner: owner, key: number)
+    var bucket = Bucket(owner: record.text())
+    bucket.rate = Rate(interval: record.span(), burst: record.signed())
+    bucket.refilled = record.time()
+    if !record.isAtEnd { bucket.hold = Boxed(ActiveHold(gate, from: &record)) }
+    put(bucket, gate, at: time)
+    return !record.isDamaged
+  }
+
+  var memoryLines: [String] {
+    buckets.all().map {
+      "bucket \($0.key.text) \(Hash128(of: $0.value.encoded())) \(held.contains($0.key))"
+    }.sorted()
+  }
+}

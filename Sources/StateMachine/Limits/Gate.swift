@@ -1,0 +1,77 @@
+import Messages
+import Units
+
+/// Something that limits starts: by a number that may run, a rate or a hold.
+struct GateID: Hashable, Comparable, Sendable, PartitionKey {
+  enum Kind: UInt64, Sendable {
+    case job = 1
+    case queue = 2
+    case pool = 3
+    /// These two belong to a job.
+    case concurrencyKey = 4
+    case rateKey = 5
+    /// It belongs to a queue.
+    case fairnessKey = 6
+  }
+
+  /// The id of a job, or the hash of the name of a queue or pool.
+  var owner: UInt64
+  /// The kind in the highest three bits, then the hash of the key.
+  var key: UInt64
+
+  var kind: Kind? { Kind(rawValue: key >> 61) }
+  var partition: Int { Int(truncatingIfNeeded: (key ^ owner) & 0xFF) }
+  var text: String { "\(String(owner, radix: 16))-\(String(key, radix: 16))" }
+
+  static func < (left: GateID, right: GateID) -> Bool {
+    (left.owner, left.key) < (right.owner, right.key)
+  }
+}
+
+extension GateID {
+  init(_ kind: Kind, of owner: UInt64, key: String? = nil) {
+    self.init(owner: owner, key: kind.rawValue << 61 | (key.map(GateID.hash) ?? 0) >> 3)
+  }
+
+  init(_ kind: Kind, named name: String, key: String? = nil) {
+    self.init(kind, of: GateID.hash(name), key: key)
+  }
+
+  private static func hash(_ text: String) -> UInt64 { Hash128(of: Bytes(text.utf8)).low }
+}
+
+/// A gate with its present limits, and what one start takes of it.
+struct Gate {
+  /// Why nothing passes.
+  enum Closure: Int, Sendable, CaseIterable {
+    case full = 1
+    case rate = 2
+    case held = 3
+  }
+
+  var id: GateID
+  /// The key, or the name of the job, queue or pool.
+  var name = ""
+  var limit = Int.max
+  var inUse = 0
+  var rate: Rate?
+  var units = 1
+}
+
+/// A `RateLimit` as the time between two starts.
+struct Rate: Hashable, Sendable {
+  var interval = Timeout.zero
+  var burst: Int64 = 0
+}
+
+extension Rate {
+  init?(_ limit: RateLimit?) {
+    guard let limit, limit.permits > 0 else { return nil }
+    let period = max(1, (limit.period ?? .seconds(1)).microseconds)
+    let permits = Int64(limit.permits)
+    interval = .microseconds((period + permits - 1) / permits)
+    // Without any burst, the time that each grant takes would lower a high rate.
+    let usual = min(permits, 100_000 / interval.microseconds)
+    burst = limit.burst > 0 ? Int64(limit.burst) : max(1, usual)
+  }
+}

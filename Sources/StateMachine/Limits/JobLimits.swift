@@ -1,0 +1,71 @@
+import Messages
+import Units
+
+/// What a job's definition says about gates.
+final class JobLimits: Sendable {
+  let perKey: Int
+  let rate: Rate?
+  let ratePerKey: Rate?
+  let pools: [PoolClaim]
+  let weight: UInt32
+  let concurrencyPointer: PayloadPointer?
+  let ratePointer: PayloadPointer?
+  let fairnessPointer: PayloadPointer?
+
+  /// Nil if it says nothing.
+  init?(_ job: Job) {
+    func pointer(_ text: String?) -> PayloadPointer? {
+      text.flatMap { $0.utf8.first == UInt8(ascii: "/") ? PayloadPointer($0) : nil }
+    }
+    let keyed = pointer(job.rate?.keyPointer)
+    concurrencyPointer = pointer(job.concurrency?.keyPointer)
+    ratePointer = keyed
+    fairnessPointer = pointer(job.fairnessPointer)
+    perKey = Int(job.concurrency?.limitPerKey ?? 0)
+    rate = keyed == nil ? Rate(job.rate) : nil
+    ratePerKey = keyed == nil ? nil : Rate(job.rate)
+    pools = job.pools.map(\.withUnits)
+    weight = job.fairnessWeight
+    if perKey == 0, job.rate == nil, pools.isEmpty, weight == 0, concurrencyPointer == nil,
+      fairnessPointer == nil
+    {
+      return nil
+    }
+  }
+
+  /// Whether the gates of keys are open and closed alike under both.
+  static func agreeOnKeys(_ left: JobLimits?, _ right: JobLimits?) -> Bool {
+    left?.perKey ?? 0 == right?.perKey ?? 0 && left?.ratePerKey == right?.ratePerKey
+  }
+}
+
+extension LiveExecution {
+  /// Whether it waits in a `LaneTree` while it is ready.
+  @inline(__always)
+  var hasKeys: Bool { !options.isEmpty && options.limits?.hasKeys == true }
+
+  /// Whether it waits apart from the common executions of its job.
+  @inline(__always)
+  var hasOwnGroup: Bool {
+    placement != nil || hasKeys || !options.isEmpty && options.limits?.pools.isEmpty == false
+  }
+}
+
+extension StateMachine {
+  /// The options of a request, with the keys that its job takes from the payload.
+  func limitOptions(_ given: LimitOptions?, job: Int32, payload: Bytes) -> LimitOptions? {
+    guard version >= .functions, let limits = jobs[job: job].limits else { return given }
+    var options = given ?? LimitOptions()
+    func key(at pointer: PayloadPointer?) -> String? { pointer.map { $0.label(in: payload) ?? "" } }
+    if options.concurrencyKey == nil || options.fromPayload & 1 != 0 {
+      options.concurrencyKey = key(at: limits.concurrencyPointer) ?? (limits.perKey > 0 ? "" : nil)
+      if options.concurrencyKey != nil { options.fromPayload |= 1 }
+    }
+    if options.fairnessKey == nil || options.fromPayload & 2 != 0 {
+      options.fairnessKey = key(at: limits.fairnessPointer)
+      if options.fairnessKey != nil { options.fromPayload |= 2 }
+    }
+    options.rateKey = key(at: limits.ratePointer)
+    return options == LimitOptions() ? nil : options
+  }
+}

@@ -1,0 +1,175 @@
+import Messages
+import Units
+
+/// Takes from gates and gives back, and keeps what waits at a closed one out of matching's sight.
+extension StateMachine {
+  // MARK: Waiting
+
+  @inline(__always)
+  mutating func makeReady(_ live: LiveExecution, at slot: Int32) {
+    executions[slot].isReady = true
+    let item = ReadyQueue.Item(
+      due: live.due, id: live.id, slot: slot, priority: live.priority, hasKeys: live.hasKeys)
+    jobs.makeReady(live.version, in: live.queue, to: .init(live), item, priority: live.priority)
+    if item.hasKeys { enterLanes(live, item) }
+  }
+
+  private mutating func enterLanes(_ live: LiveExecution, _ item: ReadyQueue.Item) {
+    guard let group = jobs.group(of: live) else { return }
+    let path = keyGates(of: live).map { gate in
+      let owner = gate.id.kind == .fairnessKey ? live.queue : live.job
+      return (gate.id, LaneTree.WaitingList(owner: owner, closure: closure(of: gate)))
+    }
+    let step = shareStep(of: live)
+    gates.lanes.insert(item, in: group, path: path, step: step)
+    listChangedRoots()
+  }
+
+  @inline(__always)
+  mutating func removeReady(_ before: LiveExecution) {
+    if before.hasKeys {
+      gates.lanes.remove(before.id)
+      listChangedRoots()
+    }
+    jobs.removeReady(
+      before.version, in: before.queue, to: .init(before), priority: before.priority, executions)
+  }
+
+  mutating func countWaiting(_ live: LiveExecution, _ change: Int) {
+    guard let limits = live.options.limits else { return }
+    if let key = limits.fairnessKey {
+      let gate = fairnessGate(key, in: live.queue)
+      GateTable.add(change, to: &gates.waiting[gate])
+    }
+    guard !limits.pools.isEmpty else { return }
+    GateTable.add(change, to: &gates.claimSets[limits.pools])
+    jobs.countClaims(limits.pools, of: live.job, change)
+  }
+
+  // MARK: Running
+
+  mutating func chargeShare(of live: LiveExecution) {
+    guard live.hasKeys else { return }
+    let step = shareStep(of: live)
+    gates.lanes.charge(live.id, step: step)
+  }
+
+  /// Takes permits, units and keys for an execution that has just started.
+  mutating func passGates(_ slot: Int32, _ output: inout ApplyOutput) {
+    for gate in allGates(of: slot) {
+      guard let rate = gate.rate, !mutations.contains(.keepsPermits) else { continue }
+      let owner = gate.id.kind == .queue ? gate.name : ""
+      gates.buckets.change(gate.id, owner: owner, at: time, &output) { [time] in
+        $0.take(rate, at: time)
+      }
+      refresh(gate: gate.id)
+    }
+    var limits = executions[slot].options.limits ?? LimitOptions()
+    let claims = poolClaims(of: slot)
+    if claims != limits.taken {
+      limits.taken = claims
+      executions[slot].options.limits = limits
+    }
+    countRunning(executions[slot], 1)
+  }
+
+  mutating func countRunning(_ live: LiveExecution, _ change: Int) {
+    guard let limits = live.options.limits, !mutations.contains(.takesNoUnits) else { return }
+    for gate in keyGates(of: live) where gate.id.kind != .rateKey {
+      GateTable.add(change, to: &gates.running[gate.id])
+      refresh(gate: gate.id)
+    }
+    if !limits.pools.isEmpty { GateTable.add(change, to: &gates.claimSets[limits.pools]) }
+    for claim in limits.taken {
+      let wasFull = isFull(pool: claim.pool)
+      var use = gates.pools.removeValue(forKey: claim.pool) ?? GateTable.PoolUse()
+      use.inUse += change * Int(claim.units)
+      if change > 0 { use.holders.insert(live.id) } else { use.holders.remove(live.id) }
+      if use.inUse > 0 { gates.pools[claim.pool] = use }
+      if isFull(pool: claim.pool) != wasFull { poolChanged(claim.pool) }
+    }
+  }
+
+  private func isFull(pool: String) -> Bool {
+    closure(of: poolGate(PoolClaim(pool: pool, units: 1))) != nil
+  }
+
+  // MARK: Opening and closing
+
+  mutating func advanceGates(_ output: inout ApplyOutput) {
+    guard !gates.buckets.isEmpty else { return }
+    while let gate = gates.buckets.takeOpened(at: time) { refresh(gate: gate) }
+    gates.buckets.removeEnded(at: time, limit: 10 * StateMachine.endsPerEntry, &output)
+  }
+
+  mutating func refresh(gate: GateID) {
+    switch gate.kind {
+    case .job: if let job = jobs.slot(of: RecordID(gate.owner)) { refreshGate(ofJob: job) }
+    case .queue:
+      if let queue = queues.slot(named: gates.buckets[gate]?.owner ?? "") {
+        refreshGate(ofQueue: queue)
+      }
+    case .pool: poolChanged(gates.buckets[gate]?.owner ?? "")
+    case .concurrencyKey, .rateKey, .fairnessKey, nil:
+      guard let owner = gates.lanes.lists[gate]?.owner else { return }
+      let closure = closure(of: keyGate(gate, owner: owner))
+      gates.lanes.set(closure, at: gate)
+      listChangedRoots()
+    }
+  }
+
+  /// A job with one pool that is not full stays in sight, so that it can reserve that one.
+  private mutating func refreshGate(ofJob job: Int32) {
+    guard jobs[job: job].current >= 0 else { return }
+    let claims = jobs[job: job].limits?.pools ?? []
+    let isGated =
+      closure(of: jobGate(job)) != nil
+      || !claims.isEmpty && claims.allSatisfy { isFull(pool: $0.pool) }
+    if isGated != jobs[job: job].isGated { jobs[job: job].isGated = isGated }
+  }
+
+  private mutating func refreshGate(ofQueue queue: Int32) {
+    let isGated = closure(of: queueGate(queue)) != nil
+    queues[queue].isGated = isGated
+  }
+
+  private mutating func listChangedRoots() {
+    for root in gates.lanes.changedRoots {
+      jobs.setOpen(root.isOpen, priority: root.priority, in: root.group)
+    }
+    gates.lanes.changedRoots.removeAll(keepingCapacity: true)
+  }
+
+  // MARK: Changed limits
+
+  mutating func poolChanged(_ name: String) {
+    for job in jobs.claimants(of: name) { refreshGate(ofJob: job) }
+  }
+
+  mutating func queueLimitsChanged(_ queue: Int32) {
+    refreshGate(ofQueue: queue)
+    refreshKeys(of: [queueGate(queue).id.owner])
+  }
+
+  mutating func applyChangedLimits() {
+    guard !jobs.changedLimits.isEmpty else { return }
+    let changed = jobs.changedLimits
+    jobs.changedLimits = []
+    for change in changed { refreshGate(ofJob: change.job) }
+    let owners = Set(changed.filter(\.ofKeys).map { jobs[job: $0.job].id.rawValue })
+    if !owners.isEmpty { refreshKeys(of: owners) }
+  }
+
+  /// O(keys with ready executions).
+  private mutating func refreshKeys(of owners: Set<UInt64>) {
+    for gate in gates.lanes.lists.keys(where: { owners.contains($0.owner) }).sorted() {
+      refresh(gate: gate)
+    }
+  }
+
+  mutating func finishLoadingLimits() {
+    jobs.changedLimits = []
+    for job in jobs.order { refreshGate(ofJob: job) }
+    for queue in queues.queues.indices { refreshGate(ofQueue: Int32(queue)) }
+  }
+}

@@ -1,0 +1,64 @@
+import Messages
+import Units
+
+extension StateMachine {
+  /// Checks the claims of new executions, and the depths of their fairness keys.
+  func checkLimits(of created: [NewExecution]) throws(Refusal) {
+    var newSets: Set<[PoolClaim]> = []
+    var added: [GateID: Int] = [:]
+    for new in created where !new.options.isEmpty || jobs[job: new.job].limits != nil {
+      if let claims = new.options.limits?.pools, !claims.isEmpty {
+        try checkClaims(claims, "pools")
+        if gates.claimSets[claims] == nil, newSets.insert(claims).inserted,
+          gates.claimSets.count + newSets.count > GateTable.maxClaimSets
+        {
+          throw .gate(GateRefusal(.tooManyClaimSets, limit: UInt64(GateTable.maxClaimSets)))
+        }
+      }
+      let queue = new.queue ?? jobs[version: jobs[job: new.job].current].queue
+      let limit = queues[queue].depthPerKey
+      guard limit > 0,
+        let key = limitOptions(new.options.limits, job: new.job, payload: new.payload)?.fairnessKey
+      else { continue }
+      let gate = fairnessGate(key, in: queue)
+      let depth = (added[gate] ?? gates.waiting[gate] ?? 0) + 1
+      added[gate] = depth
+      guard depth <= limit else {
+        throw .gate(GateRefusal(.keyFull, name: key, queue: queues[queue].name, limit: limit))
+      }
+    }
+  }
+
+  /// The job is empty for a claim of an execution.
+  func largestClaim(onPool pool: String) -> (units: UInt32, job: String)? {
+    var largest: (units: UInt32, job: String)?
+    func consider(_ claims: [PoolClaim]?, _ job: String = "") {
+      for claim in claims ?? [] where claim.pool == pool && claim.units > largest?.units ?? 0 {
+        largest = (claim.units, job)
+      }
+    }
+    for job in jobs.claimants(of: pool) {
+      consider(jobs[job: job].limits?.pools, jobs[job: job].name)
+    }
+    // The order of these does not show in their maximum.
+    for claims in gates.claimSets.keys { consider(claims) }
+    for batch in batches {
+      var cursor = batch.cursor
+      while let item = cursor.next() { consider(item.options.limits?.pools) }
+    }
+    return largest
+  }
+
+  var gateLines: [String] {
+    var lines = gates.running.all().map { "running \($0.key.text) \($0.value)" }
+    lines += gates.waiting.all().map { "waiting \($0.key.text) \($0.value)" }
+    lines += gates.pools.map { "in use \($0.key) \($0.value.inUse) \($0.value.holders.sorted())" }
+    lines += gates.claimSets.map { "claims \($0.key) \($0.value)" }
+    lines += gates.lanes.lists.all().map {
+      "lanes \($0.key.text) \($0.value.lanes.count) \($0.value.closure?.rawValue ?? 0)"
+    }
+    lines += jobs.jobs.filter(\.isGated).map { "gated \($0.id)" }
+    lines += queues.queues.filter(\.isGated).map { "gated \($0.name)" }
+    return lines.sorted() + gates.buckets.memoryLines
+  }
+}
