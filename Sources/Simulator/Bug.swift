@@ -178,6 +178,8 @@ package struct Bug: Sendable {
     state(
       "ends-replay-early", .endsReplayEarly,
       "A replay counts the last event of its range and does not deliver it"),
+    state("keeps-permits", .keepsPermits, "A start takes no permit of its rates"),
+    state("takes-no-units", .takesNoUnits, "A running execution counts for no pool and no key"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),

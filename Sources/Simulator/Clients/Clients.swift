@@ -65,6 +65,8 @@ enum ClientEvent {
   case freeze
   /// An operator sets up or freezes `QuietJob`.
   case keepQuiet
+  /// An operator sets up, enqueues or approves `GuardedJobs`.
+  case guardedJobs
   /// An operator changes what happens to the workload's job when its worker is silent.
   case restrictWork
   /// The importer sends a large batch.
@@ -104,6 +106,7 @@ extension Simulation {
     beginWorkload()
     restrictWork()
     if mix.consumes { beginConsumers() }
+    if hasGuardedJobs { queue.add(.client(.guardedJobs), at: now) }
     if seed % 8 == 6 { queue.add(.client(.keepQuiet), at: now) }
     if seed % 4 == 0 { queue.add(.client(.freeze), at: now + .seconds(1)) }
     if mix.imports { queue.add(.client(.batch), at: now + .milliseconds(500)) }
@@ -145,6 +148,7 @@ extension Simulation {
     case .arrival: arrive()
     case .freeze: freeze()
     case .keepQuiet: keepQuiet()
+    case .guardedJobs: driveGuardedJobs()
     case .restrictWork: restrictWork()
     case .batch: sendBatch()
     case .consumers(let event): handle(event)

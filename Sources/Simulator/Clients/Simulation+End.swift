@@ -52,6 +52,7 @@ extension Simulation {
     }
     compareStores(with: leader)
     checkQuietTimes(leader)
+    checkGuardedJobs(leader)
     recordFinalState(leader)
     runCheckers(leader)
   }
@@ -151,7 +152,14 @@ extension Simulation {
     if UInt64(made) != counts.created || UInt64(ended) != counts.ended.reduce(0, +) {
       fail("\(made) executions were made, \(ended) ended, and the counters say \(counts)")
     }
-    for final in finals { clients.recording.record(.final(final), process: 0, at: timestamp) }
+    // The checkers know no parents, so `checkGuardedJobs` judges them.
+    let parents = Set(
+      created.compactMap(Simulation.execution).filter {
+        GuardedJobs.parents.contains($0.record.jobName)
+      }.map(\.id))
+    for final in finals
+    where !final.attempts.isEmpty || final.state != .completed || !parents.contains(final.execution)
+    { clients.recording.record(.final(final), process: 0, at: timestamp) }
     clients.recording.record(.resumed(offset: 1), process: 0, at: timestamp)
     var last: UInt64 = 0
     for record in records(.event) {
@@ -187,7 +195,7 @@ extension Simulation {
     return (imported, others)
   }
 
-  private static func execution(
+  static func execution(
     _ record: StoreRecord
   ) -> (id: RecordID, record: NewExecutionRecord)? {
     let id = RecordID(number(record.key[9..<17]))
@@ -195,7 +203,7 @@ extension Simulation {
     return NewExecutionRecord(job: job, id: id, record.value).map { (id, $0) }
   }
 
-  private static func number(_ bytes: ArraySlice<UInt8>) -> UInt64 {
+  static func number(_ bytes: ArraySlice<UInt8>) -> UInt64 {
     bytes.reduce(0) { $0 << 8 | UInt64($1) }
   }
 
