@@ -135,7 +135,8 @@ import Units
     case .jobDisabled, .jobOutOfService: .jobDisabled
     case .jobLimit: .jobLimit
     case .queueLimit: .queueLimit
-    case .noWorker, .workersBusy: nil
+    case .window: .window
+    case .gate, .noWorker, .workersBusy: nil
     }
   }
 
