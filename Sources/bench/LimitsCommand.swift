@@ -99,7 +99,7 @@ struct LimitsCommand: ParsableCommand {
   private func measureTarget() throws {
     var node = try AppliedMachine()
     for number in 0..<hosts { try node.apply([open("h\(number)")]) }
-    let job = Job(name: "patch", handler: "run", target: Target(mode: .all))
+    let job = Job(name: "patch", handler: "run", target: .init(mode: .all))
     try node.apply([(.createJob, CreateJobRequest(job: job).encoded())])
     let sessions = node.machine.allSessions.map(\.id)
     var seconds = try node.apply([(.enqueue, EnqueueRequest(job: job.name).encoded())]).sum
