@@ -180,6 +180,7 @@ package struct Bug: Sendable {
       "A replay counts the last event of its range and does not deliver it"),
     state("keeps-permits", .keepsPermits, "A start takes no permit of its rates"),
     state("takes-no-units", .takesNoUnits, "A running execution counts for no pool and no key"),
+    state("closes-late", .closesLate, "A queue stays open for the first half second of its window"),
 
     replica(
       "renews-at-once", .renewsAtOnce, "A renewal is acknowledged without a round to a quorum"),

@@ -53,4 +53,6 @@ package struct StateMutations: OptionSet, Sendable {
   package static let keepsPermits = StateMutations(rawValue: 1 << 22)
   /// A running execution counts for no pool and no key.
   package static let takesNoUnits = StateMutations(rawValue: 1 << 23)
+  /// A queue stays open for the first half second of its window.
+  package static let closesLate = StateMutations(rawValue: 1 << 24)
 }

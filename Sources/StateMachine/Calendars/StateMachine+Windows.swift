@@ -18,7 +18,11 @@ extension StateMachine {
       zones.hash == command.zones, let old = windows.plans[command.queue],
       old.end <= command.plan.computed, command.plan.computed <= time
     {
-      store(command.plan, of: slot, &output)
+      var plan = command.plan
+      if mutations.contains(.closesLate), plan.start < plan.end {
+        plan.start = plan.start + .milliseconds(500)
+      }
+      store(plan, of: slot, &output)
     }
     return .success([])
   }
