@@ -118,6 +118,18 @@ import Units
     for run in ["a", "b(a)", "a", "b(a)"] { #expect(try node.runRound() == [run]) }
   }
 
+  @Test mutating func flowDoesNotWaitForTheLimitThatItsOwnParentFills() throws {
+    node.flowJob("f", ["a": []]) { $0.concurrency = Concurrency(limit: 1) }
+    let ids = [node.enqueue("f"), node.enqueue("f")]
+    for grant in node.dispatch([worker]) {
+      node.complete(grant) {
+        $0.enqueues = [EnqueueRequest(job: "f", parent: grant.execution.text)]
+      }
+    }
+    for run in ["a", "a(,a)", "a"] { #expect(try node.runRound() == [run]) }
+    #expect(ids.map { node.flowTop($0).state } == [.completed, .completed])
+  }
+
   @Test mutating func neitherAFullQueueNorADeletedJobHoldsAParent() throws {
     node.send(.updateSettings, UpdateSettingsRequest(settings: Settings(queueDepth: 1)))
     node.flowJob("f", ["a": [], "b": [], "c": ["a", "b"]])

@@ -66,7 +66,9 @@ import Units
       for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
       node.tick(after: .minutes(6))
     }
-    #expect(node.machine.executions.count == 0 && node.flowRecordCount > 0)
+    let left = ids(.live).compactMap(node.machine.liveExecution)
+    #expect(left.map { "\($0.job) \($0.id) below \($0.parent): \($0.waiting?.detail ?? "")" } == [])
+    #expect(node.flowRecordCount > 0)
     for id in ids(.finished) { node.deleteEnded(id.text) }
     #expect(node.flowRecordCount == 0 && node.machine.flows.bytes == 0)
     for entry in node.log.dropFirst(twin.log.count) { twin.apply(entry: entry) }

@@ -90,12 +90,33 @@ extension StateMachine {
     if live.blocks != .children || live.notBefore > time {
       flows.update(live.id, &output) { $0.stage = .waiting }
       if live.blocks == .children { flows.wake(live.id, at: live.notBefore, &output) }
+    } else if source.kind == .steps, isAddedBelowLimit(live.id) {
+      flows.update(live.id, &output) { $0.stage = .waiting }
+      guard waitReason(ofFlow: slot) ?? .jobLimit != .jobLimit else {
+        return beginFlow(live.id, &output)
+      }
+      flows.wake(live.id, at: time + .seconds(5), &output)
     } else if source.kind != .children, flows.hasLine(source.job) || waitReason(ofFlow: slot) != nil
     {
       flows.update(live.id, &output) { $0.stage = .queued }
     } else {
       beginFlow(live.id, &output)
     }
+  }
+
+  /// Whether the flow was added as a child inside steps that have a limit. It then passes its job's limit
+  /// and line: the flows that fill the limit may be waiting for it. Steps alone form no such cycle.
+  private func isAddedBelowLimit(_ id: RecordID) -> Bool {
+    var (parent, isAdded) = (flows[id]?.source.options.parent ?? .none, false)
+    while let source = flows[parent]?.source {
+      if source.kind == .steps, isAdded, let job = jobs.slot(of: source.job),
+        jobs[version: jobs[job: job].current].definition.concurrency > 0
+      {
+        return true
+      }
+      (parent, isAdded) = (source.options.parent, isAdded || source.kind == .children)
+    }
+    return false
   }
 
   /// Why a parent of steps or hosts does not begin. It takes no worker, so limits on what runs leave it
