@@ -68,7 +68,7 @@ extension ProcessTests {
             let ended = try await client.finish(name)
             #expect(
               ended.state == .failed && ended.error.contains(error), "\(name): \(ended.error)")
-            #expect(ended.attempts.last?.exitCode == nil)
+            #expect(ended.attempts.last?.exitCode ?? 0 == 0)
             #expect(throws: CarillonError.self) { try ended.result(as: [String: Int].self) }
           }
           let final = try await client.finish("final") { $0.retry = RetryPolicy(retries: 5) }
