@@ -69,6 +69,41 @@ import Units
     #expect(node.machine.gates.buckets.isEmpty)
   }
 
+  @Test mutating func backlogKeepsARateThatGetsAPointer() {
+    _ = node.job("a") { $0.rate = RateLimit(permits: 1) }
+    let ids = add("a", "xyz")
+    let keyed = Job(name: "a", rate: RateLimit(permits: 1, keyPointer: "/k"))
+    node.send(.updateJob, UpdateJobRequest(job: keyed, updateMask: ["rate"]))
+    #expect(start().count == 1 && reason(ids[1]) == .rate)
+    node.tick(after: .seconds(1))
+    #expect(start().count == 1)
+  }
+
+  @Test mutating func depthOfAKeyCountsPendingBatches() throws {
+    let queue = Queue(name: "default", depthLimitPerKey: 1_002)
+    node.send(.updateQueue, UpdateQueueRequest(queue: queue))
+    _ = node.job("a") { $0.fairnessPointer = "/k" }
+    let item = EnqueueRequest(job: "a", payload: Bytes(#"{"k":"x"}"#.utf8))
+    _ = try node.batch(Array(repeating: item, count: 1_001))
+    #expect(add("a", "xxy").count == 2)
+    node.tick(after: .milliseconds(5))
+    try node.expectSameAfterRestart()
+    let moved = Job(name: "a", fairnessPointer: "/other")
+    node.send(.updateJob, UpdateJobRequest(job: moved, updateMask: ["fairness_pointer"]))
+    try #require(!node.machine.batches.isEmpty)
+    try node.expectSameAfterRestart()
+    while !node.machine.batches.isEmpty { node.tick(after: .milliseconds(5)) }
+    #expect(node.machine.gates.uncreated.isEmpty)
+  }
+
+  @Test mutating func replacedKeyIsComparedByItsBytes() throws {
+    _ = node.job("a") {
+      ($0.fairnessPointer, $0.deduplication) = ("/k", Deduplication(conflict: .replace))
+    }
+    #expect(Set(add("a", "\u{E9}e\u{301}")).count == 1)
+    try node.expectSameAfterRestart()
+  }
+
   @Test(arguments: [1, 8]) mutating func sharesFollowWeights(_ credits: Int) {
     _ = node.job("a")
     for (key, weight) in [("x", 1), ("y", 3)] {

@@ -130,7 +130,8 @@ extension StateMachine {
     (executions[slot].footprint, executions[slot].labelHashes) = (live.footprint, live.labelHashes)
     executions.refreshLabels(of: slot)
     if (live.due, live.notBefore, live.startBy) == (before.due, before.notBefore, before.startBy),
-      live.options.limits == before.options.limits
+      // Keys that are equal as strings can differ in their bytes, and so in their gates.
+      keyGates(of: live).map(\.id) == keyGates(of: before).map(\.id)
     {
       executions[slot].options = live.options
       putLive(slot, &output)

@@ -84,9 +84,14 @@ extension StateMachine {
       let place = cursor.place - 1
       guard batch.duplicates.isEmpty || !batch.duplicates.contains(place) else { continue }
       counts[item.shape] += 1
+      let target = batch.targets[item.shape]
+      if !item.options.isEmpty || jobs[job: target.job].limits != nil {
+        let new = batch.command.execution(item, of: target.job, at: batch.time)
+        countUncreated(new, in: target.queue, 1)
+      }
       let key = batch.keys[place]?.text ?? item.dedupKey
       if !key.isEmpty {
-        claim(key: dedupHash(batch.targets[item.shape].job, key), for: batch.id(at: place))
+        claim(key: dedupHash(target.job, key), for: batch.id(at: place))
       }
     }
     return counts
@@ -109,6 +114,9 @@ extension StateMachine {
     batch.forEachNext(most, bytes: bytes) { new, target in
       uncreatedByQueue[target.queue] = uncreatedExecutions(in: target.queue) - 1
       jobs[job: target.job].live -= 1
+      if !new.options.isEmpty || !gates.uncreated.isEmpty {
+        countUncreated(new, in: target.queue, -1)
+      }
       let id = createExecution(new, &output)
       guard !jobs[job: target.job].deletion.allowsRetries else { return }
       if let slot = executions.slot(of: id) { sweep(slot) }

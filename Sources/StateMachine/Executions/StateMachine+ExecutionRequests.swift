@@ -72,6 +72,10 @@ extension StateMachine {
         response.warnings = [warning]
       }
       if let target = request.target { response.warnings += warnings(about: target, of: new.job) }
+      if !request.pools.isEmpty, flowDefinition(of: new.job)?.steps.isEmpty == false {
+        response.warnings.append(
+          "pools has no effect: a job with steps runs on no worker, so set it on the steps' jobs")
+      }
       return response.encoded()
     }
   }

@@ -17,8 +17,10 @@ struct GateTable: Sendable {
   var running = PartitionedDictionary<GateID, Int>()
   /// By fairness key.
   var waiting = PartitionedDictionary<GateID, Int>()
+  /// By fairness key: what pending batches will still create.
+  var uncreated: [GateID: Int] = [:]
   var pools: [String: PoolUse] = [:]
-  /// How many live executions have each set of claims of their own.
+  /// How many live or uncreated executions have each set of claims of their own.
   var claimSets: [[PoolClaim]: Int] = [:]
 
   static func add(_ change: Int, to count: inout Int?) {
@@ -45,8 +47,13 @@ extension StateMachine {
   }
 
   func allGates(of slot: Int32) -> [Gate] {
-    [queueGate(executions[slot].queue), jobGate(executions[slot].job)]
-      + keyGates(of: executions[slot]) + poolClaims(of: slot).map(poolGate)
+    let job = executions[slot].job
+    var all = [queueGate(executions[slot].queue), jobGate(job)]
+    // What is older than the rate's pointer has no key, and would otherwise start all at once.
+    if jobs[job: job].limits?.ratePerKey != nil, executions[slot].options.limits?.rateKey == nil {
+      all.append(keyGate(GateID(.rateKey, of: jobs[job: job].id.rawValue, key: ""), owner: job))
+    }
+    return all + keyGates(of: executions[slot]) + poolClaims(of: slot).map(poolGate)
   }
 
   func queueGate(_ queue: Int32) -> Gate {

@@ -156,6 +156,7 @@ extension StateMachine {
     let changed = jobs.changedLimits
     jobs.changedLimits = []
     for change in changed { refreshGate(ofJob: change.job) }
+    recountUncreatedKeys()
     let owners = Set(changed.filter(\.ofKeys).map { jobs[job: $0.job].id.rawValue })
     if !owners.isEmpty { refreshKeys(of: owners) }
   }

@@ -21,12 +21,37 @@ extension StateMachine {
         let key = limitOptions(new.options.limits, job: new.job, payload: new.payload)?.fairnessKey
       else { continue }
       let gate = fairnessGate(key, in: queue)
-      let depth = (added[gate] ?? gates.waiting[gate] ?? 0) + 1
+      let known = (gates.waiting[gate] ?? 0) + (gates.uncreated[gate] ?? 0)
+      let depth = (added[gate] ?? known) + 1
       added[gate] = depth
       guard depth <= limit else {
         throw .gate(GateRefusal(.keyFull, name: key, queue: queues[queue].name, limit: limit))
       }
     }
+  }
+
+  /// Lets an item of a pending batch count for these checks before its execution exists.
+  mutating func countUncreated(_ new: NewExecution, in queue: Int32, _ change: Int) {
+    if let claims = new.options.limits?.pools, !claims.isEmpty {
+      GateTable.add(change, to: &gates.claimSets[claims])
+    }
+    countUncreatedKey(new, in: queue, change)
+  }
+
+  /// An item takes its key by the pointer that its job has at its creation.
+  mutating func recountUncreatedKeys() {
+    gates.uncreated = [:]
+    for var batch in batches {
+      batch.forEachNext(batch.command.count, bytes: .max) { countUncreatedKey($0, in: $1.queue, 1) }
+    }
+  }
+
+  private mutating func countUncreatedKey(_ new: NewExecution, in queue: Int32, _ change: Int) {
+    guard new.options.limits != nil || jobs[job: new.job].limits?.fairnessPointer != nil,
+      let key = limitOptions(new.options.limits, job: new.job, payload: new.payload)?.fairnessKey
+    else { return }
+    let gate = fairnessGate(key, in: queue)
+    GateTable.add(change, to: &gates.uncreated[gate])
   }
 
   /// The job is empty for a claim of an execution.
@@ -42,16 +67,13 @@ extension StateMachine {
     }
     // The order of these does not show in their maximum.
     for claims in gates.claimSets.keys { consider(claims) }
-    for batch in batches {
-      var cursor = batch.cursor
-      while let item = cursor.next() { consider(item.options.limits?.pools) }
-    }
     return largest
   }
 
   var gateLines: [String] {
     var lines = gates.running.all().map { "running \($0.key.text) \($0.value)" }
     lines += gates.waiting.all().map { "waiting \($0.key.text) \($0.value)" }
+    lines += gates.uncreated.map { "uncreated \($0.key.text) \($0.value)" }
     lines += gates.pools.map { "in use \($0.key) \($0.value.inUse) \($0.value.holders.sorted())" }
     lines += gates.claimSets.map { "claims \($0.key) \($0.value)" }
     lines += gates.lanes.lists.all().map {

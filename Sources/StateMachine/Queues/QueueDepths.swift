@@ -138,8 +138,9 @@ struct QueueDepths {
       rest.count -= count
     }
     guard rest.count > 0 else { return nil }
-    let pools = machine.poolClaims(of: slot).map(machine.poolGate)
-    guard let closure = machine.firstClosed(of: pools)?.closure else { return rest }
+    let keys = machine.keyGates(of: machine.executions[slot]).map(\.id)
+    let shared = machine.allGates(of: slot).filter { !keys.contains($0.id) }
+    guard let closure = machine.firstClosed(of: shared)?.closure else { return rest }
     add(rest, as: closure.reason(at: .pool))
     return nil
   }
