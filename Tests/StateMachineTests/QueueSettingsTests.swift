@@ -40,6 +40,7 @@ import Units
   }
 
   @Test mutating func pauseEndsWhenTheLastRequestSays() throws {
+    node.tick(after: .seconds(1))
     let end = node.machine.time + .minutes(2)
     for until in [end - .minutes(1), end] {
       #expect(node.send(.pauseQueue, PauseQueueRequest(queue: "q", untilTime: until)).isSuccess)

@@ -6,7 +6,7 @@ struct CompactCommand: ClusterCommand {
   static let configuration = CommandConfiguration(
     commandName: "compact", abstract: "Give the space of deleted records back to the nodes' disks.",
     discussion: """
-      Each node rewrites its state while it serves, one after the other. The command waits an hour
+      Each node rewrites its state while it serves, one after the other. The command waits an hour \
       for each, or as --timeout says; the node goes on after that.
 
       Examples:
