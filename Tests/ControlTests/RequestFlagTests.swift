@@ -5,6 +5,13 @@ import Testing
 @testable import Control
 
 @Suite struct RequestFlagTests {
+  @Test func anExportAndAnUpdateKeepTheRole() async throws {
+    let stored = Job(name: "j", approval: Approval(by: .admin))
+    #expect(try StatedJob.job(StatedJob.values(of: stored)) == stored)
+    let update = try await JobUpdate.asyncParse(["j", "--approval-not-self"]).request(for: stored)
+    #expect(update.job?.approval == Approval(by: .admin, notSelf: true))
+  }
+
   @Test func aChoiceKeepsTheRestOfItsRuleAndAnEmptyOneRemovesIt() async throws {
     let stored = Job(
       name: "j", deduplication: Deduplication(keyPointer: "/k"), approval: Approval(notSelf: true))

@@ -50,6 +50,8 @@ import Units
     full.target = Target(
       mode: .all, count: 1, wave: 1, wavePause: .zero, stopAfter: 1, waitForHost: .zero,
       seenWithin: .zero)
+    full.deduplication = Deduplication(conflict: .keep, keyPointer: "/", window: .zero)
+    full.approval = Approval(by: .admin, notSelf: true, expiresAfter: .zero)
     full.placement = Placement(required: "r", preferred: "p")
     full.masking = MaskingPolicy(defaults: false, rules: ["r"])
     full.notify = NotifyPolicy(

@@ -90,7 +90,7 @@ struct MessageType: Sendable {
     }
     for name in [
       "types", "jobs", "schedules", "executions", "settings", "events", "consumers", "notices",
-      "secrets", "queues",
+      "secrets", "queues", "options",
     ] {
       let file = WireFields(Descriptors.file(named: "carillon/v1/\(name).proto")?[...] ?? [])
       add(file.messages(4), file.messages(5), in: "carillon.v1")
