@@ -93,9 +93,11 @@ import Units
       try await eventually("the attempt is lost") {
         try await other.execution(running).attempts.contains { $0.outcome == .lost }
       }
+      let plan = try await RestoreTests.previewRelease(other)
+      #expect(plan.held && plan.running == [running])
       let freed: ReleaseResponse = try await other.write(
         Methods.ClusterService.release, ReleaseRequest(rerunRunning: true))
-      #expect(!freed.held && freed.snapshotTime != nil)
+      #expect(!freed.held && freed.snapshotTime != nil && freed.running == [running])
       let again = try await other.session()
       var found: [String] = []
       for _ in 0..<3 { found.append(try await other.lease(again).execution) }
@@ -104,6 +106,27 @@ import Units
       await other.close()
       await restored.stop()
     }
+  }
+
+  /// Lets due times pass in a held cluster, and checks that a dry run counts those not excluded.
+  static func previewRelease(_ client: Client) async throws -> ReleaseResponse {
+    func create(_ name: String, except windows: [ExclusionWindow]) async throws -> Schedule {
+      var schedule = Schedule(name: name, job: "report", timing: .cron("* * * * * *"))
+      schedule.exclusions = windows
+      return try await client.write(
+        Methods.ScheduleService.createSchedule, CreateScheduleRequest(schedule: schedule))
+    }
+    _ = try await create("never", except: [ExclusionWindow(cron: "@daily", span: .hours(24))])
+    let created = try #require(try await create("often", except: []).createTime)
+    try await Task.sleep(for: .seconds(1))
+    let asked = Instant.now
+    let plan: ReleaseResponse = try await client.write(
+      Methods.ClusterService.release, ReleaseRequest(validateOnly: true))
+    let end = try #require(plan.range?.endTime)
+    #expect(plan.range?.startTime == plan.snapshotTime && end > created)
+    #expect(plan.dueTimes >= asked.seconds - created.seconds)
+    #expect(plan.dueTimes <= Instant.now.seconds - created.seconds)
+    return plan
   }
 
   /// The old events are unchanged. Then comes one gap, which subscribers are told about, and then
