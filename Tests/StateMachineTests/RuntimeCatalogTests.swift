@@ -40,6 +40,13 @@ import Units
     node.send(.resumeConsumer, ResumeConsumerRequest(consumer: "c"))
     node.send(.seekConsumer, SeekConsumerRequest(consumer: "c", to: .offset(0)))
     node.send(.deleteConsumer, DeleteConsumerRequest(consumer: "c"))
+    _ = node.job("asked") {
+      ($0.approval, $0.timeouts) = (Approval(by: .operator), Timeouts(finishWithin: .seconds(1)))
+    }
+    let asked = (0..<2).map { _ in node.enqueue("asked")?.text ?? "" }
+    node.approve(asked[0])
+    node.send(.refuseExecution, RefuseExecutionRequest(execution: asked[1]))
+    node.tick(after: .seconds(2))
     return (node.records(.event) + SingleNode.troubled().records(.event)).compactMap(
       EventReads.event)
   }

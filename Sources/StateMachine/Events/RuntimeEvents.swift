@@ -6,7 +6,10 @@ enum RuntimeEvents {
   private static let endings: [String: [String]] = [
     "cluster": ["recovered", "released", "restored"],
     "consumer": ["created", "deleted", "moved", "paused", "resumed", "updated"],
-    "execution": ["cancelled", "completed", "expired", "failed", "timeout"],
+    "execution": [
+      "approval_wanted", "approved", "cancelled", "completed", "expired", "failed", "late",
+      "refused", "timeout",
+    ],
     "freeze": ["ended", "started"],
     "job": [
       "created", "deleted", "disabled", "enabled", "failing", "late", "recovered", "slow", "stale",
