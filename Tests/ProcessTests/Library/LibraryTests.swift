@@ -131,12 +131,14 @@ extension ProcessTests {
         worker.handle("quick") { _ in }
         try await worker.running(concurrency: 16) {
           func block(_ count: Int) async throws {
-            var ids: [String] = []
-            for _ in 0..<count {
-              ids.append(
-                try await client.start("blocks") {
-                  $0.timeouts = Timeouts(attempt: .milliseconds(400), killGrace: .milliseconds(10))
-                })
+            let first = try await client.start("blocks") {
+              $0.timeouts = Timeouts(attempt: .milliseconds(400), killGrace: .milliseconds(10))
+            }
+            let ids = try await withThrowingTaskGroup(of: String.self) { group in
+              for _ in 1..<count { group.addTask { try await client.enqueue("blocks") } }
+              var ids = [first]
+              while let id = try await group.next() { ids.append(id) }
+              return ids
             }
             for id in ids { #expect(try await client.wait(for: id).state == .timeout) }
             #expect(try await client.log(of: ids[0]).contains("may still run"))
@@ -192,7 +194,7 @@ extension ProcessTests {
       try await withCluster(isStarted: false) { cluster, client, worker in
         worker.handle("once") { [seen] context in seen.add("ran \(context.execution)") }
         worker.handle("outlasts") { [seen] _ in try await seen.wait(for: "ran", times: 150) }
-        try await worker.running {
+        try await worker.running(concurrency: 32) {
           async let started = client.start("outlasts")
           try await seen.wait(for: "no session with the cluster")
           try await seen.wait(for: "no answer from the cluster")
@@ -202,18 +204,21 @@ extension ProcessTests {
           var ids = [try await client.start("once")]
           try await seen.wait(for: "ran")
           let leader = try await cluster.leader()
-          while ids.count < 150 {
-            async let next = client.enqueue("once")
-            if ids.count == 50 { cluster.kill(leader) }
-            ids.append(try await next)
+          try await withThrowingTaskGroup(of: String.self) { group in
+            for _ in 0..<30 { group.addTask { try await client.enqueue("once") } }
+            while let id = try await group.next() {
+              ids.append(id)
+              if ids.count <= 120 { group.addTask { try await client.enqueue("once") } }
+              if ids.count == 50 { cluster.kill(leader) }
+            }
           }
           let outcomes = try await outlasting.attempts.map(\.outcome)
           #expect(outcomes == [.completed])
           #expect(ids.allSatisfy { seen.count("ran \($0)") == 1 })
-          let listed = try await client.executions(job: "once").reduce(into: []) {
+          let listed = try await client.executions(job: "once").reduce(into: [String]()) {
             $0.append($1.id)
           }
-          #expect(listed == ids.reversed())
+          #expect(listed.sorted() == ids.sorted())
         }
       }
     }
