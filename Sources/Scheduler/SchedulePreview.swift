@@ -59,9 +59,11 @@ public struct SchedulePreview: Sendable {
         continue
       } else if let cause = calendar.stretch(of: schedule, from: due).cause {
         excluded.append((due, cause))
-        let run = calendar.nextRun(of: schedule, after: due, maxWork: limit - calendar.work)
+        // No further than the leader looks: a calendar of all days would be walked for centuries.
+        let bound = min(limit, calendar.work + DueCalendar.maxWork)
+        let run = calendar.nextRun(of: schedule, after: due, maxWork: bound - calendar.work)
         guard run != .distantFuture else {
-          isCutShort = calendar.work >= limit
+          isCutShort = calendar.work >= bound
           ends = !isCutShort
           return
         }

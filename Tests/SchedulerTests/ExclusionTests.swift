@@ -134,6 +134,14 @@ extension SchedulingLeader {
     #expect(leader.fired.isEmpty && leader.state.skipped == 11_000)
   }
 
+  @Test func aPreviewGivesUpWhereTheLeaderDoes() throws {
+    let leader = try Self.hourly(Calendar(name: "c", days: ["2020-01-01..2050-01-01"]))
+    let preview = SchedulePreview(
+      of: leader.state, in: .utc, after: hour(0), count: 1, now: hour(0))
+    #expect(leader.state.nextRun == .distantFuture)
+    #expect(preview.runs.isEmpty && preview.isCutShort && !preview.ends)
+  }
+
   @Test func nothingStartsInAWindowOfItsQueue() throws {
     var leader = SchedulingLeader()
     var hello = Hello(name: "w", capacity: 9)

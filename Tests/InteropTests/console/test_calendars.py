@@ -22,8 +22,8 @@ class Calendars(ConsoleTest):
         self.assertEqual(self.site.get(f"/operations/{made_up}")["total"], skip["count"])
 
     def test_a_window_and_a_freeze_say_why_an_execution_waits(self):
-        self.site.job("closed", queue="closed")
-        self.open("/queues/closed/edit")
+        self.site.job("closed", queue="backups")
+        self.open("/queues/backups/edit")
         self.fill({"Nothing starts in": "0 * * * * for 2h"})
         self.press("Save")
         self.open(path := "/executions/" + self.site.enqueue("closed"))
@@ -32,7 +32,7 @@ class Calendars(ConsoleTest):
         self.fill({"Only": "name = closed"})
         self.press("Freeze")
         self.sees("Jobs with name = closed are frozen", within=self.page.locator("#strip"))
-        self.site.ctl("queue", "update", "closed", "--no-windows")
+        self.site.ctl("queue", "update", "backups", "--no-windows")
         self.open(path)
         self.sees("FROZEN")
         self.site.ctl("unfreeze")
