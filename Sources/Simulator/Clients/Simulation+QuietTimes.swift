@@ -33,8 +33,7 @@ extension Simulation {
     guard isSetUp else {
       let closing = Queue(name: name, windows: QuietJob.windows(every: QuietJob.queuePeriod))
       var job = Job(name: name, handler: "run")
-      job.retry = RetryPolicy()
-      job.retry?.retries = 0
+      job.retry = RetryPolicy(retries: 1, backoff: .fixed, delay: .milliseconds(100))
       var schedule = Schedule(
         name: "every", job: name, timing: .cron("* * * * * *"), overlap: .allow)
       (schedule.calendars, schedule.queue, schedule.lateness) = ([name], name, .seconds(1))
