@@ -9,13 +9,14 @@ import Units
     let manifest = """
       {"capabilities": {"jobs": {"handlers": [
         {"name": "a", "resources": {"network": false, "memoryBytes": 1}},
-        {"name": "b", "isolation": "sandbox", "resources": {"network": false}}]},
+        {"name": "flow", "steps": [{"name": "a"}], "concurrency": 1, "concurrencyPerKey": 1},
+        {"name": "b", "retries": 1, "isolation": "sandbox", "resources": {"network": false}}]},
        "events": {"listeners": [{"handler": "on.sh", "writablePaths": ["/srv"]}]}}}
       """
     let warnings = ModuleDeploys.idleKeyWarnings(in: Bytes(manifest.utf8))
     #expect(
       warnings.map { $0.components(separatedBy: " has no effect")[0] } == [
-        "'a': resources.network", "'on.sh': writable_paths",
+        "'a': resources.network", "'flow': concurrencyPerKey", "'on.sh': writable_paths",
       ])
   }
 }

@@ -34,6 +34,13 @@ import Units
     full.retry = RetryPolicy(
       retries: 1, backoff: .fixed, delay: .zero, maxDelay: .zero, jitterPercent: 1, onLost: .fail)
     full.timeouts = Timeouts(attempt: .zero, startWithin: .zero, withoutContact: .zero)
+    full.retry?.multiplierPermille = 1
+    full.retry?.lostLimit = 1
+    full.retry?.finalExitCodes = [1]
+    for span in [\Timeouts.total, \.progress, \.finishWithin, \.killGrace] {
+      full.timeouts?[keyPath: span] = .zero
+    }
+    full.logs = .init(limitBytes: 1, overflow: .fail)
     full.concurrency = Concurrency(limit: 1, limitPerKey: 1, keyPointer: "/")
     full.rate = RateLimit(permits: 1, period: .zero, burst: 1, keyPointer: "/")
     (full.pools, full.fairnessPointer, full.fairnessWeight) = ([PoolClaim(pool: "p")], "/", 1)

@@ -80,6 +80,9 @@ struct ModuleDeploys {
         let name = (item["name"] ?? item["handler"])?.text ?? ""
         warnings += job.launchWarnings(deniesNetwork: item["resources"]?["network"] == .bool(false))
           .map { "'\(name)': \($0)" }
+        guard case .array(let steps)? = item["steps"], !steps.isEmpty else { continue }
+        warnings += Job.idleKeysBesideSteps.filter { item[$0] != nil }
+          .map { "'\(name)': \(Job.warning(besideSteps: $0))" }
       }
     }
     return warnings

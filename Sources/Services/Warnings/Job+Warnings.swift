@@ -1,5 +1,6 @@
 internal import Messages
 internal import StateMachine
+internal import Units
 
 extension Job {
   /// About fields whose effect depends on others, so an update asks the job that it has produced.
@@ -35,9 +36,20 @@ extension Job {
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
       ("pools", !pools.isEmpty), ("rate", rate != nil),
       ("concurrency.limit_per_key", concurrency?.limitPerKey ?? 0 > 0),
+      ("retry.retries", retry?.retries ?? 0 > 0),
+      ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
+      ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
     ]
-    return fields.filter(\.isSet).map {
-      "\($0.path) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
-    }
+    return fields.filter(\.isSet).map { Job.warning(besideSteps: $0.path) }
+  }
+
+  /// The fields of `flowWarnings`, as a manifest names them.
+  static let idleKeysBesideSteps = [
+    "config", "placement", "resources", "secrets", "environment", "user", "pools", "rate",
+    "concurrencyPerKey", "retries", "timeout", "progressTimeout",
+  ]
+
+  static func warning(besideSteps field: String) -> String {
+    "\(field) has no effect: a job with steps runs on no worker, so set it on the steps' jobs"
   }
 }

@@ -175,6 +175,14 @@ class Fields(unittest.TestCase):
             with self.subTest(name):
                 self.assertIn(f"{field} has no effect", warnings(self.api.send(name, request))[0])
 
+    def test_what_only_attempts_use_warns_beside_steps(self):
+        step, name = World(self.api).job, World(self.api).name
+        self.api("CreatePool", pool={"name": name, "units": 1})
+        job = {"name": name, "steps": [{"name": step}], "retry": {"retries": 1}}
+        found = warnings(self.api("CreateJob", job=job))
+        found += warnings(self.api("Enqueue", job=name, pools=[{"pool": name}]))
+        self.assertEqual([one.split()[0] for one in found], ["retry.retries", "pools"])
+
     def test_an_update_warns_only_of_what_its_mask_names(self):
         job = {"name": World(self.api).job, "target": {"mode": "ONE", "wave": 2}}
         self.assertNotIn("warnings", self.api("UpdateJob", job=job, update_mask="labels"))
