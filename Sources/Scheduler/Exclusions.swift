@@ -24,6 +24,9 @@ public struct Exclusions: Sendable {
     public var end: Instant
   }
 
+  /// Joins the 48 hours of a weekend even in a queue with 16 windows.
+  private static let maxPlanWork = 1_000
+
   private var windows: [(start: CronExpression, span: Timeout, zone: Zone, cause: Cause)] = []
   private var days: [(days: CalendarDays, zone: Zone, cause: Cause)] = []
 
@@ -84,14 +87,14 @@ public struct Exclusions: Sendable {
     return excluded.cause == nil ? Stretch(cause: nil, end: nextStart) : excluded
   }
 
-  /// The present or next window of a queue. Up to 32 that touch count as one.
+  /// The present or next window of a queue. Those that touch count as one, within `maxPlanWork`.
   func plan(at now: Instant) -> WindowPlan {
     var plan = WindowPlan()
     plan.computed = now
     let present = stretch(from: now)
     plan.start = present.cause == nil ? present.end : now
     plan.end = plan.start
-    for count in 0..<32 where plan.end != .distantFuture {
+    for count in 0..<max(1, Self.maxPlanWork / cost) where plan.end != .distantFuture {
       let next = stretch(from: plan.end)
       guard let cause = next.cause else { break }
       if count == 0 { plan.note = cause.note }

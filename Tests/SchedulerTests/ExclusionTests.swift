@@ -142,6 +142,14 @@ extension SchedulingLeader {
     #expect(preview.runs.isEmpty && preview.isCutShort && !preview.ends)
   }
 
+  @Test func theHoursOfAWeekendAreOneWindow() {
+    var leader = SchedulingLeader()
+    let weekend = ExclusionWindow(cron: "0 * * * SAT,SUN", span: .hours(1))
+    leader.send(.updateQueue, UpdateQueueRequest(queue: Queue(name: "default", windows: [weekend])))
+    leader.runUntilIdle(at: time("2026-03-07T00:00:00Z"))
+    #expect(leader.machine.soonestWakeUp == time("2026-03-09T00:00:00Z"))
+  }
+
   @Test func nothingStartsInAWindowOfItsQueue() throws {
     var leader = SchedulingLeader()
     var hello = Hello(name: "w", capacity: 9)
