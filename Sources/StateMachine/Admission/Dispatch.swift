@@ -24,8 +24,8 @@ extension StateMachine {
   /// Pairs of executions that may start and sessions that may run them, for a `GrantCommand`.
   ///
   /// The order is: priority; then one execution of each job in turn, starting with the job whose
-  /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and gates say
-  /// what may start. No other grant may be in flight at this call.
+  /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and
+  /// gates say what may start. No other grant may be in flight at this call.
   ///
   /// - Complexity: O(sessions + queues with ready work + kinds that the sessions may run + pairs),
   ///   without logarithms. Work that no session may run and jobs at their limit cost nothing, but for

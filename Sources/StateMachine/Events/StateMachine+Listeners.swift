@@ -3,7 +3,8 @@ import Units
 
 extension StateMachine {
   /// Starts a listener's handler for an event that it matches. Takes at most one record id.
-  /// - Returns: the execution; nil if the listener was stopped, or the event was coalesced or a duplicate.
+  /// - Returns: the execution; nil if the listener was stopped, or the event was coalesced or
+  /// a duplicate.
   @discardableResult
   mutating func start(
     _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput

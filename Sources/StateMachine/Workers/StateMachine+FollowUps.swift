@@ -60,8 +60,8 @@ extension StateMachine {
     return planned
   }
 
-  /// Returns the execution that stands for the follow-up. Its key is looked up again, because the report's
-  /// events and earlier follow-ups may have taken it.
+  /// Returns the execution that stands for the follow-up. Its key is looked up again, because
+  /// the report's events and earlier follow-ups may have taken it.
   mutating func start(followUp: NewExecution, in queue: String, _ output: inout ApplyOutput)
     -> RecordID
   {
