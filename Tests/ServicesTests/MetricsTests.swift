@@ -285,6 +285,8 @@ import Units
     try await cluster.create("a")
     try await cluster.enqueue("a")
     try await cluster.leaveEventsPending(1)
+    try await cluster.send(
+      Methods.QueueService.createPool, CreatePoolRequest(pool: Pool(name: "db", units: 1)))
     try await eventually("the disk is measured") { await cluster.page(0)["disk_free"] != nil }
     let lines = await cluster.page(0).lines
     var printed: [String] = []
