@@ -16,8 +16,8 @@ class Calendars(ConsoleTest):
         self.site.post("/schedules/resting/often:pause")
         skip = self.site.get("/skips", schedule="resting/often")["skips"][0]
         self.press("Make up…")
-        count = int(skip["count"])
-        self.press(f"Run {count} due time{'s' * (count > 1)}")
+        self.sees(f"{skip['count']} due time")
+        self.press("Run them")
         made_up = self.site.get("/skips", schedule="resting/often")["skips"][0]["madeUpBy"]
         self.assertEqual(self.site.get(f"/operations/{made_up}")["total"], skip["count"])
 
