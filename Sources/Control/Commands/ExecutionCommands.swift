@@ -43,7 +43,9 @@ enum ExecutionText {
   static func duration(_ execution: Execution, now: Instant) -> String {
     if let duration = execution.duration { return TimeText.span(duration) }
     switch execution.state {
-    case .running: return execution.startTime.map { TimeText.span(now - $0) } ?? "–"
+    case .running,
+      .blocked where execution.waiting?.reason == .children && execution.startTime != nil:
+      return execution.startTime.map { TimeText.span(now - $0) } ?? "–"
     case .pending, .delayed, .blocked:
       return execution.createTime.map { "waits \(TimeText.span(now - $0))" } ?? "–"
     default: return "–"

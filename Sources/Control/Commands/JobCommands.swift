@@ -173,9 +173,12 @@ enum JobText {
     add("enabled", job.enabled ?? true ? "yes" : "no")
     if let off = job.disabled { lines += ModuleText.disabled(off) }
     add("queue", "\(job.queue), priority \(job.priority)")
-    add(
-      "timeout", job.timeouts?.attempt.map { SpanText.exact($0) } ?? (job.isCommand ? "none" : ""))
-    if let retries = job.retry?.retries { add("retries", "\(retries)") }
+    // A job with steps has no attempts.
+    if job.steps.isEmpty {
+      let timeout = job.timeouts?.attempt.map { SpanText.exact($0) }
+      add("timeout", timeout ?? (job.isCommand ? "none" : ""))
+      if let retries = job.retry?.retries { add("retries", "\(retries)") }
+    }
     lines += StatedJob.values(of: job).lines(of: StatedJob.type, except: ownLines)
     add("schedule", job.schedule.isEmpty ? "" : "\(job.schedule)  \(job.zone)")
     if job.schedule.isEmpty { add("zone", job.zone) }

@@ -13,9 +13,8 @@ class Flows(ConsoleTest):
 
     def end(self, session, how, **more):
         [lease] = self.site.post(f"/sessions/{session}:lease", count=1, wait="10s")["leases"]
-        self.site.post(
-            f"/sessions/{session}:{how}", execution=lease["execution"], token=lease["token"], **more
-        )
+        report = {"execution": lease["execution"], "token": lease["token"], **more}
+        self.site.post(f"/sessions/{session}:{how}", lastGrant=lease["grant"], **{how: report})
 
     def look(self, name):
         self.assertEqual(violations(self.page), [])

@@ -66,6 +66,7 @@ class Flows(FlowCase):
             "module.json": json.dumps({"capabilities": {"jobs": {"handlers": jobs}}})
         }
         self.ctl("module", "apply", write(self.folder / "m", files))
+        self.assertNotIn("timeout", self.ctl("job", "get", "all").stdout)
         self.host("hv1")
         self.assertIn("7 of 8 COMPLETED", self.ctl("execution", "run", "all", "--wait").stdout)
         parent = self.json("execution", "get", "all")[0]["id"]
@@ -150,7 +151,8 @@ class Fleet(FlowCase):
         self.nodes[self.json("status")[0]["leader"]].kill()
         # The new leader answers, and knows that the wave has not ended.
         self.assertRegex(
-            self.ctl("execution", "flow", "rollout").stdout, "(?s)hv3 +RUNNING.*hv5 +PLANNED"
+            self.ctl("execution", "flow", "rollout").stdout,
+            r"(?s)rollout +RUNNING +\w+ +\d.*hv3 +RUNNING.*hv5 +PLANNED",
         )
         (self.folder / "hv3.hold").unlink()
         said = run.communicate(timeout=60)[0]

@@ -19,6 +19,11 @@ extension Job {
         retry.flatMap { $0.lostLimit == 0 ? nil : .text("\($0.lostLimit)") }
       ),
     ]
+    if !steps.isEmpty {
+      // It has no attempts, so these defaults would mislead.
+      let ofAttempts = ["Timeout of an attempt", "Retries", "Waits between attempts"]
+      facts.removeAll { ofAttempts.contains($0.0) }
+    }
     facts += JobRow.facts(of: self, JobRow.givingUp) + flowFacts
     facts += [
       ("At a time", limit == 0 ? "any number" : "\(limit)"), ("Limits", limits),
