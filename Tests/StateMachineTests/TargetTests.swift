@@ -91,6 +91,9 @@ import Units
     #expect(node.flowNodes(id).count == 5)
     node.send(.approveExecution, ApproveExecutionRequest(execution: id?.text ?? ""))
     #expect(try node.runRound().count == 4)
+    node.flowJob("f", ["patch": []])
+    let top = node.enqueue("f")
+    #expect(node.flowNodes(top).map(\.host) == ["", "", "h1", "h2", "h3", "h4"])
   }
 
   @Test mutating func largeTargetTakesAFewEntries() {

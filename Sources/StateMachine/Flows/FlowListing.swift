@@ -20,7 +20,8 @@ private struct FlowListing: Sendable {
       hasMore = position >= page.after &+ UInt64(page.size)
       if hasMore { return }
       let below =
-        member.execution == .none ? [] : machine?.flows[member.execution]?.members ?? member.inner
+        member.execution == .none
+        ? [] : machine?.shownMembers(below: member.execution) ?? member.inner
       let isShown = visibility.shows(jobNamed: member.job, in: max(member.execution, parent))
       if position >= page.after {
         var node = FlowNode(parent: parent.text, depth: depth)
@@ -107,6 +108,12 @@ extension StateMachine {
           return listing.answer(with: top)
         })
     }
+  }
+
+  /// Planning hosts visits all sessions, so an inner flow is planned only for its approval.
+  fileprivate func shownMembers(below id: RecordID) -> [FlowMember]? {
+    let needsApproval = executions.slot(of: id).map { executions[$0].blocks.contains(.approval) }
+    return flows[id].map { needsApproval == true ? shownMembers(of: $0, id) : $0.members }
   }
 
   /// Before a flow begins, the members that it would have: whoever approves it wants to see them.
