@@ -35,7 +35,7 @@ enum NotifyCheck {
 
   static func check(kinds: [NotifyPolicy.Kind], _ field: String) throws(Refusal) {
     guard kinds.count <= 16 else { throw .tooMany(field, count: kinds.count, most: 16) }
-    for kind in kinds where !(1...5).contains(kind.rawValue) {
+    for kind in kinds where !(1...6).contains(kind.rawValue) {
       throw .unknownValue(field, value: kind.rawValue)
     }
   }
