@@ -36,7 +36,8 @@ extension Job {
       ("secrets", !secrets.isEmpty), ("environment", !environment.isEmpty), ("user", !user.isEmpty),
       ("pools", !pools.isEmpty), ("rate", rate != nil),
       ("concurrency.limit_per_key", concurrency?.limitPerKey ?? 0 > 0),
-      ("retry.retries", retry?.retries ?? 0 > 0),
+      // A manifest gives its jobs retries by default.
+      ("retry.retries", module.isEmpty && retry?.retries ?? 0 > 0),
       ("timeouts.attempt", timeouts?.attempt ?? .zero > .zero),
       ("timeouts.progress", timeouts?.progress ?? .zero > .zero),
     ]
