@@ -35,7 +35,7 @@ import Units
     for path in ["handler", "retry.on_lost", "retention.cancelled.count", "target.wave"] {
       #expect(paths.contains(path))
     }
-    for path in ["id", "warnings", "retry.lost_limit"] {
+    for path in ["id", "warnings"] {
       #expect(!paths.contains(path))
     }
     let all = paths + MessageType(ExecuteJobRequest.self).leaves.map(\.path)

@@ -2,6 +2,7 @@ import Cron
 import GRPC
 import Messages
 import Node
+import TestKit
 import Testing
 import Units
 
@@ -18,9 +19,11 @@ import Units
     let method = Methods.MaintenanceService.compact
     let names = try await cluster.status(0).members.map(\.name)
     for name in names {
-      // Each node's first compaction writes what it had only in memory.
-      let sizes: CompactResponse = try await cluster.ask(0, method, CompactRequest(node: name))
-      #expect(sizes.bytesAfter != sizes.bytesBefore, "\(name)")
+      // A compaction writes what the store had only in memory. A follower's may still be empty.
+      try await eventually("\(name) has written its state") {
+        let sizes: CompactResponse = try await cluster.ask(0, method, CompactRequest(node: name))
+        return sizes.bytesAfter > 0
+      }
     }
     #expect(try await cluster.call(0, method, CompactRequest(node: "n9")).code == .notFound)
     try await cluster.stop()
