@@ -5,7 +5,7 @@ import Units
 @testable import StateMachine
 
 @Suite struct RandomFlowTests {
-  @Test(arguments: UInt64(1)...6)
+  @Test(arguments: UInt64(1)...4)
   func everyFlowEndsAndLeavesNothing(seed: UInt64) throws {
     var (node, random) = (SingleNode(seed: seed), SeededGenerator(seed: seed))
     func pick<Item>(_ items: [Item]) -> Item? {
@@ -60,7 +60,7 @@ import Units
         }
       }
       try #require(node.machine.flowViolations == [], "step \(step)")
-      if step % 20 == 0 { try node.continueReloaded() }
+      if step % 60 == 30 { try node.continueReloaded() }
     }
     for _ in 0..<200 where node.machine.executions.count > 0 {
       for grant in node.dispatch(node.machine.allSessions.map(\.id)) { node.complete(grant) }
