@@ -74,8 +74,10 @@ def main() -> int:
     with ThreadPoolExecutor(16) as pool:
         answers = list(pool.map(send, chosen))
     for (method, expected, _, _, before), answer in zip(chosen, answers):
-        # A method that was not served before may be served now.
-        is_new = before[0] == "UNIMPLEMENTED" and fits(answer, expected)
+        # What was not served has no stored answer. Its repeat is a first call, and comes after its
+        # block has deleted the job or ended the attempt.
+        is_late = answer.code in ("OK", "NOT_FOUND", "FAILED_PRECONDITION")
+        is_new = before[0] == "UNIMPLEMENTED" and (is_late or fits(answer, expected))
         if held(method, answer.held()) != held(method, before) and not is_new:
             differences.append(
                 f"{method} was answered {before!s:.300} and is now {answer.held()!s:.300}"
