@@ -7,6 +7,8 @@ extension DueCalendar {
   /// The bounds of `work` for one walk: on the event loop, and on other threads.
   static let maxWork = 10_000
   static let maxWorkElsewhere = 1_000_000
+  /// How far a run is looked for. Steps alone are no bound: each may search through years.
+  static let horizon = Timeout.hours(50 * 366 * 24)
 
   /// The due times of a range.
   struct Survey {
@@ -66,8 +68,8 @@ extension DueCalendar {
     of schedule: ScheduleState, after time: Instant, maxWork: Int = DueCalendar.maxWork
   ) -> Instant {
     var due = next(of: schedule, after: time)
-    let limit = work + maxWork
-    while due != .distantFuture, work < limit {
+    let (limit, first) = (work + maxWork, due)
+    while due != .distantFuture, due - first <= Self.horizon, work < limit {
       let stretch = stretch(of: schedule, from: due)
       if stretch.cause == nil { return due }
       due = next(of: schedule, after: stretch.end - .microseconds(1))

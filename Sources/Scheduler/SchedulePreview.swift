@@ -63,7 +63,8 @@ public struct SchedulePreview: Sendable {
         let bound = min(limit, calendar.work + DueCalendar.maxWork)
         let run = calendar.nextRun(of: schedule, after: due, maxWork: bound - calendar.work)
         guard run != .distantFuture else {
-          isCutShort = calendar.work >= bound
+          let beyond = calendar.next(of: schedule, after: due + DueCalendar.horizon)
+          isCutShort = calendar.work >= bound || beyond != .distantFuture
           ends = !isCutShort
           return
         }

@@ -134,8 +134,11 @@ extension SchedulingLeader {
     #expect(leader.fired.isEmpty && leader.state.skipped == 11_000)
   }
 
-  @Test func aPreviewGivesUpWhereTheLeaderDoes() throws {
-    let leader = try Self.hourly(Calendar(name: "c", days: ["2020-01-01..2050-01-01"]))
+  @Test(arguments: [("0 * * * *", 2_050), ("0 0 29 2 *", 2_150)])
+  func aPreviewGivesUpWhereTheLeaderDoes(cron: String, year: Int) throws {
+    let leader = try Self.hourly(Calendar(name: "c", days: ["2020-01-01..\(year)-01-01"])) {
+      $0.timing = .cron(cron)
+    }
     let preview = SchedulePreview(
       of: leader.state, in: .utc, after: hour(0), count: 1, now: hour(0))
     #expect(leader.state.nextRun == .distantFuture)
