@@ -22,7 +22,7 @@ import Units
   }
 
   @Test(arguments: [
-    ["--for", "06:00"], ["--for", "0s"], ["--until", "six"], ["--scope", "modules"],
+    ["--for", "06:00"], ["--for", "0s"], ["--until", "six"], ["--scope", "hosts"],
     ["--for", "1h", "--until", "06:00"],
   ])
   func badFlagsAreRefused(arguments: [String]) {

@@ -57,6 +57,7 @@ struct ExecutionApprove: ClusterCommand {
     commandName: "approve", abstract: "Let an execution run that waits for approval.",
     discussion: """
       Examples:
+        clusterctl execution approve 0000000D80001
         clusterctl execution approve 0000000D80001 --note 'change 4711'
       """)
 
@@ -84,6 +85,7 @@ struct ExecutionRefuse: ClusterCommand {
     commandName: "refuse", abstract: "End an execution that waits for approval.",
     discussion: """
       Examples:
+        clusterctl execution refuse 0000000D80001
         clusterctl execution refuse 0000000D80001 --note 'not during the sale'
       """)
 
