@@ -11,7 +11,8 @@ struct LimitsCommand: ParsableCommand {
       "The state machine alone: a plain job beside blocked work, and a target of many hosts.",
     discussion: """
       A life is enqueue, matching, grant and completion, 16 to an entry. `ratio` is to a machine \
-      without blocked work, which takes turns with the measured one.
+      without blocked work, which takes turns with the measured one. `slowest` is the longest entry \
+      while the blocked work was enqueued, 10,000 to a batch.
       """)
 
   @Option(help: "Executions behind the limit, in ten thousands.") var blocked = 100
@@ -32,20 +33,24 @@ struct LimitsCommand: ParsableCommand {
       "a rate": { $0.rate = RateLimit(permits: 1, period: .hours(24)) },
       "500 keys": { $0.concurrency = Concurrency(limitPerKey: 1, keyPointer: "/key") },
     ]
-    print("ns/life  ratio  blocked by")
+    print("ns/life  ratio  slowest ms  blocked by")
     for (name, limit) in limits {
       var (idle, busy) = (try machine(limit, batches: 0), try machine(limit, batches: blocked))
       var (alone, beside) = (0.0, 0.0)
       for _ in 0..<LimitsCommand.rounds {
-        alone += try live(&idle)
-        beside += try live(&busy)
+        alone += try live(&idle.node)
+        beside += try live(&busy.node)
       }
       let each = beside / Double(LimitsCommand.rounds * LimitsCommand.size)
-      print(column(Int(each * 1e9), 7), column((beside / alone).rounded(to: 2), 6), " \(name)")
+      print(
+        column(Int(each * 1e9), 7), column((beside / alone).rounded(to: 2), 6),
+        column(Int(busy.slowest * 1e3), 11), " \(name)")
     }
   }
 
-  private func machine(_ limit: (inout Job) -> Void, batches: Int) throws -> AppliedMachine {
+  private func machine(_ limit: (inout Job) -> Void, batches: Int) throws -> (
+    node: AppliedMachine, slowest: Double
+  ) {
     var node = try AppliedMachine()
     var job = Job(name: "limited", handler: "run", timeouts: Timeouts(attempt: .hours(1)))
     limit(&job)
@@ -61,10 +66,10 @@ struct LimitsCommand: ParsableCommand {
         EnqueueRequest(job: job.name, payload: Bytes("{\"key\":\(number % 500)}".utf8)))
     }
     let items = writer.finished()
-    for _ in 0..<batches { try node.apply([(.enqueueItems, items)]) }
+    let slowest = try (0..<batches).map { _ in try node.apply([(.enqueueItems, items)]).most }.max()
     _ = try grant(&node, to: node.machine.allSessions.map(\.id))
     try node.apply([open("second")])
-    return node
+    return (node, slowest ?? 0)
   }
 
   private func open(_ name: String) -> (CommandKind, Bytes) {
@@ -92,7 +97,11 @@ struct LimitsCommand: ParsableCommand {
     }
     let reports = leases.map { Complete(execution: $0.execution.text, token: $0.token.rawValue) }
     return try seconds
-      + node.apply(reports.map { (.complete, CompleteExecutionRequest(complete: $0).encoded()) })
+      + node.apply(
+        reports.map {
+          (.complete, CompleteExecutionRequest(session: session.text, complete: $0).encoded())
+        }
+      )
       .sum
   }
 

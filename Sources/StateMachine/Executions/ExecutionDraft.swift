@@ -53,7 +53,7 @@ struct ExecutionDraft {
     if request.placement != nil {
       placement = try PlacementRule(request.placement, "\(path)placement")
     }
-    options = try ExecutionOptions(request, path)
+    if request.hasOptions { options = try ExecutionOptions(request, path) }
     if !request.causation.isEmpty {
       cause = try Bounds.id(request.causation, "\(path)causation")
       root = cause

@@ -89,3 +89,15 @@ struct ExecutionOptions: Sendable, Hashable {
     if mask != sections?.value.mask ?? 0 { record.fail() }
   }
 }
+
+extension EnqueueRequest {
+  /// Whether it sets any field that `ExecutionOptions` reads. Asking each section would copy it.
+  @inline(__always)
+  var hasOptions: Bool {
+    guard case .none = retry, case .none = timeouts, case .none = finishByTime, case .none = target,
+      case .none = deduplication, concurrencyKey.isEmpty, fairnessKey.isEmpty, fairnessWeight == 0,
+      pools.isEmpty, children.isEmpty, parent.isEmpty, childPolicy == .unspecified
+    else { return true }
+    return false
+  }
+}
