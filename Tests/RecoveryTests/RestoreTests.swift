@@ -118,7 +118,7 @@ import Units
     }
     _ = try await create("never", except: [ExclusionWindow(cron: "@daily", span: .hours(24))])
     let created = try #require(try await create("often", except: []).createTime)
-    try await Task.sleep(for: .seconds(1))
+    try await eventually("a due time has passed") { Instant.now > created + .seconds(1) }
     let asked = Instant.now
     let plan: ReleaseResponse = try await client.write(
       Methods.ClusterService.release, ReleaseRequest(validateOnly: true))
