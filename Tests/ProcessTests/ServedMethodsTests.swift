@@ -24,8 +24,12 @@ extension ProcessTests {
       }
       let client = try await Client.connect(
         to: [address], on: MultiThreadedEventLoopGroup.singleton.any())
-      let _: ClusterStatus = try await client.read(
-        Methods.ClusterService.getStatus, GetStatusRequest())
+      // A new cluster begins with the first machine version, which refuses the later methods.
+      try await eventually("machine version 9") {
+        let status: ClusterStatus = try await client.read(
+          Methods.ClusterService.getStatus, GetStatusRequest())
+        return status.machineVersion >= 9
+      }
       var options = CallOptions()
       options.timeout = .seconds(1)
       var refused: Set<String> = []
