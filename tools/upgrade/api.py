@@ -95,7 +95,7 @@ class Schema:
 
     def writes(self) -> list[str]:
         """Methods that may change something: more than a viewer's role, and no download."""
-        role = self.pool.FindExtensionByName(PACKAGE + "role")
+        role: Any = self.pool.FindExtensionByName(PACKAGE + "role")
         viewer = role.enum_type.values_by_name["VIEWER"].number
 
         def is_write(name: str) -> bool:
@@ -111,7 +111,9 @@ class Schema:
 
     def refusal(self, error: grpc.RpcError) -> Answer:
         answer = Answer(code=error.code().name, message=error.details() or "")
-        details = dict(error.trailing_metadata() or ()).get("grpc-status-details-bin")
+        # The stubs of grpcio do not say that an entry is a pair.
+        trailers: Any = error.trailing_metadata() or ()
+        details = dict(trailers).get("grpc-status-details-bin")
         if details:
             for one in self.message("google.rpc.Status").FromString(details).details:
                 kind = one.type_url.rsplit("/", 1)[-1]
@@ -137,7 +139,10 @@ class Cluster:
             ("grpc.max_reconnect_backoff_ms", 500),
             ("grpc.use_local_subchannel_pool", 1),
         ]
-        self.channels = [grpc.insecure_channel(one, options) for one in endpoints.split(",")]
+        # The stubs of grpcio have no types for calls that take and return bytes.
+        self.channels: list[Any] = [
+            grpc.insecure_channel(one, options) for one in endpoints.split(",")
+        ]
 
     def once(
         self, method: str, body: bytes | list[bytes], key: str, node: int, timeout: float
