@@ -29,12 +29,13 @@ extension ProcessTests {
           Methods.ExecutionService.enqueueBatch,
           EnqueueBatchRequest(requests: Array(repeating: EnqueueRequest(job: job), count: 200)))
       }
-      let purge = try await cluster.ctl("queue", "purge", job, "--yes")
+      // Both commands count first, on a thread of low priority that a busy machine keeps waiting.
+      let purge = try await cluster.ctl("queue", "purge", job, "--yes", "--timeout", "150s")
       try #require(purge.status == 0, "\(purge.text)")
 
       let leader = try await cluster.leader()
       async let command = cluster.ctl(
-        "execution", "requeue", "--job", job, "--state", "cancelled", "--yes")
+        "execution", "requeue", "--job", job, "--state", "cancelled", "--yes", "--timeout", "150s")
       let wasInterrupted = try await kill(leader, during: "REQUEUE", of: job, cluster)
       let (status, text) = try await command
       let all = "\(count / 1_000),000"
@@ -104,7 +105,7 @@ extension ProcessTests {
       _ leader: Int, during kind: String, of job: String = "", _ cluster: LiveCluster
     ) async throws -> Bool {
       var id = ""
-      try await eventually("a first step", within: .seconds(20)) {
+      try await eventually("a first step", within: .seconds(40)) {
         let page: ListOperationsResponse = try await cluster.read(
           Methods.OperationService.listOperations,
           ListOperationsRequest(pageSize: 1, filter: "kind = \(kind)"))

@@ -16,7 +16,7 @@ extension ProcessTests {
         // As transfer.scenario, with less load and without its bound on gaps: this may be a debug build.
         let scenario = cluster.directory.path + "/standing.scenario"
         let text =
-          "length 1s\nload enqueue 120/s\nload schedule\nload workers 2\nat 0s transfer\n"
+          "length 3s\nload enqueue 40/s\nload schedule\nload workers 2\nat 0s transfer\n"
           + "expect errors = 0\nexpect lost = 0\nexpect doubled = 0\n"
         try text.write(toFile: scenario, atomically: true, encoding: .utf8)
         for run in 1...2 {

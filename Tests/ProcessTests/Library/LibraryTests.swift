@@ -126,7 +126,7 @@ extension ProcessTests {
     }
 
     @Test func handlersThatBlockAreAbandonedUpToABound() async throws {
-      try await withCluster { _, client, worker in
+      try await withCluster { cluster, client, worker in
         worker.handle("blocks") { [seen] _ in seen.block(until: "release") }
         worker.handle("quick") { _ in }
         try await worker.running(concurrency: 16) {
@@ -147,7 +147,11 @@ extension ProcessTests {
           #expect(try await client.finish("quick").state == .completed)
           try await block(1)
           let waiting = try await client.start("quick")
-          try await Task.sleep(for: .milliseconds(300))
+          try await eventually("a worker that has room and asks for no work") {
+            let list: ListWorkersResponse = try await cluster.read(
+              Methods.WorkerService.listWorkers, ListWorkersRequest())
+            return list.workers.contains { $0.seenTime != nil }
+          }
           #expect(try await client.execution(waiting).state == .pending)
           #expect(seen.count("over 64 cancelled handlers") == 1)
           seen.add("release")
