@@ -13,6 +13,12 @@ struct Figures {
   var flushesPerOperation: Double?
   var errors: Int
   var firstError: String?
+  /// CPU time of this program, which shares the processors with the nodes.
+  var loadMicrosecondsPerOperation = 0.0
+  /// CPU time of the system from the end of the load until it rests, as for compaction.
+  var laterMicrosecondsPerOperation = 0.0
+  /// The operations of the whole run, with its warm-up.
+  var allOperations = 0
 
   /// The median of each figure over several runs.
   static func median(of runs: [Figures]) -> Figures? {
@@ -26,6 +32,10 @@ struct Figures {
     result.p50Microseconds = middle(\.p50Microseconds)
     result.p99Microseconds = middle(\.p99Microseconds)
     result.cpuMicrosecondsPerOperation = middle(\.cpuMicrosecondsPerOperation)
+    result.loadMicrosecondsPerOperation = middle(\.loadMicrosecondsPerOperation)
+    // The mean, because a compaction follows only some of the runs.
+    result.laterMicrosecondsPerOperation =
+      runs.map(\.laterMicrosecondsPerOperation).reduce(0, +) / Double(runs.count)
     if runs.allSatisfy({ $0.flushesPerOperation != nil }) {
       result.flushesPerOperation = middle { $0.flushesPerOperation ?? 0 }
     }
@@ -43,6 +53,10 @@ struct Figures {
     result.p99Microseconds = over(p99Microseconds, peer.p99Microseconds)
     result.cpuMicrosecondsPerOperation = over(
       cpuMicrosecondsPerOperation, peer.cpuMicrosecondsPerOperation)
+    result.loadMicrosecondsPerOperation = over(
+      loadMicrosecondsPerOperation, peer.loadMicrosecondsPerOperation)
+    result.laterMicrosecondsPerOperation = over(
+      laterMicrosecondsPerOperation, peer.laterMicrosecondsPerOperation)
     result.flushesPerOperation = nil
     if let ours = flushesPerOperation, let theirs = peer.flushesPerOperation {
       result.flushesPerOperation = over(ours, theirs)
@@ -59,6 +73,8 @@ struct Figures {
       "\"p50_us\":\(p50Microseconds.rounded(to: digits))",
       "\"p99_us\":\(p99Microseconds.rounded(to: digits))",
       "\"cpu_us_per_op\":\(cpuMicrosecondsPerOperation.rounded(to: digits))",
+      "\"load_cpu_us_per_op\":\(loadMicrosecondsPerOperation.rounded(to: digits))",
+      "\"later_cpu_us_per_op\":\(laterMicrosecondsPerOperation.rounded(to: digits))",
       "\"errors\":\(errors)",
     ]
     if let flushes = flushesPerOperation {

@@ -96,20 +96,24 @@ struct FillCommand: AsyncParsableCommand {
     var random = SeededGenerator(seed: seed)
     var batch = EnqueueBatchRequest()
     for _ in 0..<count {
-      var body = Bytes()
-      body.reserveCapacity(payload)
-      body.append(UInt8(ascii: "\""))
-      while body.count < payload - 1 {
-        var bits = random.next()
-        for _ in 0..<10 where body.count < payload - 1 {
-          body.append(FillCommand.letters[Int(bits & 63)])
-          bits >>= 6
-        }
-      }
-      body.append(UInt8(ascii: "\""))
-      batch.requests.append(EnqueueRequest(job: job, payload: body))
+      batch.requests.append(EnqueueRequest(job: job, payload: Self.payload(payload, &random)))
     }
     return batch.encoded()
+  }
+
+  static func payload(_ size: Int, _ random: inout SeededGenerator) -> Bytes {
+    var body = Bytes()
+    body.reserveCapacity(size)
+    body.append(UInt8(ascii: "\""))
+    while body.count < size - 1 {
+      var bits = random.next()
+      for _ in 0..<10 where body.count < size - 1 {
+        body.append(letters[Int(bits & 63)])
+        bits >>= 6
+      }
+    }
+    body.append(UInt8(ascii: "\""))
+    return body
   }
 
   private func keyed() -> CallOptions {

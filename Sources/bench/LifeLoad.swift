@@ -16,6 +16,8 @@ final class LifeLoad: Load {
 
   private let turn: Turn
   private let connections: [ClientConnection]
+  private let callers: [any Caller]
+  private let path = Work.life.path
   private let request: Bytes
   private let clients: Int
   private(set) var meter = Meter()
@@ -30,9 +32,12 @@ final class LifeLoad: Load {
   private var onIdle: (() -> Void)?
 
   /// - Parameter request: an encoded `EnqueueRequest` for a job with the handler and queue above.
-  init(turn: Turn, connections: [ClientConnection], clients: Int, request: Bytes) {
+  init(
+    turn: Turn, callers: [any Caller], connections: [ClientConnection], clients: Int, request: Bytes
+  ) {
     self.turn = turn
     self.connections = connections
+    self.callers = callers
     self.clients = clients
     self.request = request
   }
@@ -78,17 +83,8 @@ final class LifeLoad: Load {
   private func begin(_ client: Int) {
     open += 1
     let since = turn.now
-    connections[client % connections.count].unary(
-      Methods.ExecutionService.enqueue.path, request, waitForReady: true
-    ) { [self] reply in
-      guard reply.status.isOK,
-        let id = (try? EnqueueResponse(decoding: reply.message)).flatMap({
-          RecordID(text: $0.execution)
-        })
-      else {
-        meter.fail("Enqueue: \(reply.status)")
-        return end(client)
-      }
+    callers[client % callers.count].call(path, request) { [self] result in
+      guard let id = meter.execution(in: result) else { return end(client) }
       if early.remove(id) != nil {
         meter.record(turn.now - since)
         end(client)

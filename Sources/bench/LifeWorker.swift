@@ -20,6 +20,7 @@ final class LifeWorker {
   private var onWelcome: ((String?) -> Void)?
   private var lastGrant: UInt64 = 0
   private var sequence: UInt64 = 0
+  private var beats: UInt64 = 0
   private var sinceCredit: UInt32 = 0
   /// Executions whose `Complete` is not answered yet, by sequence number.
   private var unanswered: [UInt64: RecordID] = [:]
@@ -72,6 +73,16 @@ final class LifeWorker {
     send(.credit(WorkRequest.Credit(count: capacity)))
   }
 
+  /// Renews the session. A beat would have to name the leases that are still open.
+  func beat() {
+    guard onWelcome == nil else { return }
+    guard unanswered.isEmpty else { return credit() }
+    beats += 1
+    call?.send(
+      WorkRequest(sequence: beats, lastGrant: lastGrant, message: .beat(WorkRequest.Beat()))
+        .encoded())
+  }
+
   private func welcomed(_ error: String?) {
     guard let body = onWelcome else { return }
     onWelcome = nil
@@ -79,6 +90,11 @@ final class LifeWorker {
   }
 
   private func received(_ bytes: Bytes) {
+    var fields = LeadingFields(bytes[...])
+    if let lease = fields.bytes(1) {
+      complete(lease)
+      if onLease == nil { return }
+    }
     guard let message = (try? WorkResponse(decoding: bytes))?.message else {
       welcomed("a message of the stream cannot be read")
       return
@@ -87,7 +103,7 @@ final class LifeWorker {
     case .welcome:
       credit()
       welcomed(nil)
-    case .lease(let lease): complete(lease)
+    case .lease(let lease): onLease?(lease)
     case .results(let results):
       for result in results.results {
         guard let execution = unanswered.removeValue(forKey: result.sequence) else { continue }
@@ -97,14 +113,26 @@ final class LifeWorker {
     }
   }
 
-  private func complete(_ lease: Lease) {
-    onLease?(lease)
-    lastGrant = max(lastGrant, lease.grant)
+  private func complete(_ lease: ArraySlice<UInt8>) {
+    var fields = LeadingFields(lease)
+    let (execution, token) = (fields.execution(), fields.fixed64(2))
+    // These two fields are also the first of a `Complete`.
+    let complete = lease[..<fields.rest.startIndex]
+    guard let execution, token != nil, let grant = fields.number(3) else {
+      onCompleted?(.none, "a lease does not begin with its execution, token and grant")
+      return
+    }
+    lastGrant = max(lastGrant, grant)
     sequence += 1
-    unanswered[sequence] = RecordID(text: lease.execution)
-    let complete = Complete(execution: lease.execution, token: lease.token)
-    call?.send(
-      WorkRequest(sequence: sequence, lastGrant: lastGrant, message: .complete(complete)).encoded())
+    unanswered[sequence] = execution
+    var request = Bytes()
+    request.reserveCapacity(64)
+    request.append(field: 1, number: sequence)
+    request.append(field: 2, number: lastGrant)
+    request.append(3 << 3 | 2)
+    request.append(UInt8(complete.count))
+    request += complete
+    call?.send(request)
     sinceCredit += 1
     if sinceCredit >= capacity / 2 { credit() }
   }

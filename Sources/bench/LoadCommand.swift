@@ -9,12 +9,18 @@ struct LoadCommand: AsyncParsableCommand {
     case json
   }
 
+  enum ClientKind: String, ExpressibleByArgument, CaseIterable {
+    case library
+    case lean
+  }
+
   static let configuration = CommandConfiguration(
     commandName: "load", abstract: "Closed-loop load, ours and the peer's in turns.",
     discussion: """
       Each figure is the median of the repeats, which take turns between the systems. CPU is that of
       all the nodes together. The life of an execution is enqueue, lease, complete; etcd's is three
-      durable writes to one key: Put, Put, DeleteRange.
+      durable writes to one key: Put, Put, DeleteRange. JetStream's is a publish, a pull, and a
+      confirmed acknowledgement. Their enqueue and publish are the first of these steps.
       """)
 
   @Option(help: "Carillon's addresses, comma-separated.")
@@ -25,11 +31,21 @@ struct LoadCommand: AsyncParsableCommand {
   var etcdEndpoints: String?
   @Option(help: "The process ids of etcd's nodes.")
   var etcdPids: String?
+  @Option(help: "The addresses of the NATS servers j0, j1 and j2, as the peer instead of etcd.")
+  var jetstreamEndpoints: String?
+  @Option(help: "Their process ids.")
+  var jetstreamPids: String?
+  @Flag(help: "JetStream deletes acknowledged messages.")
+  var workQueue = false
+  @Flag(help: "Give each enqueue and publish an idempotency key, or a Nats-Msg-Id.")
+  var keys = false
+  @Option(help: "Carillon's gRPC client: the product's, or prepared frames in plain text.")
+  var client = ClientKind.library
   @Option(help: "A directory on the disk of all nodes, whose flushes are counted.")
   var disk: String?
   @Option(help: "Clients at once, comma-separated.")
   var clients = "1,16,64,256"
-  @Option(help: "What they do, comma-separated: enqueue, life.")
+  @Option(help: "What they do, comma-separated: enqueue, publish, life.")
   var work = "enqueue,life"
   @Option(help: "How long each run is measured.")
   var seconds = 5.0
@@ -62,13 +78,13 @@ struct LoadCommand: AsyncParsableCommand {
         var repeated = [[Figures]](repeating: [], count: targets.count)
         for number in 1...repeats {
           for (place, target) in targets.enumerated() {
-            let setting = Setting(target: target, work: work, clients: clients, payload: payload)
-            let figures = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
+            let setting = Setting(
+              target: target, work: work, clients: clients, payload: payload, hasKeys: keys,
+              isLean: client == .lean && target.kind == .carillon, usesWorkQueue: workQueue)
+            let figures = try await measure(
+              setting, beside: targets.first { $0.kind != target.kind }, runner)
             repeated[place].append(figures)
             LoadCommand.printProgress(figures, number, of: repeats)
-            // Lets the system finish background work of this run, so that it does not slow the next
-            // one.
-            try await Task.sleep(for: .milliseconds(500))
           }
         }
         all += repeated
@@ -83,8 +99,42 @@ struct LoadCommand: AsyncParsableCommand {
     }
   }
 
+  /// Makes a run and waits for its background work. It is made again if the other system did not rest.
+  private func measure(_ setting: Setting, beside other: Target?, _ runner: Runner) async throws
+    -> Figures
+  {
+    let others = ProcessCPU(pids: other?.pids ?? [])
+    for _ in 0..<4 {
+      let (before, start) = (others.seconds() ?? 0, ContinuousClock.now)
+      var figures = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
+      let cores =
+        ((others.seconds() ?? 0) - before) / max(1, start.duration(to: .now) / .seconds(1))
+      let later = try await ProcessCPU(pids: setting.target.pids).waitForRest()
+      figures.laterMicrosecondsPerOperation = later * 1e6 / Double(figures.allOperations)
+      if cores <= ProcessCPU.maxRestingCores || figures.errors > 0 { return figures }
+      BenchCommand.printError(
+        "\(figures.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
+      _ = try await others.waitForRest()
+    }
+    throw BenchFailure("the other system was busy during four runs of \(setting.target.kind)")
+  }
+
   private func targets() throws -> [Target] {
     let ours = try Target(.carillon, endpoints, pids, client: try clientFlags.options())
+    if client == .lean {
+      guard case .plaintext = ours.client.security, ours.client.token == nil,
+        payload <= LeanCaller.maxPayload
+      else {
+        throw ValidationError(
+          "--client lean takes no TLS, no token, and payloads up to \(LeanCaller.maxPayload) bytes")
+      }
+    }
+    guard etcdEndpoints == nil || (jetstreamEndpoints == nil && !keys) else {
+      throw ValidationError("etcd goes with neither --keys nor another peer")
+    }
+    if let jetstreamEndpoints {
+      return [ours, try Target(.jetstream, jetstreamEndpoints, jetstreamPids ?? "")]
+    }
     guard let etcdEndpoints else { return [ours] }
     return [ours, try Target(.etcd, etcdEndpoints, etcdPids ?? "")]
   }

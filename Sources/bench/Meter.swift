@@ -6,6 +6,8 @@ struct Meter {
   private var histogram = Histogram<UInt32>(
     highestTrackableValue: 600_000_000, numberOfSignificantValueDigits: .three)
   private(set) var operations: UInt64 = 0
+  /// Also those before and after the measurement.
+  private(set) var allOperations = 0
   private(set) var errors: UInt64 = 0
   private(set) var firstError: String?
   var isOpen = false
@@ -14,6 +16,7 @@ struct Meter {
 
   /// Records a successful operation.
   mutating func record(_ span: Timeout) {
+    allOperations += 1
     guard isOpen else { return }
     operations += 1
     histogram.record(UInt64(max(1, min(span.microseconds, 600_000_000))))
@@ -23,6 +26,18 @@ struct Meter {
   mutating func fail(_ what: String) {
     errors += 1
     if firstError == nil { firstError = what }
+  }
+
+  /// The execution that an enqueue has created. If there is none, that is recorded as an error.
+  mutating func execution(in result: Result<ArraySlice<UInt8>, BenchFailure>) -> RecordID? {
+    do {
+      var fields = LeadingFields(try result.get())
+      if let id = fields.execution() { return id }
+      fail("the answer of Enqueue names no execution")
+    } catch {
+      fail("\(error)")
+    }
+    return nil
   }
 
   /// In microseconds.

@@ -26,7 +26,7 @@ struct Report {
     var lines = [
       [
         "system", "work", "clients", "payload", "ops/s", "p50 µs", "p99 µs", "CPU µs/op",
-        "flushes/op",
+        "flushes/op", "later µs/op", "load µs/op",
       ]
     ]
     lines += runs.map { Report.cells($0, digits: 0, finer: 1) }
@@ -51,6 +51,8 @@ struct Report {
       figures.p99Microseconds.rounded(to: digits),
       figures.cpuMicrosecondsPerOperation.rounded(to: finer),
       figures.flushesPerOperation?.rounded(to: 3) ?? "-",
+      figures.laterMicrosecondsPerOperation.rounded(to: finer),
+      figures.loadMicrosecondsPerOperation.rounded(to: finer),
     ]
   }
 }

@@ -14,10 +14,13 @@ struct BenchFailure: Error, CustomStringConvertible {
 actor Runner {
   private let eventLoop: any EventLoop
   private let flushes: DiskFlushes?
-  private lazy var turn = Turn(eventLoop: eventLoop)
+  private(set) lazy var turn = Turn(eventLoop: eventLoop)
   /// The number of runs so far, which keeps the keys of different runs apart.
   private var runs = 0
   private var hasJobs = false
+  /// The connections of the current run.
+  private var callers: [any Caller] = []
+  private var workerConnections: [ClientConnection] = []
 
   nonisolated var unownedExecutor: UnownedSerialExecutor {
     // The actor keeps the loop alive, and with it the executor.
@@ -35,16 +38,17 @@ actor Runner {
   ///   - seconds: seconds of the measurement.
   func run(_ setting: Setting, warmUp: Double, seconds: Double) async throws -> Figures {
     runs += 1
-    let leader = try await leader(of: setting.target)
+    let leader =
+      try await setting.target.kind == .jetstream
+      ? prepareStream(setting) : leader(of: setting.target)
     if setting.target.kind == .carillon, !hasJobs { try await createJobs(setting.target, leader) }
-    let connections = (0..<max(1, setting.clients / 64)).map { _ in
-      ClientConnection(turn: turn, address: leader, options: setting.target.client)
-    }
-    let load = try await load(setting, connections)
+    let countBefore = try await count(setting, leader)
+    let load = try await load(setting, leader)
     load.start()
     try await pause(warmUp, load)
     let cpu = ProcessCPU(pids: setting.target.pids)
     let cpuBefore = cpu.seconds()
+    let ownBefore = Glibc.clock()
     let flushesBefore = flushes?.count()
     let clock = ContinuousClock()
     let start = clock.now
@@ -53,9 +57,11 @@ actor Runner {
     load.measure(false)
     let span = (clock.now - start) / .seconds(1)
     let cpuAfter = cpu.seconds()
+    let ownMicroseconds = Glibc.clock() - ownBefore
     let flushesAfter = flushes?.count()
     try await stop(load)
-    for connection in connections { connection.close() }
+    for caller in exchange(&callers, with: []) { caller.close() }
+    for connection in exchange(&workerConnections, with: []) { connection.close() }
 
     let meter = load.meter
     guard let cpuBefore, let cpuAfter else {
@@ -65,6 +71,15 @@ actor Runner {
       throw BenchFailure(
         "\(setting.target.kind) ended no operation of \(setting.work): "
           + (meter.firstError ?? "no answer came"))
+    }
+    if meter.errors == 0, let countBefore, let countAfter = try await count(setting, leader) {
+      // Carillon publishes a few events of its own.
+      let maxExtra = setting.target.kind == .carillon && setting.work == .publish ? 100 : 0
+      guard (0...maxExtra).contains(countAfter - countBefore - meter.allOperations) else {
+        throw BenchFailure(
+          "\(setting.target.kind) confirmed \(meter.allOperations) operations of \(setting.work), "
+            + "but counts \(countAfter - countBefore)")
+      }
     }
     var flushesPerOperation: Double?
     if let flushesBefore, let flushesAfter {
@@ -76,7 +91,31 @@ actor Runner {
       p50Microseconds: meter.percentile(50), p99Microseconds: meter.percentile(99),
       cpuMicrosecondsPerOperation: (cpuAfter - cpuBefore) * 1e6 / Double(meter.operations),
       flushesPerOperation: flushesPerOperation, errors: Int(meter.errors),
-      firstError: meter.firstError)
+      firstError: meter.firstError,
+      loadMicrosecondsPerOperation: Double(ownMicroseconds) / Double(meter.operations),
+      allOperations: meter.allOperations)
+  }
+
+  /// The operations of this work so far, as the system counts them.
+  private func count(_ setting: Setting, _ leader: Address) async throws -> Int? {
+    func read<Response: WireMessage>(_ method: Messages.Method, _ request: Bytes) async throws
+      -> Response
+    {
+      let reply = await call(setting.target, leader, method.path, request)
+      guard reply.status.isOK else { throw BenchFailure("\(method.name): \(reply.status)") }
+      return try Response(decoding: reply.message)
+    }
+    switch (setting.target.kind, setting.work) {
+    case (.etcd, _): return nil
+    case (.jetstream, _): return try await streamCount(setting)
+    case (.carillon, .publish):
+      let status: ClusterStatus = try await read(Methods.ClusterService.getStatus, [])
+      return Int(status.events)
+    case (.carillon, let work):
+      let job: Job = try await read(
+        Methods.JobService.getJob, GetJobRequest(job: work.name).encoded())
+      return job.count(work == .life ? "COMPLETED" : "WAITING")
+    }
   }
 
   private func pause(_ seconds: Double, _ load: any Load) async throws {
@@ -98,20 +137,28 @@ actor Runner {
 
   // MARK: The loads
 
-  private func load(
-    _ setting: Setting, _ connections: [ClientConnection]
-  ) async throws -> any Load {
+  private func load(_ setting: Setting, _ leader: Address) async throws -> any Load {
+    func connection() -> ClientConnection {
+      ClientConnection(turn: turn, address: leader, options: setting.target.client)
+    }
+    for _ in 0..<setting.connections where setting.target.kind != .jetstream {
+      callers.append(
+        setting.isLean
+          ? LeanCaller(turn: turn, address: leader, hasKeys: setting.hasKeys)
+          : LibraryCaller(connection(), hasKeys: setting.hasKeys))
+    }
+    let (path, request) = (setting.work.path, setting.work.request(setting.body))
     switch (setting.target.kind, setting.work) {
-    case (.carillon, .enqueue):
-      let request = enqueueRequest(setting)
-      return StepLoad(turn: turn, connections: connections, clients: setting.clients) {
-        _, _, step in
-        step == 0 ? (Methods.ExecutionService.enqueue.path, request) : nil
+    case (.jetstream, _): return JetStreamLoad(turn: turn, leader: leader, setting)
+    case (.carillon, .enqueue), (.carillon, .publish):
+      return StepLoad(turn: turn, connections: callers, clients: setting.clients) { _, _, step in
+        step == 0 ? (path, request) : nil
       }
     case (.carillon, .life):
+      workerConnections = callers.map { _ in connection() }
       let load = LifeLoad(
-        turn: turn, connections: connections, clients: setting.clients,
-        request: enqueueRequest(setting))
+        turn: turn, callers: callers, connections: workerConnections, clients: setting.clients,
+        request: request)
       let error = await withCheckedContinuation { continuation in
         var isOpen = false
         load.open { error in
@@ -122,10 +169,10 @@ actor Runner {
       if let error { throw BenchFailure("a worker cannot work: \(error)") }
       return load
     case (.etcd, let work):
-      let value = payload(setting)
+      let value = setting.body
       let run = runs
-      let steps = work == .enqueue ? 1 : 3
-      return StepLoad(turn: turn, connections: connections, clients: setting.clients) {
+      let steps = work == .life ? 3 : 1
+      return StepLoad(turn: turn, connections: callers, clients: setting.clients) {
         client, operation, step in
         guard step < steps else { return nil }
         let key = Bytes("bench/\(run)/\(client)/\(operation)".utf8)
@@ -134,16 +181,6 @@ actor Runner {
           : (Etcd.put, Etcd.putRequest(key: key, value: value))
       }
     }
-  }
-
-  /// A JSON string with the size of the setting's payload, quotes included.
-  private func payload(_ setting: Setting) -> Bytes {
-    let filling = Bytes(repeating: UInt8(ascii: "x"), count: max(0, setting.payload - 2))
-    return [UInt8(ascii: "\"")] + filling + [UInt8(ascii: "\"")]
-  }
-
-  private func enqueueRequest(_ setting: Setting) -> Bytes {
-    EnqueueRequest(job: "bench-\(setting.work)", payload: payload(setting)).encoded()
   }
 
   // MARK: The gap
@@ -159,7 +196,8 @@ actor Runner {
     others.remove(at: place)
     let setting = Setting(target: target, work: .enqueue, clients: 1, payload: 256)
     let probe = GapProbe(
-      turn: turn, addresses: others, options: target.client, request: enqueueRequest(setting))
+      turn: turn, addresses: others, options: target.client,
+      request: setting.work.request(setting.body))
     defer { probe.close() }
     let clock = ContinuousClock()
     let start = clock.now
@@ -194,9 +232,9 @@ actor Runner {
   }
 
   /// Creates a job for each kind of work. Jobs of an earlier run are reused.
-  private func createJobs(_ target: Target, _ leader: Address) async throws {
-    for work in Work.allCases {
-      let job = Job(name: "bench-\(work)", handler: LifeLoad.handler, queue: "bench-\(work)")
+  func createJobs(_ target: Target, _ leader: Address) async throws {
+    for work in [Work.enqueue, .life] {
+      let job = Job(name: work.name, handler: LifeLoad.handler, queue: work.name)
       let reply = await call(
         target, leader, Methods.JobService.createJob.path, CreateJobRequest(job: job).encoded())
       guard reply.status.isOK || reply.status.code == .alreadyExists else {
@@ -217,4 +255,9 @@ actor Runner {
       }
     }
   }
+}
+
+extension Job {
+  /// Its executions in this state.
+  func count(_ state: String) -> Int { Int(counts.first { $0.name == state }?.count ?? 0) }
 }

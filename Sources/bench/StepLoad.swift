@@ -9,7 +9,7 @@ final class StepLoad: Load {
   typealias Steps = (_ client: Int, _ operation: UInt64, _ step: Int) -> (String, Bytes)?
 
   private let turn: Turn
-  private let connections: [ClientConnection]
+  private let connections: [any Caller]
   private let steps: Steps
   private(set) var meter = Meter()
   private var isRunning = true
@@ -17,7 +17,7 @@ final class StepLoad: Load {
   private var onIdle: (() -> Void)?
   private var counters: [UInt64]
 
-  init(turn: Turn, connections: [ClientConnection], clients: Int, steps: @escaping Steps) {
+  init(turn: Turn, connections: [any Caller], clients: Int, steps: @escaping Steps) {
     self.turn = turn
     self.connections = connections
     self.steps = steps
@@ -48,11 +48,11 @@ final class StepLoad: Load {
       return end(client)
     }
     let connection = connections[client % connections.count]
-    connection.unary(path, request, waitForReady: true) { reply in
-      if reply.status.isOK {
-        self.issue(client, step: step + 1, since: since)
-      } else {
-        self.meter.fail("\(path): \(reply.status)")
+    connection.call(path, request) { result in
+      switch result {
+      case .success: self.issue(client, step: step + 1, since: since)
+      case .failure(let error):
+        self.meter.fail("\(error)")
         self.end(client)
       }
     }

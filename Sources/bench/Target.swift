@@ -9,6 +9,7 @@ struct Target: Sendable {
   enum Kind: String, Sendable {
     case carillon
     case etcd
+    case jetstream
   }
 
   let kind: Kind
@@ -18,47 +19,17 @@ struct Target: Sendable {
   /// How its clients connect.
   let client: ClientOptions
 
-  /// The method that is used to find the leader.
-  var statusPath: String {
-    switch kind {
-    case .carillon: Methods.ClusterService.getStatus.path
-    case .etcd: Etcd.status
-    }
-  }
-
-  var statusRequest: Bytes {
-    switch kind {
-    case .carillon: GetStatusRequest(local: true).encoded()
-    case .etcd: []
-    }
-  }
+  /// The method that is used to find the leader of a system that speaks gRPC.
+  var statusPath: String { kind == .etcd ? Etcd.status : Methods.ClusterService.getStatus.path }
+  var statusRequest: Bytes { kind == .etcd ? [] : GetStatusRequest(local: true).encoded() }
 
   /// The leader's address according to the answer of `endpoint`; nil if the answer does not name
   /// it.
   func leader(by reply: Reply, from endpoint: Address) -> Address? {
     guard reply.status.isOK else { return nil }
-    switch kind {
-    case .carillon: return reply.trailers["carillon-leader"].flatMap { Address($0) }
-    case .etcd: return Etcd.isLeader(reply.message) == true ? endpoint : nil
-    }
+    if kind == .etcd { return Etcd.isLeader(reply.message) == true ? endpoint : nil }
+    return reply.trailers["carillon-leader"].flatMap { Address($0) }
   }
-}
-
-/// The kinds of operations that the clients perform.
-enum Work: String, CaseIterable, Sendable {
-  /// One durable write that creates a record: Enqueue in Carillon, Put in etcd.
-  case enqueue
-  /// Enqueue, lease and complete in Carillon; in etcd three durable writes to one key: Put, Put,
-  /// DeleteRange.
-  case life
-}
-
-/// What one run measures: a system, a kind of work, and the number of clients.
-struct Setting: Sendable {
-  var target: Target
-  var work: Work
-  var clients: Int
-  var payload: Int
 }
 
 extension Target {

@@ -10,15 +10,18 @@ struct BenchCommand: AsyncParsableCommand {
       ApplyCommand.self, DueCommand.self, NeighboursCommand.self, IdleCommand.self,
       ListsCommand.self, EventsCommand.self, MaskingCommand.self, PlacementCommand.self,
       LimitsCommand.self,
-      WorkerCommand.self,
+      WorkerCommand.self, HandlersCommand.self, PacedCommand.self,
     ],
     defaultSubcommand: LoadCommand.self)
 
   /// Writes progress and errors to standard error, because standard output is only for the report.
-  static func printError(_ line: String) {
+  static func printError(_ line: String) { printAtOnce(line, to: STDERR_FILENO) }
+
+  /// Unlike `print`, it does not keep the line in a buffer.
+  static func printAtOnce(_ line: String, to descriptor: Int32 = STDOUT_FILENO) {
     let bytes = Array((line + "\n").utf8)
     // If the message cannot be written, there is no other place to report it.
-    unsafe bytes.withUnsafeBytes { _ = unsafe write(2, $0.baseAddress, $0.count) }
+    unsafe bytes.withUnsafeBytes { _ = unsafe write(descriptor, $0.baseAddress, $0.count) }
   }
 }
 

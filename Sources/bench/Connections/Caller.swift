@@ -1,0 +1,36 @@
+import GRPC
+import Units
+
+/// A connection for the unary calls of a load. Confined to one event loop.
+protocol Caller: AnyObject {
+  typealias Completion = (Result<ArraySlice<UInt8>, BenchFailure>) -> Void
+
+  func call(_ path: String, _ request: Bytes, completion: @escaping Completion)
+  func close()
+}
+
+/// Calls through the gRPC client that the product uses.
+final class LibraryCaller: Caller {
+  private let connection: ClientConnection
+  private var keys: RandomKeys?
+
+  init(_ connection: ClientConnection, hasKeys: Bool) {
+    self.connection = connection
+    keys = hasKeys ? RandomKeys() : nil
+  }
+
+  func call(_ path: String, _ request: Bytes, completion: @escaping Completion) {
+    var (metadata, key) = (Metadata(), Bytes())
+    keys?.append(to: &key)
+    if !key.isEmpty {
+      _ = metadata.add(RandomKeys.header, String(decoding: key, as: UTF8.self), isVolatile: true)
+    }
+    connection.unary(path, request, metadata: metadata, waitForReady: true) {
+      completion(
+        $0.status.isOK ? .success($0.message[...]) : .failure(BenchFailure("\(path): \($0.status)"))
+      )
+    }
+  }
+
+  func close() { connection.close() }
+}

@@ -1,0 +1,18 @@
+import Units
+
+/// Idempotency keys as long and as unordered as those of Carillon's clients.
+struct RandomKeys {
+  static let header = "idempotency-key"
+  static let length = 26
+
+  private var random = SeededGenerator(seed: .random(in: 0 ... .max))
+
+  mutating func append(to bytes: inout Bytes) {
+    for _ in 0..<2 {
+      let bits = random.next()
+      for place in 0..<Self.length / 2 {
+        bytes.append(UInt8(ascii: "A") + UInt8(bits >> (4 * place) & 15))
+      }
+    }
+  }
+}

@@ -1,0 +1,86 @@
+import ArgumentParser
+import Carillon
+import Glibc
+import Messages
+
+/// `bench handlers`: compares executions that start a process with the starts alone.
+struct HandlersCommand: AsyncParsableCommand {
+  static let configuration = CommandConfiguration(
+    commandName: "handlers",
+    abstract: "Commands a second on real workers, beside bare process starts.",
+    discussion: """
+      Both run sh -c /bin/true, in turns. The cluster's time runs from the first enqueue until it counts \
+      all as completed. Each rate is the median of the repeats.
+      """)
+  private static let command = "/bin/true"
+
+  @Option(help: "Addresses, comma-separated.") var endpoints: String
+  @Option(help: "Processes in each run.") var processes = 2_000
+  @Option(help: "Bare processes at once: the slots of all workers together.") var slots = 12
+  @Option(help: "Runs of each kind.") var repeats = 3
+  @Option(name: .shortAndLong, help: "table or json.") var output = LoadCommand.Output.table
+
+  func run() async throws {
+    guard (1...1_000_000).contains(processes), (1...1_024).contains(slots),
+      (1...100).contains(repeats)
+    else {
+      throw ValidationError("--processes is 1 to 1000000, --slots 1 to 1024, --repeats 1 to 100")
+    }
+    let client = try await CarillonClient(endpoints)
+    try await execute(slots * 4, client)
+    var (executions, starts): ([Duration], [Duration]) = ([], [])
+    for _ in 0..<repeats {
+      executions.append(
+        try await ContinuousClock().measure { try await execute(processes, client) })
+      try await Task.sleep(for: .seconds(1))
+      starts.append(try ContinuousClock().measure(startBare))
+    }
+    func rate(_ spans: [Duration]) -> Double {
+      Double(processes) / (spans.sorted()[repeats / 2] / .seconds(1))
+    }
+    let (ours, bare) = (rate(executions).rounded(to: 0), rate(starts).rounded(to: 0))
+    let ratio = (rate(executions) / rate(starts)).rounded(to: 3)
+    print(
+      output == .json
+        ? #"{"slots":\#(slots),"handlers_per_s":\#(ours),"bare_per_s":\#(bare),"ratio":\#(ratio)}"#
+        : "\(slots) at once: \(ours) handlers/s, \(bare) bare starts/s, ratio \(ratio)")
+  }
+
+  private func execute(_ count: Int, _ client: CarillonClient) async throws {
+    var job = Job(name: "bench-handlers-\(UInt32.random(in: 0 ... .max))")
+    job.command = Self.command
+    try await client.ensure(job)
+    for first in stride(from: 0, to: count, by: 500) {
+      let items = Array(repeating: EnqueueRequest(job: job.name), count: min(500, count - first))
+      let _: EnqueueBatchResponse = try await client.call(
+        Methods.ExecutionService.enqueueBatch, EnqueueBatchRequest(requests: items))
+    }
+    var (completed, lastProgress) = (0, ContinuousClock.now)
+    while completed < count {
+      try await Task.sleep(for: .milliseconds(25))
+      job = try await client.call(Methods.JobService.getJob, GetJobRequest(job: job.name))
+      if job.count("COMPLETED") > completed {
+        (completed, lastProgress) = (job.count("COMPLETED"), .now)
+      }
+      guard job.count("FAILED") == 0, lastProgress.duration(to: .now) < .seconds(30) else {
+        throw BenchFailure("only \(completed) of \(count) executions of \(job.name) have completed")
+      }
+    }
+  }
+
+  private func startBare() throws {
+    // The copies end with a null pointer, as posix_spawn needs, and are freed after the last start.
+    let words: [String] = ["sh", "-c", Self.command]
+    let arguments = unsafe words.map { unsafe strdup($0) } + [nil]
+    defer { for place in words.indices { unsafe free(arguments[place]) } }
+    for number in 0..<processes + slots {
+      var (status, child): (Int32, pid_t) = (0, 0)
+      if number >= slots, unsafe wait(&status) < 0 || status != 0 {
+        throw BenchFailure("sh -c \(Self.command) failed (wait status \(status))")
+      }
+      guard number < processes else { continue }
+      let error = unsafe posix_spawn(&child, "/bin/sh", nil, nil, arguments, [nil])
+      guard error == 0 else { throw BenchFailure("/bin/sh cannot be started (errno \(error))") }
+    }
+  }
+}

@@ -1,0 +1,147 @@
+import GRPC
+import Messages
+import NIOCore
+import Units
+
+/// Lives and events at a fixed rate. A life's latency counts from its due time, so that stalls show.
+actor PacedLoad {
+  /// Beyond this many, lives that are due wait, and the rate falls.
+  private static let maxOpenLives = 2_048
+  /// As often as real workers renew a session of ten seconds.
+  private static let beatMicroseconds = 3_333_333
+
+  private let eventLoop: any EventLoop
+  private let options: PacedCommand
+  private lazy var turn = Turn(eventLoop: eventLoop)
+  private var callers: [any Caller] = []
+  private var workers: [LifeWorker] = []
+  private var requests: [(enqueue: Bytes, publish: Bytes)] = []
+  private var meter = Meter()
+  private var dueTimes: [RecordID: Monotonic] = [:]
+  /// Executions that were completed before their enqueue was answered.
+  private var early: Set<RecordID> = []
+  private var (open, events, beats) = (0, 0, 0)
+  private var lastBeat = Monotonic.zero
+  private var failure: String?
+
+  nonisolated var unownedExecutor: UnownedSerialExecutor {
+    // The actor keeps the loop alive, and with it the executor.
+    unsafe eventLoop.executor.asUnownedSerialExecutor()
+  }
+
+  init(_ options: PacedCommand, on eventLoop: any EventLoop) {
+    self.options = options
+    self.eventLoop = eventLoop
+  }
+
+  func connect(to leader: Address, _ client: ClientOptions) async throws {
+    func connection() -> ClientConnection {
+      ClientConnection(turn: turn, address: leader, options: client)
+    }
+    var random = SeededGenerator(seed: 1)
+    // Enough different payloads that no block of the store has one twice.
+    for _ in 0..<4_096 {
+      let payload = FillCommand.payload(options.payload, &random)
+      requests.append((Work.life.request(payload), Work.publish.request(payload)))
+    }
+    for _ in 0..<4 { callers.append(LibraryCaller(connection(), hasKeys: options.keys)) }
+    lastBeat = turn.now
+    for number in 0..<options.workers {
+      let worker = LifeWorker(
+        name: "paced-\(number)", queue: LifeLoad.queue, connection: connection(),
+        capacity: UInt32(max(16, 1_000 / options.workers)))
+      worker.onCompleted = { [unowned self] in completed($0, $1) }
+      worker.onEnd = { [unowned self] in failure = "the stream of worker \(number) ended: \($0)" }
+      workers.append(worker)
+      open += 1
+      worker.open { [self] _ in open -= 1 }
+      if open == 100 { try await waitForAnswers() }
+    }
+    try await waitForAnswers()
+  }
+
+  /// Prints a line of JSON for each interval.
+  func run(rate: Int, seconds: Int) async throws {
+    let start = turn.now
+    var (begun, last) = (0, start)
+    for end in Array(stride(from: options.interval, to: seconds, by: options.interval)) + [seconds]
+    {
+      (meter, events) = (Meter(), 0)
+      meter.isOpen = true
+      while turn.now < start + .seconds(Int64(end)) {
+        while rate > 0, open < Self.maxOpenLives,
+          case let due = start + .microseconds(Int64(begun * 1_000_000 / rate)), due <= turn.now
+        {
+          begin(begun, due: due)
+          begun += 1
+        }
+        try await tick()
+      }
+      if end == seconds { try await waitForAnswers() }
+      let span = Double((turn.now - last).microseconds) / 1e6
+      last = turn.now
+      if let error = meter.firstError { BenchCommand.printError(error) }
+      BenchCommand.printAtOnce(
+        """
+        {"seconds":\(span),"lives":\(meter.operations),"events":\(events),"errors":\(meter.errors),\
+        "p50_us":\(meter.percentile(50)),"p99_us":\(meter.percentile(99)),"max_us":\(meter.slowest)}
+        """)
+    }
+  }
+
+  func close() async throws {
+    for worker in workers { worker.close() }
+    try await Task.sleep(for: .milliseconds(500))
+  }
+
+  private func waitForAnswers() async throws {
+    let deadline = turn.now + .seconds(30)
+    while open > 0 {
+      guard turn.now < deadline else { throw BenchFailure("\(open) answers did not come in 30 s") }
+      try await tick()
+    }
+  }
+
+  private func tick() async throws {
+    let step = Timeout.microseconds(Int64(Self.beatMicroseconds / workers.count))
+    while lastBeat + step <= turn.now {
+      lastBeat = lastBeat + step
+      beats = (beats + 1) % workers.count
+      workers[beats].beat()
+    }
+    try await eventLoop.scheduleTask(in: .milliseconds(1)) {}.futureResult.get()
+    if let failure { throw BenchFailure(failure) }
+  }
+
+  private func begin(_ number: Int, due: Monotonic) {
+    let (caller, request) = (
+      callers[number / 64 % callers.count], requests[number % requests.count]
+    )
+    open += 1
+    caller.call(Work.life.path, request.enqueue) { [self] result in
+      guard let id = meter.execution(in: result) else {
+        open -= 1
+        return
+      }
+      if early.remove(id) == nil { dueTimes[id] = due } else { end(due) }
+    }
+    guard let lives = options.livesPerEvent, number.isMultiple(of: lives) else { return }
+    caller.call(Work.publish.path, request.publish) { [self] result in
+      if case .failure(let error) = result { meter.fail("\(error)") } else { events += 1 }
+    }
+  }
+
+  private func completed(_ execution: RecordID, _ error: String?) {
+    if let error { meter.fail("Complete: \(error)") }
+    if let due = dueTimes.removeValue(forKey: execution) {
+      end(due)
+    } else {
+      early.insert(execution)
+    }
+  }
+
+  private func end(_ due: Monotonic) {
+    open -= 1
+    meter.record(turn.now - due)
+  }
+}
