@@ -52,13 +52,13 @@ struct PlacementCommand: ParsableCommand {
         (.createJob, CreateJobRequest(job: job).encoded()),
       ])
     }
-    let free = node.machine.allSessions.map { FreeSession(session: $0.id, credits: size) }
-    var (cache, seconds, granted) = (PlacementCache(), 0.0, 0)
+    var (free, seconds, granted) = (FreeSessions(), 0.0, 0)
+    for session in node.machine.allSessions { free[credits: session.id] = size }
     for round in 0..<rounds {
       let jobs = (0..<size).map { "j\((round * size + $0) % workers)" }
       try node.apply(jobs.map { (.enqueue, EnqueueRequest(job: $0).encoded()) })
       let begun = threadCPU()
-      let pairs = node.machine.readyWork(for: free, limit: size, cache: &cache)
+      let pairs = node.machine.readyWork(for: &free, limit: size)
       seconds += threadCPU() - begun
       seconds += try node.apply([(.grant, GrantCommand(pairs: pairs).encoded())]).sum
       granted += pairs.count

@@ -28,6 +28,22 @@ import Units
     effects.list.compactMap { if case .read(_, let reads) = $0 { reads.count } else { nil } }
   }
 
+  @Test(arguments: [(false, [1, 1, 0, 2, 1]), (true, [1, 0, 0, 3, 1])])
+  func leasesOfAPollLeaveTogether(isPoll: Bool, leaving: [Int]) {
+    var queue = PushQueue()
+    for id in UInt64(0)..<5 {
+      let push = PushQueue.Push(session: .none, epoch: 1, grant: LeaseReadTests.grant(RecordID(id)))
+      _ = queue.append(push, isToPoll: isPoll && id % 2 == 1)
+    }
+    let left = [UInt64(0), 1, 3, 2, 4].map { number in
+      queue.finish(number, [1])
+      var count = 0
+      while queue.popReady() != nil { count += 1 }
+      return count
+    }
+    #expect(left == leaving)
+  }
+
   @Test func leasesOfOneTurnShareReads() throws {
     let simulation = Simulation.withoutFaults { $0.limits.storeReads = 64 }
     simulation.advance(by: .seconds(2))

@@ -160,8 +160,7 @@ extension SchedulingLeader {
     leader.send(.openSession, OpenSessionRequest(hello: hello))
     leader.send(.enqueue, EnqueueRequest(job: "work"))
     let free = leader.machine.allSessions.map { FreeSession(session: $0.id, credits: 1) }
-    var cache = PlacementCache()
-    let pairs = leader.machine.readyWork(for: free, limit: 1, cache: &cache)
+    let pairs = leader.machine.readyWork(for: free, limit: 1)
     let grant = Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded())
     func starts(at time: Instant, after commands: [Command] = []) -> Bool {
       var copy = leader

@@ -143,10 +143,10 @@ import Units
     try live.checkRoom(for: [rules[0]])
   }
 
-  /// With one cache throughout, as a leader has it, and a model that knows only racks and users.
+  /// With one index throughout, as a leader has it, and a model that knows only racks and users.
   @Test(arguments: 1...12)
   func matchingLeavesNothingOutAndPlacesNothingWrongly(seed: UInt64) throws {
-    var (node, cache, random) = (SingleNode(), PlacementCache(), SeededGenerator(seed: seed))
+    var (node, free, random) = (SingleNode(), FreeSessions(), SeededGenerator(seed: seed))
     _ = node.job("any")
     _ = node.job("pg") { $0.user = "pg" }
     _ = node.job("r0") { $0.placement = Placement(required: "rack < 1") }
@@ -178,8 +178,8 @@ import Units
         waiting[try #require(id)] = (job, own)
       default: if !running.isEmpty { _ = node.complete(running.remove(at: index % running.count)) }
       }
-      let free = workers.map { FreeSession(session: $0.id, credits: 2) }
-      let pairs = node.machine.readyWork(for: free, limit: 100, cache: &cache)
+      for worker in workers { free[credits: worker.id] = 2 }
+      let pairs = node.machine.readyWork(for: &free, limit: 100)
       node.propose(.grant, GrantCommand(pairs: pairs).encoded())
       try #require(node.grants.count == pairs.count)
       for pair in pairs {

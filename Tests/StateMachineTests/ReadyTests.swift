@@ -11,8 +11,8 @@ import Units
     var random = SeededGenerator(seed: UInt64(seed) &+ 7_000)
     var node = SingleNode(seed: UInt64(seed))
     var model = RandomTests.Model()
-    var found = 0
-    for _ in 0..<600 {
+    var (found, kept) = (0, FreeSessions())
+    for step in 0..<600 {
       let before = node.log.count
       if random.below(4) == 0 {
         ReadyTests.step(&node, &model, &random)
@@ -21,9 +21,13 @@ import Units
       }
       if node.log.count > before { model.update(with: node.output) }
       let free = node.machine.allSessions.map {
-        FreeSession(session: $0.id, credits: Int(random.below(4)))
+        // Most keep their credits, so that only the state tells the leader's index of a change.
+        let drawn = Int(random.below(4))
+        if step % 8 == 0 { kept[credits: $0.id] = drawn }
+        return FreeSession(session: $0.id, credits: kept[credits: $0.id])
       }
       let pairs = node.machine.readyWork(for: free)
+      try #require(node.machine.readyWork(for: &kept, limit: 1_000) == pairs)
       found += pairs.count
       try ReadyTests.check(node.machine, free, pairs)
     }

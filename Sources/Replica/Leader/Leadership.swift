@@ -1,4 +1,3 @@
-import DequeModule
 import Raft
 import StateMachine
 import Units
@@ -27,7 +26,6 @@ struct Leadership: Sendable {
   var tasksInProgress: LeaderTasks = []
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
-  var placements = PlacementCache()
   /// Whether it was cut short to spread a burst.
   var areGrantsSpread = false
   /// When the first session that pauses between such entries gets grants again.
@@ -196,47 +194,5 @@ struct SnapshotBackoff: Sendable {
   mutating func lengthen(at now: Monotonic) {
     span = min(max(span * 2, SnapshotBackoff.first), SnapshotBackoff.most)
     end = now + span
-  }
-}
-
-/// Leases on their way to their sessions, in the order of their grants. So a worker that has
-/// received one has received all before it, which is what `lastGrant` means.
-struct PushQueue: Sendable {
-  struct Push: Sendable {
-    var session: RecordID
-    var epoch: UInt64
-    var grant: Grant
-    var lease: Bytes?
-    /// The lease could not be read. It is skipped, and sent again when the session attaches.
-    var isVoid = false
-  }
-
-  private(set) var pushes: Deque<Push> = []
-  private(set) var first: UInt64 = 0
-
-  /// Returns its number.
-  mutating func append(_ push: Push) -> UInt64 {
-    pushes.append(push)
-    return first + UInt64(pushes.count) - 1
-  }
-
-  func grant(_ number: UInt64) -> Grant? {
-    guard number >= first, number - first < UInt64(pushes.count) else { return nil }
-    return pushes[Int(number - first)].grant
-  }
-
-  /// Sets the encoded lease; nil if it is not to be sent after all.
-  mutating func finish(_ number: UInt64, _ lease: Bytes?) {
-    guard number >= first, number - first < UInt64(pushes.count) else { return }
-    pushes[Int(number - first)].lease = lease
-    pushes[Int(number - first)].isVoid = lease == nil
-  }
-
-  /// Removes and returns the oldest push, if its lease was read.
-  mutating func popReady() -> Push? {
-    guard let oldest = pushes.first, oldest.lease != nil || oldest.isVoid else { return nil }
-    pushes.removeFirst()
-    first += 1
-    return oldest
   }
 }

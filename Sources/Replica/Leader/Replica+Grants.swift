@@ -13,20 +13,16 @@ extension Replica {
       leadership.sessions.attached > 0
     else { return }
     let spreads = spreadsBursts
-    var sessions = leadership.sessions.sessions.filter { $0.isAttached && $0.credits > 0 }
-    // Matching begins with the first session. In a fixed order a burst would go to the first few.
-    if spreads, pacing.isInBurst(at: now) {
-      sessions.sort { ($0.pausesUntil, $0.id) < ($1.pausesUntil, $1.id) }
-    }
-    let free = sessions.map { FreeSession(session: $0.id, credits: $0.credits) }
+    // In a fixed order all parts of a burst would go to the first few sessions.
+    let takesTurns = spreads && pacing.isInBurst(at: now)
     var pairs = machine.readyWork(
-      for: free, limit: limits.batchCommands, cache: &leadership.placements)
+      for: &leadership.sessions.free, limit: limits.batchCommands, takesTurns: takesTurns)
     (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)
     if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }
     for pair in pairs {
       guard let place = leadership.sessions.place(of: pair.session) else { continue }
-      leadership.sessions[place].credits -= 1
+      leadership.sessions.free.granted(to: pair.session)
       leadership.sessions[place].inFlight += 1
     }
     leadership.granting = pairs
@@ -60,7 +56,7 @@ extension Replica {
       guard let place = leadership.sessions.place(of: pair.session) else { continue }
       leadership.sessions[place].inFlight -= 1
       if machine.holder(of: pair.execution) != pair.session, leadership.sessions[place].isAttached {
-        leadership.sessions[place].credits += 1
+        leadership.sessions.free[credits: pair.session] += 1
       }
       if leadership.areGrantsSpread, !leadership.sessions[place].isPoll {
         leadership.sessions[place].pausesUntil =

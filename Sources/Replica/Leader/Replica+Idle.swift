@@ -14,10 +14,9 @@ extension Replica {
     leadership.sessions.idleCheckAt = now + Replica.idleCheckInterval
     for place in leadership.sessions.sessions.indices {
       let session = leadership.sessions[place]
-      guard let state = machine.session(session.id) else { continue }
       let isIdle =
-        session.credits == 0 && session.inFlight == 0 && !state.isDraining
-        && state.leases.count < Int(state.capacity)
+        leadership.sessions.free[credits: session.id] == 0 && session.inFlight == 0
+        && machine.hasRoom(session.id)
       leadership.sessions[place].idleSince = isIdle ? session.idleSince ?? now : nil
     }
   }

@@ -69,8 +69,8 @@ extension Replica {
     leadership.sessions[place].lastMessageAt = now
     guard leadership.sessions[place].isAttached else { return }
     // Grants on their way to the worker use up its credit.
-    let onTheirWay = machine.leases(of: session).count { $0.number > lastGrant }
-    leadership.sessions[place].credits =
+    let onTheirWay = machine.leaseCount(of: session, after: lastGrant)
+    leadership.sessions.free[credits: session] =
       mutations.contains(.creditsTwice)
       ? count : max(0, min(count, 1 << 20) - onTheirWay - leadership.sessions[place].inFlight)
   }
@@ -152,21 +152,21 @@ extension Replica {
     guard isLeader, let place = leadership.sessions.place(of: grant.session),
       leadership.sessions[place].isAttached
     else { return }
+    let key = grant.creationKey
+    let record = overlay.get(key)
+    var lease: Bytes?
+    // Usually the execution is recent, and the store is not read.
+    if case .value(let record) = record { lease = Rendering.lease(grant, ifComplete: record) }
     let number = leadership.pushes.append(
       PushQueue.Push(
-        session: grant.session, epoch: leadership.sessions[place].epoch, grant: grant))
-    let key = grant.creationKey
-    switch overlay.get(key) {
-    case .value(let record):
-      // Usually the execution is recent, and the store is not read.
-      if let lease = Rendering.lease(grant, ifComplete: record) {
-        return leadership.pushes.finish(number, lease)
-      }
-    case .unknown where grant.attempt == 1:
-      return leadership.unreadPushes.append((number, key))
-    case .unknown, .deleted: break
+        session: grant.session, epoch: leadership.sessions[place].epoch, grant: grant, lease: lease),
+      isToPoll: leadership.sessions[place].isPoll)
+    guard lease == nil else { return }
+    if case .unknown = record, grant.attempt == 1 {
+      leadership.unreadPushes.append((number, key))
+    } else {
+      readPush(number, grant)
     }
-    readPush(number, grant)
   }
 
   /// Reads every record that a lease may need.
@@ -213,13 +213,13 @@ extension Replica {
   /// Sends the leases that were read, in order.
   mutating func push() {
     while let push = leadership.pushes.popReady() {
-      guard let lease = push.lease, isLeader,
+      guard case .ready(let lease?) = push.state, isLeader,
         let place = leadership.sessions.place(of: push.session),
         leadership.sessions[place].isAttached,
         leadership.sessions[place].epoch == push.epoch
       else { continue }
       effects.append(
-        .lease(session: push.session, lease, grant: push.grant.number))
+        .lease(session: push.session, lease, grant: push.grantNumber))
     }
   }
 }

@@ -1,3 +1,4 @@
+import StateMachine
 import Units
 
 /// A session's data on its leader; none of it is replicated.
@@ -10,8 +11,6 @@ struct TrackedSession: Sendable {
   var isPoll = false
   /// Grows with every attachment, so that a push begun for an earlier one is dropped.
   var epoch: UInt64 = 0
-  /// Leases that it may still be granted.
-  var credits = 0
   /// Grants to it that are proposed and not applied.
   var inFlight = 0
   /// Until then it gets no grants, because it has had a part of a burst.
@@ -26,6 +25,8 @@ struct TrackedSession: Sendable {
 struct SessionTable: Sendable {
   private(set) var sessions: [TrackedSession] = []
   private(set) var attached = 0
+  /// Only attached sessions have credits.
+  var free = FreeSessions()
   /// No session expires before this time.
   var nextExpiry = Monotonic.zero
   /// When silent sessions were first noticed.
@@ -78,7 +79,7 @@ struct SessionTable: Sendable {
     lastEpoch += 1
     sessions[place].isAttached = true
     sessions[place].epoch = lastEpoch
-    sessions[place].credits = 0
+    free[credits: sessions[place].id] = 0
     sessions[place].isLosingLeases = false
   }
 
@@ -86,7 +87,7 @@ struct SessionTable: Sendable {
     guard let place = place(of: id), sessions[place].isAttached else { return }
     attached -= 1
     sessions[place].isAttached = false
-    sessions[place].credits = 0
+    free[credits: sessions[place].id] = 0
   }
 
   /// The sessions that sent nothing for `span`; sets `nextExpiry`. O(sessions), but rarely called.

@@ -1,24 +1,14 @@
 import DequeModule
 import HeapModule
 import Messages
-public import Units
-
-/// A session and the number of further leases that its worker requested.
-public struct FreeSession: Hashable, Sendable {
-  public var session: RecordID
-  public var credits: Int
-
-  public init(session: RecordID, credits: Int) {
-    self.session = session
-    self.credits = credits
-  }
-}
+import Units
 
 extension StateMachine {
-  /// For a single round, which has no use for a cache.
+  /// For a single round, which has no use for an index.
   public func readyWork(for sessions: [FreeSession], limit: Int = 1_000) -> [GrantCommand.Pair] {
-    var cache = PlacementCache()
-    return readyWork(for: sessions, limit: limit, cache: &cache)
+    var free = FreeSessions()
+    for session in sessions { free[credits: session.session] = session.credits }
+    return readyWork(for: &free, limit: limit)
   }
 
   /// Pairs of executions that may start and sessions that may run them, for a `GrantCommand`.
@@ -27,24 +17,29 @@ extension StateMachine {
   /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and
   /// gates say what may start. No other grant may be in flight at this call.
   ///
-  /// - Complexity: O(sessions + queues with ready work + kinds that the sessions may run + pairs),
-  ///   without logarithms. Work that no session may run and jobs at their limit cost nothing, but for
-  ///   one look into the cache for each kind with requirements.
+  /// - Parameter takesTurns: whether sessions continue after the last grants. Otherwise the oldest
+  ///   come first.
+  /// - Complexity: O(changed sessions + queues with ready work + the groups that serve them + kinds that
+  ///   these may run + pairs), without logarithms. Work that no session may run and jobs at their limit
+  ///   cost nothing. A kind with requirements also passes over the busy sessions that meet them.
   public func readyWork(
-    for sessions: [FreeSession], limit: Int, cache: inout PlacementCache
+    for free: inout FreeSessions, limit: Int, takesTurns: Bool = false
   ) -> [GrantCommand.Pair] {
-    guard Admission.waitReason(ofAllIn: self) == nil, !sessions.isEmpty else { return [] }
-    let demanding = jobs.ready.demanding.filter {
-      Admission.waitReason(ofQueue: jobs.ready[kind: $0].name.queue, in: queues) == nil
-        && !queues[jobs.ready[kind: $0].name.queue].isGated
-        && cache.prepare($0, in: self)
+    free.update(sessions, access)
+    guard free.room > 0, Admission.waitReason(ofAllIn: self) == nil else { return [] }
+    var demanding: [Int32] = []
+    for kind in jobs.ready.demanding {
+      let queue = jobs.ready[kind: kind].name.queue
+      guard Admission.waitReason(ofQueue: queue, in: queues) == nil, !queues[queue].isGated,
+        free.placements.prepare(kind, in: self)
+      else { continue }
+      demanding.append(kind)
     }
     guard !jobs.ready.queues.isEmpty || !demanding.isEmpty else { return [] }
-    var dispatch = Dispatch(self, sessions, limit: limit)
-    guard dispatch.credits > 0 else { return [] }
-    swap(&dispatch.cache, &cache)
+    var dispatch = Dispatch(limit: min(limit, free.room), takesTurns: takesTurns)
+    swap(&dispatch.free, &free)
     dispatch.run(self, demanding: demanding)
-    swap(&dispatch.cache, &cache)
+    swap(&dispatch.free, &free)
     return dispatch.pairs
   }
 }
@@ -52,46 +47,49 @@ extension StateMachine {
 /// One round of matching.
 private struct Dispatch {
   private(set) var pairs: [GrantCommand.Pair] = []
-  private(set) var credits = 0
   private let limit: Int
-  var cache = PlacementCache()
-  /// By the session's place.
-  private var free: [Free]
+  private let takesTurns: Bool
+  var free = FreeSessions()
+  /// The groups that serve a queue with ready work, and the index here of each one in `free`.
   private var sessionGroups: [SessionGroup] = []
+  private var sessionGroupIndexes: [Int: Int] = [:]
+  /// By the session's place.
+  private var plannedBySession: [Int: Int] = [:]
   /// How many executions are in `pairs`, by slot.
   private var plannedByJob: [Int32: Int] = [:]
   private var plannedByQueue: [Int32: Int] = [:]
   private var matches: [Match] = []
   private var gates = GatePlan()
 
-  /// Sessions with free capacity that run the same queues and handlers.
+  /// Takes the free sessions of a group in turn, and looks at none before its turn.
   private struct SessionGroup {
-    var queues: [String]
-    var handlers: [String]
-    var runtimes: [String]
-    /// Nil if they may serve everything.
-    var rights: AccessRights?
-    var places: [Int] = []
-    /// The index of the next session.
-    var position = 0
+    let profile: FreeSessions.Profile
+    private let sessions: Deque<RecordID>
+    /// Positions in `sessions`, which wrap around.
+    private var unvisited: Range<Int>
+    /// The places of the others, while they have room.
+    private var visited: Deque<Int> = []
 
-    mutating func next(among free: [Free]) -> Int? {
-      while !places.isEmpty {
-        if position >= places.count { position = 0 }
-        guard free[places[position]].credits > 0 else {
-          places.remove(at: position)
-          continue
-        }
-        position += 1
-        return places[position - 1]
+    init(_ group: FreeSessions.Group, takesTurns: Bool) {
+      (profile, sessions) = (group.profile, group.free)
+      let start = takesTurns ? group.free.lowerBound { $0 <= group.lastGrant.session } : 0
+      unvisited = start..<start + sessions.count
+    }
+
+    mutating func next(among members: [FreeSessions.Member], _ planned: [Int: Int]) -> Int? {
+      while let place = nextUnvisited(among: members) ?? visited.popFirst() {
+        guard members[place].room > planned[place, default: 0] else { continue }
+        visited.append(place)
+        return place
       }
       return nil
     }
-  }
 
-  private struct Free {
-    var credits = 0
-    var sessionGroup = 0
+    private mutating func nextUnvisited(among members: [FreeSessions.Member]) -> Int? {
+      guard let position = unvisited.popFirst() else { return nil }
+      let id = sessions[position % sessions.count]
+      return members.lowerBound { $0.id < id }
+    }
   }
 
   /// A kind of work, and the groups of sessions that may run it.
@@ -126,38 +124,17 @@ private struct Dispatch {
     case matchIsDone
   }
 
-  init(_ machine: StateMachine, _ sessions: [FreeSession], limit: Int) {
+  init(limit: Int, takesTurns: Bool) {
     self.limit = limit
-    free = Array(repeating: Free(), count: machine.sessions.sessions.count)
-    for session in sessions {
-      guard let place = machine.sessions.place(of: session.session) else { continue }
-      let room = min(session.credits, machine.sessions[place].room)
-      guard room > 0 else { continue }
-      let state = machine.sessions[place]
-      var rights = machine.access.isOn ? machine.access.rights(of: state.principal) : nil
-      if rights?.hasEverywhere(.worker) == true { rights = nil }
-      var sessionGroup = sessionGroups.count
-      if let known = sessionGroups.firstIndex(where: {
-        $0.queues == state.queues && $0.handlers == state.handlers && $0.runtimes == state.runtimes
-          && $0.rights == rights
-      }) {
-        sessionGroup = known
-      } else {
-        sessionGroups.append(
-          SessionGroup(
-            queues: state.queues, handlers: state.handlers, runtimes: state.runtimes, rights: rights
-          ))
-      }
-      sessionGroups[sessionGroup].places.append(place)
-      free[place] = Free(credits: room, sessionGroup: sessionGroup)
-      credits += room
-    }
+    self.takesTurns = takesTurns
   }
 
   mutating func run(_ machine: StateMachine, demanding: [Int32]) {
     findMatches(machine)
     if machine.jobs.ready.hasFunctions { removeSessionsWithoutRuntime(machine) }
-    if sessionGroups.contains(where: { $0.rights != nil }) { removeForbiddenMatches(machine) }
+    if sessionGroups.contains(where: { $0.profile.rights != nil }) {
+      removeForbiddenMatches(machine)
+    }
     for kind in demanding {
       matches.append(Match(kind: kind, sessionGroups: [], isDemanding: true))
     }
@@ -175,7 +152,7 @@ private struct Dispatch {
     }
   }
 
-  private var isDone: Bool { credits == 0 || pairs.count >= limit }
+  private var isDone: Bool { pairs.count >= limit }
 
   // MARK: Matching kinds with sessions
 
@@ -185,17 +162,13 @@ private struct Dispatch {
     where Admission.waitReason(ofQueue: queue, in: machine.queues) == nil
       && !machine.queues[queue].isGated
     {
-      let name = machine.queues[queue].name
-      let serving = sessionGroups.indices.filter {
-        (sessionGroups[$0].queues.isEmpty || sessionGroups[$0].queues.contains(name))
-          && sessionGroups[$0].rights.map { $0.grant(serving: name) != nil } ?? true
-      }
-      let selective = serving.filter { !sessionGroups[$0].handlers.isEmpty }
+      let serving = sessionGroups(serving: machine.queues[queue].name)
+      let selective = serving.filter { !sessionGroups[$0].profile.handlers.isEmpty }
       let others =
-        selective.isEmpty ? serving : serving.filter { sessionGroups[$0].handlers.isEmpty }
+        selective.isEmpty ? serving : serving.filter { sessionGroups[$0].profile.handlers.isEmpty }
       var chosen: [Int32: [Int]] = [:]
       for sessionGroup in selective {
-        for kind in kinds(for: sessionGroups[sessionGroup].handlers, in: queue, ready) {
+        for kind in kinds(for: sessionGroups[sessionGroup].profile.handlers, in: queue, ready) {
           chosen[kind, default: []].append(sessionGroup)
         }
       }
@@ -212,6 +185,20 @@ private struct Dispatch {
     }
   }
 
+  /// Indexes in `sessionGroups`, in the order in which the groups get work.
+  private mutating func sessionGroups(serving queue: String) -> [Int] {
+    let (groups, takesTurns) = (free.groups, takesTurns)
+    func rank(_ group: Int) -> (UInt64, RecordID) {
+      (takesTurns ? groups[group].lastGrant.number : 0, groups[group].free[0])
+    }
+    return free.groups(serving: queue).sorted { rank($0) < rank($1) }.map { group in
+      if let known = sessionGroupIndexes[group] { return known }
+      sessionGroupIndexes[group] = sessionGroups.count
+      sessionGroups.append(SessionGroup(groups[group], takesTurns: takesTurns))
+      return sessionGroups.count - 1
+    }
+  }
+
   private mutating func removeSessionsWithoutRuntime(_ machine: StateMachine) {
     let groups = sessionGroups
     for index in matches.indices
@@ -219,7 +206,8 @@ private struct Dispatch {
       let kind = machine.jobs.ready[kind: matches[index].kind].name
       matches[index].sessionGroups.removeAll {
         !SessionState.calls(
-          groups[$0].runtimes, groups[$0].handlers, kind.runtime, module: kind.module,
+          groups[$0].profile.runtimes, groups[$0].profile.handlers, kind.runtime,
+          module: kind.module,
           handler: kind.handler)
       }
     }
@@ -227,7 +215,7 @@ private struct Dispatch {
   }
 
   private mutating func removeForbiddenMatches(_ machine: StateMachine) {
-    let rights = sessionGroups.map(\.rights)
+    let rights = sessionGroups.map(\.profile.rights)
     for place in matches.indices {
       let kind = machine.jobs.ready[kind: matches[place].kind].name
       let queue = machine.queues[kind.queue].name
@@ -317,10 +305,9 @@ private struct Dispatch {
       return .matchIsDone
     }
     if machine.hasGates(slot), !gates.pass(slot, machine) { return .groupIsDone }
-    free[place].credits -= 1
+    plannedBySession[place, default: 0] += 1
     plannedByJob[job, default: 0] += 1
     plannedByQueue[queue, default: 0] += 1
-    credits -= 1
     pairs.append(
       GrantCommand.Pair(execution: machine.executions[slot].id, session: machine.sessions[place].id)
     )
@@ -331,9 +318,12 @@ private struct Dispatch {
   private mutating func place(for match: Int, _ machine: StateMachine) -> Int? {
     if matches[match].isDemanding {
       let kind = matches[match].kind
-      return cache.next(for: kind) { [free, sessionGroups] place in
-        guard free[place].credits > 0 else { return false }
-        guard let rights = sessionGroups[free[place].sessionGroup].rights else { return true }
+      let (members, groups, planned) = (free.members, free.groups, plannedBySession)
+      return free.placements.next(for: kind) { place in
+        let member = members[place]
+        guard member.room > 0, member.room > planned[place, default: 0], let group = member.group
+        else { return false }
+        guard let rights = groups[group].profile.rights else { return true }
         let name = machine.jobs.ready[kind: kind].name
         return rights.serves(
           queue: machine.queues[name.queue].name, module: name.module, handler: name.handler)
@@ -344,7 +334,7 @@ private struct Dispatch {
         matches[match].position = 0
       }
       let sessionGroup = matches[match].sessionGroups[matches[match].position]
-      if let place = sessionGroups[sessionGroup].next(among: free) {
+      if let place = sessionGroups[sessionGroup].next(among: free.members, plannedBySession) {
         matches[match].position += 1
         return place
       }

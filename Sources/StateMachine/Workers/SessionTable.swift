@@ -96,6 +96,7 @@ struct SessionTable: Sendable {
   private var byLabel = LabelIndex()
   /// Grows when a session's place changes, or what it can run. It is not stored.
   private(set) var revision: UInt64 = 0
+  private(set) var changes = SessionChanges()
 
   init() {}
 
@@ -106,23 +107,28 @@ struct SessionTable: Sendable {
 
   subscript(place: Int) -> SessionState {
     @inline(__always) _read { yield sessions[place] }
-    @inline(__always) _modify { yield &sessions[place] }
+    @inline(__always) _modify {
+      changes.add(sessions[place].id)
+      yield &sessions[place]
+    }
   }
 
   /// - Precondition: the session's id is above all others.
   mutating func append(_ session: SessionState) {
     sessions.append(session)
     byLabel.add(session)
+    changes.add(session.id)
     revision += 1
   }
 
   mutating func remove(at place: Int) {
+    changes.add(sessions[place].id)
     byLabel.remove(sessions.remove(at: place))
     revision += 1
   }
 
   mutating func set(_ capabilities: Capabilities, at place: Int) {
-    sessions[place].capabilities = capabilities
+    self[place].capabilities = capabilities
     revision += 1
   }
 
