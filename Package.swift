@@ -18,6 +18,12 @@ let yieldsLargeStructs: [SwiftSetting] = [
     ["-Xfrontend", "-disable-large-loadable-types-reg2mem"], .when(configuration: .debug))
 ]
 
+/// For the targets that handle each frame, where these checks took a fourteenth of a leader's event loop.
+/// Debug builds keep them, and so the tests do.
+let checksExclusivityInDebugOnly: [SwiftSetting] = [
+  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
+]
+
 let nio: [Target.Dependency] = [
   .product(name: "NIOCore", package: "swift-nio"),
   .product(name: "NIOPosix", package: "swift-nio"),
@@ -135,10 +141,12 @@ let package = Package(
     // Layer 3: disk, network and processes.
     module("SystemClock", ["Units"]),
     module("Storage", ["CLinux", "CRocksDB", "Journal", "Units"], exclude: ["DESIGN.md"]),
-    module("HTTP2", ["CNghttp2", "Units"] + nio),
+    module("HTTP2", ["CNghttp2", "Units"] + nio, settings: checksExclusivityInDebugOnly),
     module(
       "Certificates", ["Units", .product(name: "CryptoExtras", package: "swift-crypto")] + signing),
-    module("GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls),
+    module(
+      "GRPC", ["HTTP2", "Certificates", "CZlib", "SystemClock", "Units"] + nio + tls,
+      settings: checksExclusivityInDebugOnly),
     module("Sandbox", ["CLinux", "SystemClock", "Units"]),
     module("Telemetry", ["CLinux", "SystemClock", "Units", logging, metrics, http1] + nio + tls),
     module("Archives", ["CArchive", "Units"]),

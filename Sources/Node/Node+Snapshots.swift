@@ -236,7 +236,7 @@ extension Node {
     failBackups("this node has just taken over a snapshot: ask again")
     let position = LogPosition(term: meta.position.term, index: meta.position.index)
     let inbox = disk.inbox
-    let known = options.machineVersion
+    let options = options
     snapshots.isInstalling = true
     if maintenance.reclaiming.isInProgress { maintenance.reclaiming.isStopped = true }
     pool.runIfActive(eventLoop: turn.eventLoop) {
@@ -244,7 +244,7 @@ extension Node {
         old.stop()
         let directory = try dataDirectory.install(snapshotAt: position)
         dataDirectory.removeIncoming()
-        let state = try OpenState(directory: directory, inbox: inbox, knows: known)
+        let state = try OpenState(directory: directory, inbox: inbox, options: options)
         guard digest == .zero || state.machine.digest == digest else {
           throw NodeEnd(
             .data,

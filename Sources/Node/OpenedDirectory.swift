@@ -14,11 +14,9 @@ struct OpenState: Sendable {
   let configurations: StoredConfigurations
 
   /// Opens the store and loads the state machine's part of it, which may take long.
-  ///
-  /// - Parameter version: the newest machine version that this node can read.
-  init(directory: String, inbox: Inbox, knows version: UInt32) throws(NodeEnd) {
+  init(directory: String, inbox: Inbox, options: NodeOptions) throws(NodeEnd) {
     do {
-      try self.init(opening: directory, inbox, version)
+      try self.init(opening: directory, inbox, options)
     } catch let error as StorageError {
       throw NodeEnd(error)
     } catch let error as NodeEnd {
@@ -31,11 +29,12 @@ struct OpenState: Sendable {
   /// - Throws: `StorageError`, with `damaged` if a checksum does not match; `NodeEnd` if the data
   ///   is intact but this build cannot read it.
   fileprivate init(
-    opening directory: String, _ inbox: Inbox, _ version: UInt32
+    opening directory: String, _ inbox: Inbox, _ options: NodeOptions
   ) throws {
     let store = try StateStore(
       directory: directory, options: StateStore.Options(compactsAutomatically: false))
-    machine = try OpenState.load(store, directory, version)
+    if !options.isPaced || NodeOptions.rulesOff.contains("compaction") { store.turnPacingOff() }
+    machine = try OpenState.load(store, directory, options.machineVersion)
     configurations = try OpenState.configurations(store, directory)
     threads = StateThreads(store, applied: .zero) { inbox.post(.failed($0)) }
   }
@@ -158,7 +157,7 @@ struct OpenedDirectory: Sendable {
     var recovered = log.recovered
     do {
       state = try OpenState(
-        opening: try directory.stateDirectory(), inbox, options.machineVersion)
+        opening: try directory.stateDirectory(), inbox, options)
     } catch let error as StorageError {
       guard error.code == .damaged || error.code == .unreadable else { throw error }
       // The log can replace the state only if it is undamaged and complete from its first entry.

@@ -8,6 +8,7 @@ internal import Units
 final class CompactionPacer: Sendable {
   private let pauseMicroseconds = Atomic<Int64>(0)
   private let isHurried = Atomic(false)
+  private let isOff = Atomic(false)
   private let nextReview = Atomic<Int>(0)
   /// How often compactions have paused.
   let pauses = Atomic<Int>(0)
@@ -16,7 +17,9 @@ final class CompactionPacer: Sendable {
   /// nothing else adds to the backlog.
   func review(_ database: OpaquePointer) {
     let now = Condition.monotonicMilliseconds
-    guard now >= nextReview.load(ordering: .relaxed) else { return }
+    guard !isOff.load(ordering: .relaxed), now >= nextReview.load(ordering: .relaxed) else {
+      return
+    }
     nextReview.store(now + 100, ordering: .relaxed)
     var debt: UInt64 = 0
     _ = unsafe rocksdb_property_int(database, "rocksdb.estimate-pending-compaction-bytes", &debt)
@@ -30,6 +33,11 @@ final class CompactionPacer: Sendable {
 
   /// For a disk that is filling up: a compaction frees its input only when it ends.
   func setHurried(_ isHurried: Bool) { self.isHurried.store(isHurried, ordering: .relaxed) }
+
+  fileprivate func turnOff() {
+    isOff.store(true, ordering: .relaxed)
+    pauseMicroseconds.store(0, ordering: .relaxed)
+  }
 
   /// Stores that are opened with these options keep the pacer alive.
   func install(in options: OpaquePointer?) {
@@ -78,6 +86,11 @@ final class CompactionPacer: Sendable {
       sliceBegan = .now
     }
   }
+}
+
+extension StateStore {
+  /// Compactions never pause. Call it before other threads write to the store.
+  public func turnPacingOff() { pacer.turnOff() }
 }
 
 private func release(_ object: UnsafeMutableRawPointer?) {

@@ -23,7 +23,7 @@ struct NodeSettings {
       "name", "listen", "advertise", "data", "join", "workers", "worker.queues",
       "allowPlaintext", "keyFile",
       "tls.directory", "tls.certificate", "tls.key", "tls.authority", "tls.minimum",
-      "zones", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
+      "zones", "pacing", "drain.seconds", "limits.waitingCalls", "limits.openCalls",
       "disk.segment", "disk.tail", "disk.tailEntries", "disk.flush", "disk.flushMilliseconds",
       "disk.snapshotRate", "disk.low", "disk.critical", "disk.reserve", "disk.scrubRate",
     ] + WorkerSettings.keys + LogSettings.keys + ConsoleSettings.keys + MetricsSettings.keys
@@ -133,6 +133,7 @@ struct NodeSettings {
     if let calls = try reader.int("limits.openCalls", 1...1_000_000) {
       options.limits.openCalls = calls
     }
+    options.isPaced = try reader.bool("pacing") ?? true
     try NodeSettings.readDisk(reader, into: &options)
     log = try LogSettings(reader)
     let allowsPlaintext = try reader.bool("allowPlaintext") ?? false

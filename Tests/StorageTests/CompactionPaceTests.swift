@@ -17,13 +17,14 @@ import Units
         == .microseconds(pause))
   }
 
-  enum Compaction: CaseIterable { case background, behind, hurried, requested }
+  enum Compaction: CaseIterable { case background, behind, hurried, requested, unpaced }
 
   @Test(arguments: Compaction.allCases)
   func onlyABackgroundCompactionThatKeepsUpPauses(_ kind: Compaction) throws {
     let scratch = try Scratch()
     let store = try StateStore(
       directory: scratch.path + "/db", options: StateStore.Options(compactsAutomatically: false))
+    if kind == .unpaced { store.turnPacingOff() }
     func key(_ number: Int) -> Bytes { Bytes("key \(100_000 + number)".utf8) }
     let files = kind == .behind ? 12 : 8
     for file in 0..<files {
@@ -39,7 +40,7 @@ import Units
     var isInTime: Bool { Condition.monotonicMilliseconds < reviewed + 60_000 }
     switch kind {
     case .requested: store.compact(from: [], to: [.max])
-    case .background, .behind: try store.setAutomaticCompaction(true)
+    case .background, .behind, .unpaced: try store.setAutomaticCompaction(true)
     case .hurried:
       try store.setAutomaticCompaction(true)
       while store.pacer.pauses.load(ordering: .relaxed) == 0, isInTime { sched_yield() }

@@ -3,6 +3,9 @@ public import Units
 /// How finely work is divided so that small calls do not wait for it. The values were measured with
 /// three nodes that share two cores.
 public struct PacingLimits: Hashable, Sendable {
+  /// Whether anything is paced at all.
+  public var isOn = true
+  public var takesSmallSteps = true
   /// Commands and grants a second from which on the load counts as heavy.
   public var heavyLoad = 4_000
   /// Under a light load, the changes that are collected before they are written to the store:

@@ -81,7 +81,7 @@ extension Replica {
       let stamp = stampTime()
       let payload = proposals[lane].stampFirst(
         time: stamp, seed: generator.next(),
-        takesSmallStep: machine.mayTakeSmallStep && spreadsBursts)
+        takesSmallStep: machine.mayTakeSmallStep && spreadsBursts && limits.pacing.takesSmallSteps)
       proposals.offered = lane
       let before = proposals.proposed.count
       log.offered = (raft.last.index.next(), payload)

@@ -19,7 +19,7 @@ struct Pacing: Sendable {
     yieldsUntil = now + limits.span
   }
 
-  func yields(at now: Monotonic) -> Bool { now < yieldsUntil }
+  func yields(at now: Monotonic) -> Bool { limits.isOn && now < yieldsUntil }
 
   // MARK: Grants
 
