@@ -124,7 +124,8 @@ class CallStream: HTTP2.Stream {
 
   /// Drops what is queued.
   final func dropOutput() {
-    if queued > 0 { accountOutput(-queued) }
+    guard queued > 0 else { return }
+    accountOutput(-queued)
     outgoing.bytes = []
     queue = []
     queueStart = 0
@@ -147,8 +148,7 @@ class CallStream: HTTP2.Stream {
       let head = outgoing.prefixSize
       if position < head {
         if position == 0, rest >= head {
-          buffer.writeInteger(outgoing.framing.rawValue)
-          buffer.writeInteger(UInt32(outgoing.messageSize))
+          buffer.writeMultipleIntegers(outgoing.framing.rawValue, UInt32(outgoing.messageSize))
           position = head
           rest -= head
         } else {

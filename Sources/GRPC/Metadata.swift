@@ -25,7 +25,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
   /// Appends a text field; upper case in `key` becomes lower case. Returns false and appends
   /// nothing if the key or the value is not allowed (see `Metadata.isLegal`).
   ///
-  /// - Parameter isVolatile: the value changes with every call, like an index, or is a secret, like
+  /// - Parameter isVolatile: the value changes with every call, like a key, or is a secret, like
   ///   a token. It is kept out of the header compression table: this is cheaper for the first and
   ///   safer for the second.
   @discardableResult
@@ -50,13 +50,7 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
 
   /// The first value of `key` (lower case) as text; invalid UTF-8 becomes U+FFFD.
   /// - Complexity: O(fields).
-  public subscript(key: String) -> String? {
-    var found: String?
-    block.forEach { field in
-      if found == nil && matches(field, key) { found = text(field.value) }
-    }
-    return found
-  }
+  public subscript(key: String) -> String? { block.firstValue(named: key) }
 
   /// All values of `key` (lower case) as text, in order.
   public func values(_ key: String) -> [String] {
@@ -112,7 +106,8 @@ public struct Metadata: Hashable, Sendable, ExpressibleByDictionaryLiteral {
 
   /// Whether `value` may be sent as text: printable ASCII and spaces, 8 KiB at most.
   public static func isLegal(value: String) -> Bool {
-    value.utf8.count <= 8_192 && value.utf8.allSatisfy { $0 >= 0x20 && $0 <= 0x7E }
+    var value = value
+    return value.withUTF8 { unsafe $0.count <= 8_192 && $0.allSatisfy { $0 >= 0x20 && $0 <= 0x7E } }
   }
 
   private static let reserved = [

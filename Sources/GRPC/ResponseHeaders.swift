@@ -13,7 +13,7 @@ enum ResponseHeaders {
 
   static func trailers(_ status: Status, _ custom: Metadata, _ common: Metadata?) -> HeaderBlock {
     var block = okTrailers
-    if !status.isOK || !status.message.isEmpty || !status.details.isEmpty {
+    if !status.isPlainOK {
       block = HeaderBlock()
       status.append(to: &block)
     }
@@ -21,4 +21,24 @@ enum ResponseHeaders {
     if let common { block.append(common.block) }
     return block
   }
+}
+
+/// The trailers of the last successful call. The calls that one turn answers mostly have the same.
+struct TrailerCache {
+  private var custom = Metadata()
+  private var common: Metadata?
+  private var block = ResponseHeaders.trailers(.ok, Metadata(), nil)
+
+  mutating func trailers(_ status: Status, _ custom: Metadata, _ common: Metadata?) -> HeaderBlock {
+    guard status.isPlainOK else { return ResponseHeaders.trailers(status, custom, common) }
+    if custom != self.custom || common != self.common {
+      (self.custom, self.common) = (custom, common)
+      block = ResponseHeaders.trailers(status, custom, common)
+    }
+    return block
+  }
+}
+
+extension Status {
+  fileprivate var isPlainOK: Bool { isOK && message.isEmpty && details.isEmpty }
 }

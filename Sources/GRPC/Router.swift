@@ -97,6 +97,7 @@ public struct Router {
   }
 
   func route(_ number: Int) -> Route { routes[number] }
+  func handler(_ number: Int) -> Handler { routes[number].handler }
 
   /// XXH3, since paths share long prefixes. A peer cannot force collisions in the table: it chooses
   /// the paths that are looked up, not those that are stored.

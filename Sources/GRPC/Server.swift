@@ -43,6 +43,7 @@ public final class Server {
   private var refused: UInt64 = 0
   var callsStarted: UInt64 = 0
   var callsRunning = 0
+  var trailerCache = TrailerCache()
   var plainResponses: UInt64 = 0
   private var missingTE: UInt64 = 0
   private var ended: [String: UInt64] = [:]

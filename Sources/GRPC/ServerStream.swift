@@ -81,7 +81,7 @@ final class ServerStream: CallStream {
       deadline = start + min(timeout, owner.server.options.maxDeadline)
       turn.watch(self, deadline)
     }
-    let handler = owner.server.router.route(request.route).handler
+    let handler = owner.server.router.handler(request.route)
     route = handler
     if case .stream(let body) = handler {
       run()
@@ -182,9 +182,9 @@ final class ServerStream: CallStream {
 
   func send(_ message: Bytes) -> Bool {
     if isEnded { return false }
-    let options = owner.server.options
-    if bufferedBytes + message.count > Int(options.maxBufferedOutput.rawValue)
-      || owner.bufferedOutput + message.count > Int(options.maxConnectionOutput.rawValue)
+    if bufferedBytes + message.count > Int(owner.server.options.maxBufferedOutput.rawValue)
+      || owner.bufferedOutput + message.count
+        > Int(owner.server.options.maxConnectionOutput.rawValue)
     {
       refuse(
         Status(
@@ -223,7 +223,7 @@ final class ServerStream: CallStream {
     isEnded = true
     let common = owner.server.commonTrailers?()
     if headersSent {
-      trailersBlock = ResponseHeaders.trailers(status, trailers, common)
+      trailersBlock = owner.server.trailerCache.trailers(status, trailers, common)
       isFinishing = true
       connection?.resume(self)
     } else {

@@ -1,3 +1,4 @@
+internal import Glibc
 public import Units
 
 /// Header fields in order, in one byte array. Each field is `[name length u16][flags u16][value
@@ -16,6 +17,8 @@ public struct HeaderBlock: Hashable, Sendable {
   }
 
   static let prefix = 8
+  /// Enough for the trailers of an answer.
+  private static let minCapacity = 192
 
   public private(set) var bytes: Bytes = []
   public private(set) var count = 0
@@ -34,9 +37,10 @@ public struct HeaderBlock: Hashable, Sendable {
 
   /// Appends a field. `name` must be lower case and at most 65,535 bytes long.
   public mutating func add(_ name: String, _ value: String, isVolatile: Bool = false) {
-    addPrefix(name: name.utf8.count, value: value.utf8.count, isVolatile: isVolatile)
-    bytes.append(contentsOf: name.utf8)
-    bytes.append(contentsOf: value.utf8)
+    var (name, value) = (name, value)
+    name.withUTF8 { name in
+      value.withUTF8 { unsafe add(name: name, value: $0, isVolatile: isVolatile) }
+    }
   }
 
   public mutating func add(_ name: String, bytes value: Bytes, isVolatile: Bool = false) {
@@ -47,9 +51,9 @@ public struct HeaderBlock: Hashable, Sendable {
 
   /// Appends a field from buffers that are only read during the call.
   public mutating func add(
-    name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>
+    name: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>, isVolatile: Bool = false
   ) {
-    addPrefix(name: name.count, value: value.count, isVolatile: false)
+    addPrefix(name: name.count, value: value.count, isVolatile: isVolatile)
     unsafe bytes.append(contentsOf: name)
     unsafe bytes.append(contentsOf: value)
   }
@@ -66,6 +70,7 @@ public struct HeaderBlock: Hashable, Sendable {
   }
 
   /// Calls `body` with each field in order.
+  @inline(__always)
   public func forEach(_ body: (Field) -> Void) {
     var position = 0
     while position < bytes.count {
@@ -83,10 +88,28 @@ public struct HeaderBlock: Hashable, Sendable {
     }
   }
 
+  /// The value of the first field with this name, as text.
+  public func firstValue(named name: String) -> String? {
+    var (name, found) = (name, String?.none)
+    name.withUTF8 { name in
+      unsafe bytes.withUnsafeBufferPointer { bytes in
+        guard let start = bytes.baseAddress, let wanted = name.baseAddress else { return }
+        forEach { field in
+          guard field.name.count == name.count, found == nil,
+            unsafe memcmp(start + field.name.lowerBound, wanted, name.count) == 0
+          else { return }
+          found = unsafe String(
+            decoding: UnsafeBufferPointer(rebasing: bytes[field.value]), as: UTF8.self)
+        }
+      }
+    }
+    return found
+  }
+
   private mutating func addPrefix(name: Int, value: Int, isVolatile: Bool) {
     precondition(name > 0 && name <= Int(UInt16.max), "a header name has 1 to 65,535 bytes")
     precondition(value <= 1 << 24, "a header value has at most 16 MiB")
-    bytes.reserveCapacity(bytes.count + HeaderBlock.prefix + name + value)
+    if isEmpty { bytes.reserveCapacity(HeaderBlock.minCapacity) }
     bytes.append(UInt8(truncatingIfNeeded: name))
     bytes.append(UInt8(truncatingIfNeeded: name >> 8))
     bytes.append(isVolatile ? 1 : 0)

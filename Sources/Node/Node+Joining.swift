@@ -242,7 +242,7 @@ extension Node {
 
   /// The version of the state that the cluster writes.
   public var machineVersion: UInt32 {
-    replicaBox?.summary.version ?? StateMachine.firstVersion
+    replicaBox?.machineVersion ?? StateMachine.firstVersion
   }
 
   /// Members that keep the cluster from writing a newer machine version. They support only an older

@@ -9,6 +9,9 @@ extension Node {
     replicaBox?.read { body($0.machine) }
   }
 
+  /// Every publish asks for it.
+  public var hasEventTypes: Bool { replicaBox?.read { $0.machine.hasEventTypes } ?? false }
+
   /// Every enqueue asks for it.
   public func stamp(of job: JobReference) -> JobStamp? {
     replicaBox?.read { $0.machine.stamp(of: job) }

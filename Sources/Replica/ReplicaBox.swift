@@ -6,8 +6,9 @@ package import Units
 /// A replica is 3 KiB with a hundred references in it. If a nonmutating method is called on a
 /// replica that a class stores, the compiler copies all of it and retains each reference. It does
 /// not do so for mutating access.
+@usableFromInline
 package final class ReplicaBox {
-  private var replica: Replica
+  @usableFromInline var replica: Replica
 
   package init(_ replica: Replica) { self.replica = replica }
 
@@ -25,12 +26,13 @@ package final class ReplicaBox {
   }
 
   /// Accesses the replica in place. It is `inout` only to avoid the copy.
-  @inline(__always)
+  @inlinable @inline(__always)
   package func read<Value>(_ body: (inout Replica) -> Value) -> Value { body(&replica) }
 
   package var status: ReplicaStatus { self.read { $0.status } }
   package var summary: ReplicaSummary { self.read { $0.summary } }
   package var isReady: Bool { self.read { $0.isReady } }
+  package var machineVersion: UInt32 { self.read { $0.machine.version } }
   /// The last entry applied to the state in memory.
   package var applied: LogIndex { self.read { $0.machine.index } }
 

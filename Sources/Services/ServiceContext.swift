@@ -195,6 +195,7 @@ struct ServiceContext {
     switch command.header.kind {
     case .executeJob, .cancelExecution, .approveExecution:
       submit(command, after: check, for: call) { call.finish(withWaitingDetail($0).with(warnings)) }
+    case _ where check == nil && warnings == nil: node.submit(command, answering: call)
     default: submit(command, after: check, for: call) { call.finish($0.with(warnings)) }
     }
   }
@@ -235,7 +236,7 @@ struct ServiceContext {
     let principal = call.requester.principal.name
     var idempotency: CommandHeader.Idempotency?
     if let key = call.idempotencyKey {
-      guard (1...128).contains(key.utf8.count), key.utf8.allSatisfy({ (0x20...0x7E).contains($0) })
+      guard (1...128).contains(key.utf8.count), Metadata.isLegal(value: key)
       else {
         throw Failure.field(
           "idempotency-key", .fieldInvalid,
@@ -252,14 +253,10 @@ struct ServiceContext {
       let ttl = try ServiceContext.keyTTL(call.metadata["idempotency-ttl"])
       if node.machineVersion >= .functions { idempotency?.ttl = ttl }
     }
-    // A call that was answered before an upgrade gets the same answer again, so it is not checked.
-    if idempotency.map(node.isAnswered) != true {
-      if let versionCheck {
-        if let refusal = versionCheck.refusal { throw refusal }
-      } else {
-        try checkVersion(of: call.request, method)
-      }
-    }
+    let refusal =
+      if let versionCheck { versionCheck.refusal } else { refusal(of: call.request, method) }
+    // A call that was answered before an upgrade gets the same answer again.
+    if let refusal, idempotency.map(node.isAnswered) != true { throw refusal }
     var header = header(kind, of: call, session: session)
     header.idempotency = idempotency
     header.trace = call.requester.trace

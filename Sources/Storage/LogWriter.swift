@@ -124,6 +124,9 @@ public final class LogWriter: Sendable {
 
     func append(_ batch: LogBatch, _ mark: UInt64) -> Bool {
       let size = batch.byteCount
+      var wasWaiting = false
+      // After the unlock, or the thread would wake only to wait for the lock.
+      defer { if wasWaiting { condition.signal() } }
       return locked {
         guard failure == nil, !isStopping, batches.isEmpty || bytes + size <= queueLimit else {
           return false
@@ -132,7 +135,7 @@ public final class LogWriter: Sendable {
         newest = mark
         bytes += size
         batches.append(batch)
-        wake()
+        swap(&wasWaiting, &isWaiting)
         return true
       }
     }

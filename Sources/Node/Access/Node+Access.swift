@@ -74,6 +74,11 @@ extension Node {
       ?? .foreign
   }
 
+  /// Whether the session is another principal's, which only access control can forbid.
+  public func isForeign(_ session: RecordID, to call: NodeCall) -> Bool {
+    pipeline.directory.isOn && standing(of: call, in: session) == .foreign
+  }
+
   /// See `StateMachine.grant(of:_:for:named:)`.
   public func grant(
     of rights: AccessRights, _ role: Access.Role, for kind: Refusal.ResourceKind, named name: String

@@ -12,6 +12,9 @@ struct RecentCallers {
 
   /// Calls by the number of a period, oldest first.
   private var calls: [Caller: [(period: UInt64, count: UInt64)]] = [:]
+  /// The newest calls, which are of one caller and not in `calls` yet. Calls come in runs, and a
+  /// comparison costs less than a hash.
+  private var run = (caller: RecentCallers.others, period: UInt64(0), count: UInt64(0))
   private var prunedIn: UInt64 = 0
 
   private static let period = UInt64(Timeout.minutes(5).nanoseconds)
@@ -28,16 +31,28 @@ struct RecentCallers {
 
   mutating func add(_ caller: Caller, now: Monotonic) {
     let period = now.nanoseconds / RecentCallers.period
+    if period != run.period || caller != run.caller {
+      endRun()
+      run = (caller, period, 0)
+    }
+    run.count += 1
+  }
+
+  private mutating func endRun() {
+    let (caller, period, added) = run
+    guard added > 0 else { return }
+    run.count = 0
     if period > prunedIn { prune(period) }
     let isFull = calls.count >= RecentCallers.most && calls[caller] == nil
     func count(in periods: inout [(period: UInt64, count: UInt64)]) {
       if periods.last.map({ $0.period < period }) ?? true { periods.append((period, 0)) }
-      periods[periods.count - 1].count += 1
+      periods[periods.count - 1].count += added
     }
     count(in: &calls[isFull ? RecentCallers.others : caller, default: []])
   }
 
   mutating func counts(now: Monotonic) -> [Caller: UInt64] {
+    endRun()
     prune(now.nanoseconds / RecentCallers.period)
     return calls.mapValues { $0.reduce(0) { $0 + $1.count } }
   }

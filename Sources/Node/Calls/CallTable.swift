@@ -6,13 +6,18 @@ import Units
 /// here.
 struct CallTable {
   struct Pending {
-    var completion: NodeCompletion
+    /// Nil if the answer goes to `call` as it is.
+    var completion: NodeCompletion?
     /// The call itself, if it may be routed again.
     var call: NodeCall?
     /// For a write: the failpoint to pass before the answer is sent.
     var failpoint: Failpoint?
     /// For a node that asks to join: called with its id instead of `completion`.
     var joined: ((NodeID) -> Void)?
+
+    func complete(_ answer: NodeAnswer) {
+      if let completion { completion(answer) } else { call?.finish(answer) }
+    }
   }
 
   private struct Slot {
@@ -29,7 +34,7 @@ struct CallTable {
   var count: Int { slots.count - free.count }
 
   /// Nil if `limit` calls are open.
-  mutating func add(_ pending: Pending) -> CallID? {
+  mutating func add(_ pending: consuming Pending) -> CallID? {
     if let place = free.popLast() {
       slots[Int(place)].pending = pending
       return CallID(UInt64(slots[Int(place)].generation) << 32 | UInt64(place))
@@ -45,8 +50,7 @@ struct CallTable {
     guard place < slots.count, UInt64(slots[place].generation) == id.rawValue >> 32 else {
       return nil
     }
-    guard let pending = slots[place].pending else { return nil }
-    slots[place].pending = nil
+    guard let pending = slots[place].pending.take() else { return nil }
     slots[place].generation &+= 1
     free.append(UInt32(place))
     return pending

@@ -30,7 +30,7 @@ enum CallerProof: Hashable {
       } else {
         self = .nothing
       }
-    } else if let certificate = call.certificate {
+    } else if call.isEncrypted, let certificate = call.certificate {
       self = certificate.node.map { .node($0) } ?? .certificate(certificate.subject)
     } else {
       self = call.isFromNode && call.isLoopback ? .node("local") : .nothing

@@ -25,9 +25,19 @@ extension Node {
   public func submit(
     _ command: Command, for call: NodeCall?, completion: @escaping NodeCompletion
   ) {
-    let isReport = command.header.kind == .complete || command.header.kind == .fail
     var completion = completion
     if let traces = pipeline.traces { completion = tracingCommit(of: command, completion, traces) }
+    propose(command, call, completion)
+  }
+
+  /// Proposes a command whose result is the call's answer. It saves the allocation of a completion.
+  public func submit(_ command: Command, answering call: NodeCall) {
+    guard pipeline.traces == nil else { return submit(command, for: call) { call.finish($0) } }
+    propose(command, call, nil)
+  }
+
+  private func propose(_ command: Command, _ call: NodeCall?, _ completion: NodeCompletion?) {
+    let isReport = command.header.kind == .complete || command.header.kind == .fail
     guard let id = reserveCallID(completion, call, isReport ? .completion : .answer) else { return }
     step(.command(id, command))
   }
@@ -63,7 +73,7 @@ extension Node {
   /// Reserves an id for the answer. Returns nil, and calls the completion at the end of the turn,
   /// if this node has not joined, has ended, or has too many open calls.
   func reserveCallID(
-    _ completion: @escaping NodeCompletion, _ call: NodeCall?, _ failpoint: Failpoint? = nil,
+    _ completion: NodeCompletion?, _ call: NodeCall?, _ failpoint: Failpoint? = nil,
     joined: ((NodeID) -> Void)? = nil
   ) -> CallID? {
     let refusal: Failure
@@ -81,7 +91,7 @@ extension Node {
         "\(options.limits.openCalls) calls are open at this node, as many as it takes",
         retryAfter: .milliseconds(100))
     }
-    turn.atEnd { completion(.failure(refusal)) }
+    turn.atEnd { CallTable.Pending(completion: completion, call: call).complete(.failure(refusal)) }
     return nil
   }
 
@@ -90,22 +100,22 @@ extension Node {
     if let failpoint = pending.failpoint, !passes(failpoint) { return }
     switch answer {
     case .success(let bytes, let index, let term):
-      pending.completion(
+      pending.complete(
         NodeAnswer(.success(bytes), at: LogPosition(term: term, index: index)))
     case .failure(let failure, let index, let term):
-      pending.completion(
+      pending.complete(
         NodeAnswer(.failure(failure), at: LogPosition(term: term, index: index)))
     case .refused(let refusal, let index, let term):
-      pending.completion(
+      pending.complete(
         NodeAnswer(.failure(clientFailure(refusal)), at: LogPosition(term: term, index: index)))
     case .notLeader(let leader):
       guard let call = pending.call else {
-        return pending.completion(.failure(notLeader(leader)))
+        return pending.complete(.failure(notLeader(leader)))
       }
       pipeline.route(call)
     case .lost:
       guard let call = pending.call else {
-        return pending.completion(.failure(.outcomeUnknown))
+        return pending.complete(.failure(.outcomeUnknown))
       }
       if call.mayRepeat && !call.requester.isForwarded {
         pipeline.route(call)
@@ -122,7 +132,7 @@ extension Node {
       if let call = pending.call {
         call.failWithUnknownOutcome()
       } else {
-        pending.completion(.failure(failure))
+        pending.complete(.failure(failure))
       }
     }
   }

@@ -33,7 +33,8 @@ enum Trailers {
   static func of(_ position: LogPosition) -> Metadata {
     var trailers = Metadata()
     guard position.index > .zero else { return trailers }
-    trailers.add(index, String(position.index.rawValue), isVolatile: true)
+    // Not volatile: all answers to one entry repeat it, and each repeat then takes one byte.
+    trailers.add(index, String(position.index.rawValue))
     trailers.add(term, String(position.term.rawValue))
     return trailers
   }

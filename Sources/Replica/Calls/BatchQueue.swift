@@ -28,6 +28,23 @@ struct Batch: Sendable {
   var size = 0
   /// How many of the commands change definitions.
   var definitions = 0
+
+  /// Returns false, and adds nothing, if a batch with commands has no room for this one.
+  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int)
+    -> Bool
+  {
+    let (size, weight) = (command.size, command.weight)
+    guard callers.isEmpty || commands.hasRoom(for: size) && self.weight + weight <= most else {
+      return false
+    }
+    commands.append(command)
+    callers.append(caller)
+    self.tasks.formUnion(tasks)
+    self.weight += weight
+    self.size += size
+    if command.header.kind.has(.changesDefinitions) { definitions += 1 }
+    return true
+  }
 }
 
 /// The batches of a lane that are not proposed yet. The last one still accepts commands.
@@ -43,21 +60,11 @@ struct BatchQueue: Sendable {
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
   /// has a weight of at most `most`, or is a single command.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int) {
-    let size = command.size
-    let weight = command.weight
-    if batches.isEmpty || !batches[batches.count - 1].commands.hasRoom(for: size)
-      || batches[batches.count - 1].weight + weight > most
+    while batches.isEmpty || !batches[batches.count - 1].append(command, caller, tasks, most: most)
     {
       batches.append(Batch())
     }
-    bytes += size
-    let last = batches.count - 1
-    batches[last].commands.append(command)
-    batches[last].callers.append(caller)
-    batches[last].tasks.formUnion(tasks)
-    batches[last].weight += weight
-    batches[last].size += size
-    if command.header.kind.has(.changesDefinitions) { batches[last].definitions += 1 }
+    bytes += command.size
   }
 
   /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.

@@ -19,13 +19,13 @@ struct Checks: Sendable {
 
   /// Payloads and the like are JSON unless their content type says otherwise.
   static func json(
-    _ bytes: Bytes, _ contentType: String, at field: String
+    _ bytes: Bytes, _ contentType: String, at field: @autoclosure () -> String
   ) throws(Failure) {
     guard !bytes.isEmpty, contentType.isEmpty || contentType == "application/json" else { return }
     do {
       try JSON.validate(bytes)
     } catch {
-      throw Failure.field(field, .jsonSyntax, Checks.sentence(error, in: bytes))
+      throw Failure.field(field(), .jsonSyntax, Checks.sentence(error, in: bytes))
     }
   }
 

@@ -6,7 +6,7 @@ internal import Units
 extension ServiceContext {
   /// The schemas of those of the events that have one, by the events' names.
   func eventSchemas(of events: [EventDraft]) -> [String: PayloadSchema] {
-    guard !events.isEmpty, node.readMachine({ $0.hasEventTypes }) == true else { return [:] }
+    guard !events.isEmpty, node.hasEventTypes else { return [:] }
     var found: [String: PayloadSchema] = [:]
     // Apply refuses a request that has more.
     for name in Set(events.prefix(ReportRules.mostEvents).map(\.name)) {

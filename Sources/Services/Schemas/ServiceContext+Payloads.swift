@@ -8,32 +8,41 @@ internal import Units
 struct Payloads: Sendable {
   typealias Item = (job: JobReference, payload: Payload)
 
-  var jobs: [JobReference]
+  enum OfJobs {
+    /// Most requests have one, which needs no allocation.
+    case one(Item)
+    case listed(jobs: [JobReference], @Sendable () -> [Item])
+  }
+
+  var ofJobs: OfJobs
   /// About the bytes that `list` reads.
   var size: Int
-  var list: @Sendable () -> [Item]
-  /// The report whose follow-ups and events they are.
-  var report: Complete? = nil
+  /// The attempt whose follow-ups and events they are.
+  var report: (execution: String, token: UInt64)? = nil
   var events: [EventDraft] = []
   /// Of the list of events; nil if the request itself holds the payload.
   var eventPath: String? = nil
 }
 
 extension Payloads {
+  init(jobs: [JobReference], size: Int, list: @escaping @Sendable () -> [Item]) {
+    self.init(ofJobs: .listed(jobs: jobs, list), size: size)
+  }
+
   init(_ payload: Payload, for jobs: [JobReference]) {
     self.init(jobs: jobs, size: payload.bytes.count, list: { jobs.map { ($0, payload) } })
   }
 
   init(_ request: EnqueueRequest, size: Int) {
     let payload = Payload(bytes: request.payload, contentType: request.contentType)
-    self.init(payload, for: [.nameOrID(request.job)])
+    self.init(ofJobs: .one((.nameOrID(request.job), payload)), size: payload.bytes.count)
     guard !request.children.isEmpty else { return }
     let items = list() + Payloads.items(request.children, at: "children")
     self = Payloads(jobs: items.map(\.job), size: size, list: { items })
   }
 
   init(events: [EventDraft], at path: String? = "events") {
-    self.init(jobs: [], size: 0, list: { [] }, events: events, eventPath: path)
+    self.init(ofJobs: .listed(jobs: [], { [] }), size: 0, events: events, eventPath: path)
   }
 
   init(event name: String, _ payload: Payload) {
@@ -48,15 +57,23 @@ extension Payloads {
     self.init(
       jobs: report.enqueues.flatMap(\.withDescendants).map { .nameOrID($0.job) },
       size: report.enqueues.flatMap(\.withDescendants).reduce(0) { $0 + 64 + $1.payload.count },
-      list: { Payloads.items(report.enqueues, at: "complete.enqueues") }, report: report,
-      events: report.events, eventPath: "complete.events")
+      list: { Payloads.items(report.enqueues, at: "complete.enqueues") })
+    self.report = (report.execution, report.token)
+    (events, eventPath) = (report.events, "complete.events")
   }
 
   /// Nil if it has no events.
   init?(of failure: Fail) {
     guard !failure.events.isEmpty else { return nil }
     self.init(events: failure.events, at: "fail.events")
-    report = Complete(execution: failure.execution, token: failure.token)
+    report = (failure.execution, failure.token)
+  }
+
+  private func list() -> [Item] {
+    switch ofJobs {
+    case .one(let item): [item]
+    case .listed(_, let list): list()
+    }
   }
 
   /// The payloads that have a schema, each with it.
@@ -92,14 +109,20 @@ extension ServiceContext {
   /// Nil if none of them has a schema.
   func stateCheck(of payloads: Payloads) -> StateCheck? {
     var found: [JobReference: PayloadSchema] = [:]
-    for job in payloads.jobs {
+    func find(_ job: JobReference) {
       if let schema = schemas.schema(of: job, at: node) { found[job] = schema }
+    }
+    switch payloads.ofJobs {
+    case .one(let item): find(item.job)
+    case .listed(let jobs, _): jobs.forEach(find)
     }
     let byEvent = eventSchemas(of: payloads.events)
     guard !found.isEmpty || !byEvent.isEmpty else { return nil }
     let size = payloads.events.reduce(payloads.size) { $0 + 64 + $1.payload.count }
     // The repeat of a report creates nothing, and gets its first answer whatever the schemas say.
-    if let report = payloads.report, node.readMachine({ $0.isRunning(report) }) != true {
+    if let (execution, token) = payloads.report,
+      node.readMachine({ $0.isRunning(Complete(execution: execution, token: token)) }) != true
+    {
       return nil
     }
     return { [found] done in

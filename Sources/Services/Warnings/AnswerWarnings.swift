@@ -17,10 +17,11 @@ struct AnswerWarnings: Sendable {
 
   /// Nil without warnings, so that the answer is passed on as it is.
   init?<Answer: WireMessage>(
-    _ warnings: [String], in field: any WritableKeyPath<Answer, [String]> & Sendable
+    _ warnings: [String],
+    in field: @autoclosure () -> any WritableKeyPath<Answer, [String]> & Sendable
   ) {
     guard !warnings.isEmpty else { return nil }
-    self.init(Answer.self) { $0[keyPath: field] += warnings }
+    self.init(Answer.self) { [field = field()] in $0[keyPath: field] += warnings }
   }
 
   fileprivate func added(to answer: NodeAnswer) -> NodeAnswer {

@@ -82,7 +82,12 @@ extension EnqueueRequest: HasIdleFields {
 
 extension EnqueueRequest {
   var warnings: [String] {
-    var warnings = idleFieldWarnings()
+    // Most requests have neither, and the table would take longer than all other checks.
+    var warnings: [String] =
+      switch (target, deduplication) {
+      case (nil, nil): []
+      default: idleFieldWarnings()
+      }
     if let startByTime, startByTime != .epoch, startByTime <= Node.wallClock {
       warnings.append("start_by_time has passed, so an execution that has not started expires")
     }

@@ -264,7 +264,7 @@ final class WorkStream {
       lease: { [self] lease, _ in
         guard !isOver else { return }
         // The stream may have attached to another's session before access control was on.
-        if let session, node.standing(of: call, in: session) == .foreign {
+        if let session, node.isForeign(session, to: call) {
           return finish(Refusal.foreignSession.clientFailure)
         }
         // The lease is encoded already: it becomes field 1 of the response as it is.
@@ -334,8 +334,9 @@ final class WorkStream {
 
   /// `WorkResponse` with `lease` (field 1, a message) around an encoded lease.
   static func wrap(_ lease: Bytes) -> Bytes {
-    var bytes: Bytes = [0x0A]
+    var bytes: Bytes = []
     bytes.reserveCapacity(lease.count + 6)
+    bytes.append(0x0A)
     var length = lease.count
     while length >= 0x80 {
       bytes.append(UInt8(truncatingIfNeeded: length) | 0x80)
