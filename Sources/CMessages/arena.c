@@ -83,6 +83,8 @@ void *carillon_arena_allocate(size_t size) {
   return result;
 }
 
+size_t carillon_arena_left(void) { return this_arena.left; }
+
 int carillon_arena_is_over_budget(void) { return this_arena.over_budget; }
 
 static void *allocate(void *data, size_t size) {

@@ -9,7 +9,8 @@ protocol Carried: WireMessage {
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> { get }
   /// Whether a message of this type may contain one of its own type, at any depth.
   static var mayNest: Bool { get }
-  init(carrier: UnsafePointer<Carrier>) throws(MessageError)
+  /// Sets the fields of an empty message. An initializer would end with a copy of the whole value.
+  mutating func read(_ carrier: UnsafePointer<Carrier>) throws(MessageError)
   /// Fills `carrier`. Everything that it points to is in the arena.
   func fill(_ carrier: UnsafeMutablePointer<Carrier>)
 }
@@ -56,15 +57,18 @@ public enum Codec {
   /// The arena memory that each byte of a message adds: two bytes on the wire can become a struct
   /// of hundreds of bytes.
   static let arenaPerByte = 16
+  /// What a byte of filled structs can become on the wire: a negative `int32` has four bytes there, and
+  /// takes ten behind a tag of up to five.
+  static let maxPackedPerByte = 4
 
   @inline(__always)
-  static func decoded<Message: Carried>(
-    _ bytes: ArraySlice<UInt8>, as type: Message.Type
-  ) throws(Failure) -> Message {
+  static func decode<Message: Carried>(
+    _ bytes: ArraySlice<UInt8>, into message: inout Message
+  ) throws(Failure) {
     do {
       let carrier = try unsafe unpacked(bytes, Message.descriptor, mayNest: Message.mayNest)
       defer { carillon_arena_end() }
-      return try unsafe Message(carrier: carrier.assumingMemoryBound(to: Message.Carrier.self))
+      try unsafe message.read(carrier.assumingMemoryBound(to: Message.Carrier.self))
     } catch {
       throw error.failure(in: Message.typeName)
     }
@@ -111,6 +115,13 @@ public enum Codec {
   @inline(never)
   private static func packed(_ carrier: UnsafeRawPointer) -> Bytes {
     let base = unsafe carrier.assumingMemoryBound(to: ProtobufCMessage.self)
+    // Asking for the size visits every field once more, so a small message is packed first and copied.
+    let filled = Int.max - carillon_arena_left()
+    if filled <= 4_096 {
+      let buffer: UnsafeMutablePointer<UInt8> = unsafe Writing.allocate(maxPackedPerByte * filled)
+      let size = unsafe protobuf_c_message_pack(base, buffer)
+      return unsafe Bytes(UnsafeBufferPointer(start: buffer, count: size))
+    }
     let size = unsafe protobuf_c_message_get_packed_size(base)
     guard size > 0 else { return [] }
     return unsafe Bytes(unsafeUninitializedCapacity: size) { buffer, count in

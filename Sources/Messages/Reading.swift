@@ -38,7 +38,9 @@ enum Reading {
   ) throws(MessageError) -> Message? {
     guard let carrier = unsafe carrier else { return nil }
     do {
-      return try unsafe Message(carrier: carrier)
+      var message = Message()
+      try unsafe message.read(carrier)
+      return message
     } catch {
       throw error.inside(field)
     }
@@ -54,7 +56,8 @@ enum Reading {
     for place in 0..<count {
       guard let carrier = unsafe carriers[place] else { continue }
       do {
-        messages.append(try unsafe Message(carrier: carrier))
+        messages.append(Message())
+        try unsafe messages[messages.count - 1].read(carrier)
       } catch {
         throw error.inside(field, at: place)
       }

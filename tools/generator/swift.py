@@ -315,13 +315,14 @@ class Generator:
             "  }",
             "",
             "  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {",
-            "    self = try unsafe Codec.decoded(bytes, as: Self.self)",
+            "    self.init()",
+            "    try unsafe Codec.decode(bytes, into: &self)",
             "  }",
             "",
             # Each type has its own, because a method in an extension of the protocol would be called
             # through its witness, which copies and destroys the value once more.
             "  public init(decoding bytes: Bytes) throws(Failure) {",
-            "    self = try unsafe Codec.decoded(bytes[...], as: Self.self)",
+            "    try self.init(decoding: bytes[...])",
             "  }",
             "",
             "  public func encoded() -> Bytes { unsafe Codec.encoded(self) }",
@@ -362,8 +363,7 @@ class Generator:
         used = bool(lines)
         return [
             "@inline(never)",
-            f"init(carrier {'c' if used else '_'}: UnsafePointer<Carrier>) throws(MessageError) {{",
-            "  self.init()",
+            f"mutating func read(_ {'c' if used else '_'}: UnsafePointer<Carrier>) throws(MessageError) {{",
             *indented(lines),
             "}",
         ]

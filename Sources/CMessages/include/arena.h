@@ -16,6 +16,8 @@ void carillon_arena_begin(size_t budget);
 void carillon_arena_end(void);
 /* Aligned to 16 bytes; NULL over the budget or out of memory. */
 void *carillon_arena_allocate(size_t size);
+/* What is left of the budget. */
+size_t carillon_arena_left(void);
 /* Whether an allocation since `begin` exceeded the budget. */
 int carillon_arena_is_over_budget(void);
 /* For protobuf_c_message_unpack. */

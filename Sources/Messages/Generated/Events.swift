@@ -532,18 +532,18 @@ extension Event: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.offset = unsafe c.pointee.offset
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
@@ -673,18 +673,18 @@ extension PublishEventsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_events > 0 {
       self.events = try unsafe Reading.messages(c.pointee.n_events, c.pointee.events, "events")
     }
@@ -718,18 +718,18 @@ extension PublishEventsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_items > 0 {
       self.items = try unsafe Reading.messages(c.pointee.n_items, c.pointee.items, "items")
     }
@@ -760,18 +760,18 @@ extension PublishEventsResponse.Item: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.offset = unsafe c.pointee.offset
     if unsafe c.pointee.n_executions > 0 {
@@ -813,18 +813,18 @@ extension GetEventRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
   }
 
@@ -852,18 +852,18 @@ extension CancelEventRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event.len > 0 { self.event = try unsafe Reading.text(c.pointee.event, "event") }
   }
 
@@ -891,18 +891,18 @@ extension EventFilter: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_names > 0 {
       self.names = try unsafe Reading.texts(c.pointee.n_names, c.pointee.names, "names")
     }
@@ -951,18 +951,18 @@ extension ListEventsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -1019,18 +1019,18 @@ extension ListEventsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_events > 0 {
       self.events = try unsafe Reading.messages(c.pointee.n_events, c.pointee.events, "events")
     }
@@ -1090,18 +1090,18 @@ extension SubscribeRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     switch unsafe c.pointee.start_case.rawValue {
     case 1:
       self.start = .offset(unsafe c.pointee.offset)
@@ -1160,18 +1160,18 @@ extension SubscribeResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     switch unsafe c.pointee.item_case.rawValue {
     case 1:
       self.item = .event(try unsafe Reading.message(c.pointee.event, "event") ?? Event())
@@ -1224,18 +1224,18 @@ extension SubscribeResponse.Gap: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.firstOffset = unsafe c.pointee.first_offset
     self.lastOffset = unsafe c.pointee.last_offset
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
@@ -1272,18 +1272,18 @@ extension SubscribeResponse.Mark: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.offset = unsafe c.pointee.offset
     self.live = unsafe c.pointee.live != 0
   }
@@ -1312,18 +1312,18 @@ extension TraceEventRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.depth = unsafe c.pointee.depth
     self.limit = unsafe c.pointee.limit
@@ -1357,18 +1357,18 @@ extension TraceEventResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_nodes > 0 {
       self.nodes = try unsafe Reading.messages(c.pointee.n_nodes, c.pointee.nodes, "nodes")
     }
@@ -1402,18 +1402,18 @@ extension TraceEventResponse.Node: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
     self.depth = unsafe c.pointee.depth
@@ -1479,18 +1479,18 @@ extension TraceEventResponse.TracedEvent: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     self.offset = unsafe c.pointee.offset
     if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
@@ -1531,18 +1531,18 @@ extension TraceEventResponse.TracedExecution: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.state.len > 0 { self.state = try unsafe Reading.text(c.pointee.state, "state") }
     if unsafe c.pointee.duration != nil { self.duration = try unsafe Reading.timeout(c.pointee.duration, "duration") }
@@ -1600,18 +1600,18 @@ extension ReplayEventsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.firstOffset = unsafe c.pointee.first_offset
     self.lastOffset = unsafe c.pointee.last_offset
     if unsafe c.pointee.range != nil {
@@ -1687,18 +1687,18 @@ extension EventType: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.version = unsafe c.pointee.version
@@ -1838,18 +1838,18 @@ extension CreateEventTypeRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event_type != nil {
       self.eventType = try unsafe Reading.message(c.pointee.event_type, "event_type")
     }
@@ -1882,18 +1882,18 @@ extension GetEventTypeRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event_type.len > 0 { self.eventType = try unsafe Reading.text(c.pointee.event_type, "event_type") }
   }
 
@@ -1921,18 +1921,18 @@ extension ListEventTypesRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -1973,18 +1973,18 @@ extension ListEventTypesResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_event_types > 0 {
       self.eventTypes = try unsafe Reading.messages(c.pointee.n_event_types, c.pointee.event_types, "event_types")
     }
@@ -2020,18 +2020,18 @@ extension UpdateEventTypeRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event_type != nil {
       self.eventType = try unsafe Reading.message(c.pointee.event_type, "event_type")
     }
@@ -2072,18 +2072,18 @@ extension DeleteEventTypeRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.event_type.len > 0 { self.eventType = try unsafe Reading.text(c.pointee.event_type, "event_type") }
     self.expectedVersion = unsafe c.pointee.expected_version
     self.validateOnly = unsafe c.pointee.validate_only != 0

@@ -1424,18 +1424,18 @@ extension Execution: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
@@ -1794,18 +1794,18 @@ extension Waiting: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.reason = Waiting.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
     if unsafe c.pointee.detail.len > 0 { self.detail = try unsafe Reading.text(c.pointee.detail, "detail") }
     if unsafe c.pointee.n_on > 0 {
@@ -1857,18 +1857,18 @@ extension Attempt: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.number = unsafe c.pointee.number
     if unsafe c.pointee.worker.len > 0 { self.worker = try unsafe Reading.text(c.pointee.worker, "worker") }
     if unsafe c.pointee.session.len > 0 { self.session = try unsafe Reading.text(c.pointee.session, "session") }
@@ -1994,18 +1994,18 @@ extension DueTime: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.schedule.len > 0 { self.schedule = try unsafe Reading.text(c.pointee.schedule, "schedule") }
     self.scheduleVersion = unsafe c.pointee.schedule_version
     if unsafe c.pointee.due_time != nil { self.dueTime = try unsafe Reading.instant(c.pointee.due_time, "due_time") }
@@ -2079,18 +2079,18 @@ extension ExecutionProgress: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.percent = unsafe c.pointee.percent
     if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
@@ -2126,18 +2126,18 @@ extension ApprovalState: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.decision = ApprovalState.Decision(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.decision.rawValue))
     if unsafe c.pointee.by.len > 0 { self.by = try unsafe Reading.text(c.pointee.by, "by") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
@@ -2201,18 +2201,18 @@ extension EnqueueRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
     if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
@@ -2381,18 +2381,18 @@ extension EnqueueResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.disposition = EnqueueResponse.Disposition(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.disposition.rawValue))
     self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
@@ -2443,18 +2443,18 @@ extension EnqueueBatchRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_requests > 0 {
       self.requests = try unsafe Reading.messages(c.pointee.n_requests, c.pointee.requests, "requests")
     }
@@ -2486,18 +2486,18 @@ extension EnqueueBatchResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_responses > 0 {
       self.responses = try unsafe Reading.messages(c.pointee.n_responses, c.pointee.responses, "responses")
     }
@@ -2528,18 +2528,18 @@ extension GetExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.omitPayload = unsafe c.pointee.omit_payload != 0
     self.includeLogs = unsafe c.pointee.include_logs != 0
@@ -2573,18 +2573,18 @@ extension ListExecutionsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -2649,18 +2649,18 @@ extension ListExecutionsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_executions > 0 {
       self.executions = try unsafe Reading.messages(c.pointee.n_executions, c.pointee.executions, "executions")
     }
@@ -2711,18 +2711,18 @@ extension AwaitExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
   }
 
@@ -2750,18 +2750,18 @@ extension CancelExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
     if unsafe c.pointee.grace != nil { self.grace = try unsafe Reading.timeout(c.pointee.grace, "grace") }
@@ -2802,18 +2802,18 @@ extension DeleteExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.expectedVersion = unsafe c.pointee.expected_version
   }
@@ -2844,18 +2844,18 @@ extension RequeueExecutionsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.selection != nil {
       self.selection = try unsafe Reading.message(c.pointee.selection, "selection")
     }
@@ -2904,18 +2904,18 @@ extension RequeueExecutionsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_items > 0 {
       self.items = try unsafe Reading.messages(c.pointee.n_items, c.pointee.items, "items")
     }
@@ -2964,18 +2964,18 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.requeued_as.len > 0 { self.requeuedAs = try unsafe Reading.text(c.pointee.requeued_as, "requeued_as") }
     if unsafe c.pointee.error != nil {
@@ -3026,18 +3026,18 @@ extension DiscardExecutionsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.selection != nil {
       self.selection = try unsafe Reading.message(c.pointee.selection, "selection")
     }
@@ -3070,18 +3070,18 @@ extension CancelExecutionsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.selection != nil {
       self.selection = try unsafe Reading.message(c.pointee.selection, "selection")
     }
@@ -3124,18 +3124,18 @@ extension LogLine: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.offset = unsafe c.pointee.offset
     if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
     self.stream = LogLine.Stream(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.stream.rawValue))
@@ -3180,18 +3180,18 @@ extension ListLogsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.attempt = unsafe c.pointee.attempt
     self.stream = LogLine.Stream(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.stream.rawValue))
@@ -3236,18 +3236,18 @@ extension ListLogsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_lines > 0 {
       self.lines = try unsafe Reading.messages(c.pointee.n_lines, c.pointee.lines, "lines")
     }
@@ -3302,18 +3302,18 @@ extension FollowExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.position.len > 0 { self.position = try unsafe Reading.text(c.pointee.position, "position") }
     self.omitLogs = unsafe c.pointee.omit_logs != 0
@@ -3352,18 +3352,18 @@ extension FollowExecutionResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.position.len > 0 { self.position = try unsafe Reading.text(c.pointee.position, "position") }
     switch unsafe c.pointee.item_case.rawValue {
     case 2:
@@ -3434,18 +3434,18 @@ extension ListOutcomesRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
   }
@@ -3478,18 +3478,18 @@ extension ListOutcomesResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_minutes > 0 {
       self.minutes = try unsafe Reading.messages(c.pointee.n_minutes, c.pointee.minutes, "minutes")
     }
@@ -3520,18 +3520,18 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
     self.completed = unsafe c.pointee.completed
     self.failed = unsafe c.pointee.failed
@@ -3574,18 +3574,18 @@ extension GetFlowRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.depth = unsafe c.pointee.depth
     self.pageSize = unsafe c.pointee.page_size
@@ -3624,18 +3624,18 @@ extension FlowNode: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution != nil {
       self.execution = try unsafe Reading.message(c.pointee.execution, "execution")
     }
@@ -3706,18 +3706,18 @@ extension GetFlowResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_nodes > 0 {
       self.nodes = try unsafe Reading.messages(c.pointee.n_nodes, c.pointee.nodes, "nodes")
     }
@@ -3753,18 +3753,18 @@ extension ApproveExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
     self.revision = unsafe c.pointee.revision
@@ -3800,18 +3800,18 @@ extension RefuseExecutionRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
   }

@@ -145,18 +145,18 @@ extension Google.ErrorInfo: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
     if unsafe c.pointee.domain.len > 0 { self.domain = try unsafe Reading.text(c.pointee.domain, "domain") }
     if unsafe c.pointee.n_metadata > 0 {
@@ -200,18 +200,18 @@ extension Google.RetryInfo: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.retry_delay != nil { self.retryDelay = try unsafe Reading.timeout(c.pointee.retry_delay, "retry_delay") }
   }
 
@@ -238,18 +238,18 @@ extension Google.QuotaFailure: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_violations > 0 {
       self.violations = try unsafe Reading.messages(c.pointee.n_violations, c.pointee.violations, "violations")
     }
@@ -279,18 +279,18 @@ extension Google.QuotaFailure.Violation: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
@@ -322,18 +322,18 @@ extension Google.PreconditionFailure: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_violations > 0 {
       self.violations = try unsafe Reading.messages(c.pointee.n_violations, c.pointee.violations, "violations")
     }
@@ -363,18 +363,18 @@ extension Google.PreconditionFailure.Violation: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.type.len > 0 { self.type = try unsafe Reading.text(c.pointee.type, "type") }
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
@@ -411,18 +411,18 @@ extension Google.BadRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_field_violations > 0 {
       self.fieldViolations = try unsafe Reading.messages(c.pointee.n_field_violations, c.pointee.field_violations, "field_violations")
     }
@@ -452,18 +452,18 @@ extension Google.BadRequest.FieldViolation: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.field.len > 0 { self.field = try unsafe Reading.text(c.pointee.field, "field") }
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
   }
@@ -495,18 +495,18 @@ extension Google.ResourceInfo: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.resource_type.len > 0 { self.resourceType = try unsafe Reading.text(c.pointee.resource_type, "resource_type") }
     if unsafe c.pointee.resource_name.len > 0 { self.resourceName = try unsafe Reading.text(c.pointee.resource_name, "resource_name") }
     if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
@@ -548,18 +548,18 @@ extension Google.Help: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_links > 0 {
       self.links = try unsafe Reading.messages(c.pointee.n_links, c.pointee.links, "links")
     }
@@ -589,18 +589,18 @@ extension Google.Help.Link: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.description.len > 0 { self.description = try unsafe Reading.text(c.pointee.description, "description") }
     if unsafe c.pointee.url.len > 0 { self.url = try unsafe Reading.text(c.pointee.url, "url") }
   }

@@ -709,18 +709,18 @@ extension Job: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.id.len > 0 { self.id = try unsafe Reading.text(c.pointee.id, "id") }
     self.version = unsafe c.pointee.version
@@ -1100,18 +1100,18 @@ extension FlowStep: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.n_needs > 0 {
@@ -1157,18 +1157,18 @@ extension IndexedLabel: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.key.len > 0 { self.key = try unsafe Reading.text(c.pointee.key, "key") }
     if unsafe c.pointee.pointer.len > 0 { self.pointer = try unsafe Reading.text(c.pointee.pointer, "pointer") }
   }
@@ -1201,18 +1201,18 @@ extension EndedExecution: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
   }
@@ -1245,18 +1245,18 @@ extension CreateJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job != nil {
       self.job = try unsafe Reading.message(c.pointee.job, "job")
     }
@@ -1289,18 +1289,18 @@ extension GetJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
   }
 
@@ -1328,18 +1328,18 @@ extension ListJobsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.pageSize = unsafe c.pointee.page_size
     if unsafe c.pointee.page_token.len > 0 { self.pageToken = try unsafe Reading.text(c.pointee.page_token, "page_token") }
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -1385,18 +1385,18 @@ extension ListJobsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_jobs > 0 {
       self.jobs = try unsafe Reading.messages(c.pointee.n_jobs, c.pointee.jobs, "jobs")
     }
@@ -1447,18 +1447,18 @@ extension SummarizeJobsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.pageSize = unsafe c.pointee.page_size
     self.skip = unsafe c.pointee.skip
     if unsafe c.pointee.filter.len > 0 { self.filter = try unsafe Reading.text(c.pointee.filter, "filter") }
@@ -1512,18 +1512,18 @@ extension SummarizeJobsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_jobs > 0 {
       self.jobs = try unsafe Reading.messages(c.pointee.n_jobs, c.pointee.jobs, "jobs")
     }
@@ -1572,18 +1572,18 @@ extension JobSummary: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
     if unsafe c.pointee.queue.len > 0 { self.queue = try unsafe Reading.text(c.pointee.queue, "queue") }
@@ -1715,18 +1715,18 @@ extension JobSummary.Run: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
     self.state = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
     if unsafe c.pointee.end_time != nil { self.endTime = try unsafe Reading.instant(c.pointee.end_time, "end_time") }
@@ -1767,18 +1767,18 @@ extension ListJobDaysRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.module.len > 0 { self.module = try unsafe Reading.text(c.pointee.module, "module") }
   }
@@ -1811,18 +1811,18 @@ extension ListJobDaysResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_days > 0 {
       self.days = try unsafe Reading.messages(c.pointee.n_days, c.pointee.days, "days")
     }
@@ -1860,18 +1860,18 @@ extension ListJobDaysResponse.Day: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.start_time != nil { self.startTime = try unsafe Reading.instant(c.pointee.start_time, "start_time") }
     self.completed = unsafe c.pointee.completed
     self.failed = unsafe c.pointee.failed
@@ -1923,18 +1923,18 @@ extension UpdateJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job != nil {
       self.job = try unsafe Reading.message(c.pointee.job, "job")
     }
@@ -1975,18 +1975,18 @@ extension DeleteJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.liveExecutions = DeleteJobRequest.LiveExecutions(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.live_executions.rawValue))
     self.expectedVersion = unsafe c.pointee.expected_version
@@ -2023,18 +2023,18 @@ extension EnableJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.expectedVersion = unsafe c.pointee.expected_version
   }
@@ -2065,18 +2065,18 @@ extension DisableJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.expectedVersion = unsafe c.pointee.expected_version
     if unsafe c.pointee.note.len > 0 { self.note = try unsafe Reading.text(c.pointee.note, "note") }
@@ -2112,18 +2112,18 @@ extension ExecuteJobRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     if unsafe c.pointee.payload.len > 0 { self.payload = unsafe Reading.bytes(c.pointee.payload) }
     if unsafe c.pointee.content_type.len > 0 { self.contentType = try unsafe Reading.text(c.pointee.content_type, "content_type") }
@@ -2204,18 +2204,18 @@ extension ApplyJobsRequest: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_jobs > 0 {
       self.jobs = try unsafe Reading.messages(c.pointee.n_jobs, c.pointee.jobs, "jobs")
     }
@@ -2257,18 +2257,18 @@ extension ApplyJobsResponse: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.n_items > 0 {
       self.items = try unsafe Reading.messages(c.pointee.n_items, c.pointee.items, "items")
     }
@@ -2299,18 +2299,18 @@ extension ApplyJobsResponse.Item: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.change = ApplyJobsResponse.Item.Change(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.change.rawValue))
     if unsafe c.pointee.n_changed_fields > 0 {

@@ -137,18 +137,18 @@ extension Google.AnyMessage: @unsafe Carried {
   }
 
   public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes, as: Self.self)
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
   }
 
   public init(decoding bytes: Bytes) throws(Failure) {
-    self = try unsafe Codec.decoded(bytes[...], as: Self.self)
+    try self.init(decoding: bytes[...])
   }
 
   public func encoded() -> Bytes { unsafe Codec.encoded(self) }
 
   @inline(never)
-  init(carrier c: UnsafePointer<Carrier>) throws(MessageError) {
-    self.init()
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     if unsafe c.pointee.type_url.len > 0 { self.typeUrl = try unsafe Reading.text(c.pointee.type_url, "type_url") }
     if unsafe c.pointee.value.len > 0 { self.value = unsafe Reading.bytes(c.pointee.value) }
   }

@@ -17,8 +17,13 @@ public enum ReportRules {
   /// Parts of letters, digits, `_` and `-`, separated by dots.
   public static func isEventName(_ name: String) -> Bool {
     guard name.utf8.count <= longestEventName else { return false }
-    return name.utf8.split(separator: UInt8(ascii: "."), omittingEmptySubsequences: false)
-      .allSatisfy { part in !part.isEmpty && part.allSatisfy(isWord) }
+    var isInWord = false
+    for byte in name.utf8 {
+      let isDot = byte == UInt8(ascii: ".")
+      guard isDot ? isInWord : isWord(byte) else { return false }
+      isInWord = !isDot
+    }
+    return isInWord
   }
 
   private static func isWord(_ byte: UInt8) -> Bool {
