@@ -158,7 +158,7 @@ struct StoppedNode: ~Copyable {
   }
 
   private static func last(
-    _ recovered: RecoveredLog, _ machine: borrowing StateMachine, _ path: String
+    _ recovered: RecoveredLog, _ machine: StateMachine, _ path: String
   ) throws(RecoveryFailure) -> LogPosition {
     let applied = LogPosition(term: machine.term, index: machine.index)
     switch recovered.fit(applied: applied) {

@@ -96,7 +96,7 @@ enum StoredState {
 
   /// The member records as of entry `last`. Reads the log's entries without applying them.
   static func members(
-    _ machine: borrowing StateMachine, _ log: borrowing RaftLog, through last: LogIndex
+    _ machine: StateMachine, _ log: borrowing RaftLog, through last: LogIndex
   ) throws(RecoveryFailure) -> [MemberRecord] {
     var records = machine.allMembers
     var index = machine.index

@@ -34,7 +34,7 @@ public struct Scheduler: Sendable {
   ///     and deadlines continue by the median of the other clocks. A machine that is held decides
   ///     no due time either.
   public mutating func decide(
-    about machine: borrowing StateMachine, now: Instant, fires: Bool
+    about machine: StateMachine, now: Instant, fires: Bool
   ) -> Decisions {
     var decisions = Decisions()
     calendar.setZones(machine.zones)
@@ -51,7 +51,7 @@ public struct Scheduler: Sendable {
   }
 
   private mutating func planWindows(
-    _ machine: borrowing StateMachine, _ now: Instant, _ decisions: inout Decisions
+    _ machine: StateMachine, _ now: Instant, _ decisions: inout Decisions
   ) {
     for queue in machine.queuesToPlan(at: now, limit: Scheduler.maxPlans) {
       let plan = Exclusions(queue.windows) { calendar.zone($0) }.plan(at: now)
@@ -62,7 +62,7 @@ public struct Scheduler: Sendable {
   }
 
   /// Computes the next due times of schedules that have none.
-  private mutating func compute(_ machine: borrowing StateMachine, _ decisions: inout Decisions) {
+  private mutating func compute(_ machine: StateMachine, _ decisions: inout Decisions) {
     guard machine.hasUncomputedSchedules else { return }
     let limit = calendar.work + DueCalendar.maxWork
     let items = machine.uncomputedSchedules(limit: Scheduler.mostDecisions).compactMap { schedule in
@@ -75,7 +75,7 @@ public struct Scheduler: Sendable {
 
   /// Decides the due times that have come, oldest first over all schedules.
   private mutating func decideDueTimes(
-    _ machine: borrowing StateMachine, _ now: Instant, _ decisions: inout Decisions
+    _ machine: StateMachine, _ now: Instant, _ decisions: inout Decisions
   ) {
     var fires: [FireCommand] = []
     var dueTimes = 0
@@ -99,7 +99,7 @@ public struct Scheduler: Sendable {
   /// The decisions for one schedule: all missed due times as one range, then each late one on its
   /// own. A range ends where a freeze begins or ends, and the next call continues from there.
   private mutating func decideDueTimes(
-    of schedule: ScheduleState, in machine: borrowing StateMachine, _ now: Instant,
+    of schedule: ScheduleState, in machine: StateMachine, _ now: Instant,
     _ fires: inout [FireCommand]
   ) {
     guard var due = schedule.next, due <= now else { return }
@@ -188,7 +188,7 @@ public struct Scheduler: Sendable {
   /// bytes are not a bundle. The bundle has to be verified already. O(schedules), so it is not for
   /// every turn of the event loop.
   public static func moves(
-    of machine: borrowing StateMachine, to bundle: Bytes
+    of machine: StateMachine, to bundle: Bytes
   ) -> [NextDue]? {
     var zones = ZoneState()
     zones.bundle = bundle

@@ -94,11 +94,15 @@ public struct StateMachine: Sendable {
   // MARK: The entry that is being applied
 
   var entry = EntryContext()
+  /// Of the execution that was created last.
+  var prefixes = NewExecutionPrefixes()
 
   /// Known bugs that tests switch on; empty otherwise.
   package var mutations: StateMutations = []
   /// Entries applied since this value was created; only the mutation `dependsOnLife` uses it.
   var age: UInt64 = 0
+
+  private let passedByReference = PassedByReference()
 
   public init() {}
 
@@ -122,8 +126,10 @@ public struct StateMachine: Sendable {
     time = reader.time
     entry = EntryContext(index: index, seed: reader.seed, firstEvent: events.next)
     entry.takesSmallStep = reader.takesSmallStep
+    prefixes.invalidate()
     if version <= Version2.last {
       applyReleased(&reader, &output)
+      output.mayHaveFired = true
     } else {
       advanceTime(&output)
       output.recordSize(of: .tick, since: firstChange)
@@ -131,20 +137,21 @@ public struct StateMachine: Sendable {
     // If a command raises the version, the new version applies the rest of the entry.
     while output.unknown == nil, let item = reader.next() {
       let before = output.changes.count
+      if item.kind == CommandKind.fire.rawValue { output.mayHaveFired = true }
       output.outcomes.append(run(item, &output))
-      output.recordSize(of: CommandKind(rawValue: item.kind), since: before, bytes: item.body.count)
+      output.recordSize(of: CommandKind(rawValue: item.kind), since: before, bytes: item.bodySize)
       if output.outcomes.count % ApplyOutput.commandInterval == 0 { output.onProgress?() }
     }
     guard output.unknown == nil else { return }
     precondition(!reader.isDamaged, "entry \(index) ends within a command")
     if version > Version2.last { finishEntry(&output) }
-    updateDigest(batch, output.changes[firstChange...], before)
+    updateDigest(batch, output.changes, from: firstChange, before)
   }
 
   /// Advances past an entry without commands: a term's no-op, or a configuration.
   public mutating func advance(index: LogIndex, term: Term) {
     begin(index, term)
-    updateDigest([], [], digestVersion)
+    updateDigest([], ChangeList(), from: 0, digestVersion)
   }
 
   private mutating func begin(_ index: LogIndex, _ term: Term) {
@@ -158,8 +165,11 @@ public struct StateMachine: Sendable {
 
   /// The digest needs no old values: equal logs that made equal changes give equal chains. Nodes
   /// that run different machine versions get different digests, even if their changes are equal.
-  mutating func updateDigest(_ batch: Bytes, _ changes: ArraySlice<Change>, _ version: UInt32) {
+  mutating func updateDigest(
+    _ batch: Bytes, _ changes: ChangeList, from first: Int, _ version: UInt32
+  ) {
     var head = Bytes()
+    head.reserveCapacity(36)
     head.append(littleEndian: digest.high)
     head.append(littleEndian: digest.low)
     head.append(littleEndian: index.rawValue)
@@ -167,10 +177,11 @@ public struct StateMachine: Sendable {
     if version > StateMachine.firstVersion { head.append(littleEndian: version) }
     var hash = Hash128(of: head)
     hash = Hash128(of: batch, seed: hash.high ^ hash.low)
-    for change in changes {
-      let key = Hash128(of: change.key, seed: hash.high)
-      if let value = change.value {
-        let body = Hash128(of: value, seed: hash.low)
+    let arena = changes.arena
+    for row in changes.rows[first...] {
+      let key = arena.hash(of: row.key, seed: hash.high)
+      if row.action != .delete {
+        let body = arena.hash(of: row.value, seed: hash.low)
         hash = Hash128(high: key.high ^ body.low, low: key.low &+ body.high &* 31)
       } else {
         hash = Hash128(high: key.high, low: ~key.low)

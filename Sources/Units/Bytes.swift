@@ -74,47 +74,48 @@ extension Array where Element == UInt8 {
 /// Reads fixed-width values from bytes; every read returns nil if bytes are missing.
 public struct ByteReader: Sendable {
   public let bytes: ArraySlice<UInt8>
+  @usableFromInline var offset: Int
+
   /// The index in `bytes` of the next byte to read.
-  public private(set) var position: Int
+  @inlinable public var position: Int { offset }
 
   public init(_ bytes: ArraySlice<UInt8>) {
     self.bytes = bytes
-    self.position = bytes.startIndex
+    self.offset = bytes.startIndex
   }
 
   public init(_ bytes: Bytes) { self.init(bytes[...]) }
 
-  public var remaining: Int { bytes.endIndex - position }
+  @inlinable public var remaining: Int { bytes.endIndex - position }
 
   /// The next value in little-endian order. If bytes are missing, returns nil and consumes nothing.
-  @inlinable
+  @inlinable @inline(__always)
   public mutating func littleEndian<Value: FixedWidthInteger>(_ type: Value.Type) -> Value? {
     let width = Value.bitWidth / 8
-    guard let slice = take(width) else { return nil }
-    var value: Value = 0
-    for byte in slice.reversed() {
-      value = (Value.bitWidth == 8 ? 0 : value << 8) | Value(truncatingIfNeeded: byte)
+    guard width <= remaining else { return nil }
+    let start = offset - bytes.startIndex
+    offset += width
+    return unsafe bytes.withUnsafeBytes {
+      unsafe Value(littleEndian: $0.loadUnaligned(fromByteOffset: start, as: Value.self))
     }
-    return value
   }
 
   /// The next value in big-endian order. If bytes are missing, returns nil and consumes nothing.
   @inlinable
   public mutating func bigEndian<Value: FixedWidthInteger>(_ type: Value.Type) -> Value? {
-    let width = Value.bitWidth / 8
-    guard let slice = take(width) else { return nil }
-    var value: Value = 0
-    for byte in slice {
-      value = (Value.bitWidth == 8 ? 0 : value << 8) | Value(truncatingIfNeeded: byte)
-    }
-    return value
+    littleEndian(type)?.byteSwapped
+  }
+
+  /// Like `take`, but returns the indexes in `bytes`.
+  @inlinable @inline(__always)
+  public mutating func skip(_ count: Int) -> Range<Int>? {
+    guard count >= 0, count <= remaining else { return nil }
+    offset += count
+    return offset - count..<offset
   }
 
   /// The next `count` bytes. If fewer are left, returns nil and consumes nothing.
   public mutating func take(_ count: Int) -> ArraySlice<UInt8>? {
-    guard count >= 0, count <= remaining else { return nil }
-    let start = position
-    position += count
-    return bytes[start..<position]
+    skip(count).map { bytes[$0] }
   }
 }

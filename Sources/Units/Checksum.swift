@@ -36,7 +36,7 @@ public struct Hash128: Hashable, Comparable, Sendable, CustomStringConvertible {
     self.low = low
   }
 
-  public static let zero = Hash128(high: 0, low: 0)
+  @inlinable public static var zero: Hash128 { Hash128(high: 0, low: 0) }
 
   public init(of bytes: borrowing Bytes, seed: UInt64 = 0) {
     self = unsafe bytes.withUnsafeBytes { buffer in unsafe Hash128(of: buffer, seed: seed) }

@@ -10,8 +10,8 @@ public struct Instant: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   public init(seconds: Int64) { self.microseconds = seconds * 1_000_000 }
 
-  public static let epoch = Instant(microseconds: 0)
-  public static let distantFuture = Instant(microseconds: .max)
+  @inlinable public static var epoch: Instant { Instant(microseconds: 0) }
+  @inlinable public static var distantFuture: Instant { Instant(microseconds: .max) }
 
   /// Whole seconds since the epoch, rounded down.
   public var seconds: Int64 {

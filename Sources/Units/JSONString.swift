@@ -17,6 +17,23 @@ public enum JSONString {
     text.withUTF8 { unsafe append(buffer: $0, style, to: &bytes) }
   }
 
+  public static func append(_ text: String, style: Style, to arena: inout ByteArena) {
+    var text = text
+    guard text.withUTF8({ unsafe $0.allSatisfy(isPlain) }) else {
+      var bytes = Bytes()
+      append(text, style: style, to: &bytes)
+      return arena.append(bytes)
+    }
+    arena.append(UInt8(ascii: "\""))
+    arena.append(utf8: text)
+    arena.append(UInt8(ascii: "\""))
+  }
+
+  /// Whether every style leaves the byte as it is.
+  private static func isPlain(_ byte: UInt8) -> Bool {
+    byte >= 0x20 && byte < 0x7F && byte != 0x22 && byte != 0x5C
+  }
+
   /// Appends valid UTF-8 in quotes.
   public static func append(utf8 text: ArraySlice<UInt8>, to bytes: inout Bytes) {
     unsafe text.withUnsafeBufferPointer { unsafe append(buffer: $0, .standard, to: &bytes) }
@@ -37,7 +54,7 @@ public enum JSONString {
     while index < text.count {
       let byte = unsafe text[index]
       index += 1
-      if byte >= 0x20, byte < 0x7F, byte != 0x22, byte != 0x5C { continue }
+      if isPlain(byte) { continue }
       let runEnd = index - 1
       var scalar = UInt16(byte)
       switch (byte, style) {

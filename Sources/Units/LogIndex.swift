@@ -4,7 +4,7 @@ public struct LogIndex: Hashable, Comparable, Sendable, CustomStringConvertible 
 
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
-  public static let zero = LogIndex(0)
+  @inlinable public static var zero: LogIndex { LogIndex(0) }
 
   public func next() -> LogIndex { LogIndex(rawValue + 1) }
 

@@ -15,19 +15,23 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Reads 13 characters, in either case, with Crockford's aliases (I and L are 1, O is 0).
   /// Nil for anything else.
   public init?(text: String) {
-    var value: UInt64 = 0
-    var count = 0
-    for byte in text.utf8 {
-      guard let digit = RecordID.digit(byte), count < 13 else { return nil }
-      if count == 0 && digit > 0xF { return nil }
-      value = value << 5 | UInt64(digit)
-      count += 1
+    guard text.utf8.count == 13 else { return nil }
+    var text = text
+    let digits = RecordID.digits
+    let value = text.withUTF8 { bytes -> UInt64? in
+      var value: UInt64 = 0
+      for place in 0..<13 {
+        let digit = unsafe digits[Int(bytes[place])]
+        guard digit < (place == 0 ? 16 : 32) else { return nil }
+        value = value << 5 | UInt64(digit)
+      }
+      return value
     }
-    guard count == 13 else { return nil }
+    guard let value else { return nil }
     self.rawValue = value
   }
 
-  public static let none = RecordID(0)
+  @inlinable public static var none: RecordID { RecordID(0) }
 
   public var index: LogIndex { LogIndex(rawValue >> 16) }
   public var position: UInt16 { UInt16(truncatingIfNeeded: rawValue) }
@@ -48,6 +52,8 @@ public struct RecordID: Hashable, Comparable, Sendable, CustomStringConvertible 
   public var description: String { text }
 
   private static let alphabet = Array("0123456789ABCDEFGHJKMNPQRSTVWXYZ".utf8)
+  /// By byte; 255 for one that is no digit.
+  private static let digits = (0...UInt8.max).map { digit($0) ?? .max }
 
   private static func digit(_ byte: UInt8) -> UInt8? {
     switch byte {

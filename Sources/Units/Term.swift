@@ -6,7 +6,7 @@ public struct Term: Hashable, Comparable, Sendable, CustomStringConvertible {
   public init(_ rawValue: UInt64) { self.rawValue = rawValue }
 
   /// The term before any election; no entry has it.
-  public static let zero = Term(0)
+  @inlinable public static var zero: Term { Term(0) }
 
   public func next() -> Term { Term(rawValue + 1) }
 

@@ -4,7 +4,7 @@ public struct Timeout: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   public init(microseconds: Int64) { self.microseconds = microseconds }
 
-  public static let zero = Timeout(microseconds: 0)
+  @inlinable public static var zero: Timeout { Timeout(microseconds: 0) }
 
   public static func microseconds(_ count: Int64) -> Timeout { Timeout(microseconds: count) }
   public static func milliseconds(_ count: Int64) -> Timeout {
@@ -68,8 +68,8 @@ public struct Monotonic: Hashable, Comparable, Sendable {
 
   public init(nanoseconds: UInt64) { self.nanoseconds = nanoseconds }
 
-  public static let zero = Monotonic(nanoseconds: 0)
-  public static let distantFuture = Monotonic(nanoseconds: .max)
+  @inlinable public static var zero: Monotonic { Monotonic(nanoseconds: 0) }
+  @inlinable public static var distantFuture: Monotonic { Monotonic(nanoseconds: .max) }
 
   public static func < (left: Monotonic, right: Monotonic) -> Bool {
     left.nanoseconds < right.nanoseconds

@@ -21,7 +21,7 @@ public struct Coverage: Sendable {
   ///   its operation, which then keeps the refusal.
   public mutating func add(
     _ kinds: [CommandKind], _ outcomes: [CommandOutcome], operations: [RecordID],
-    _ machine: borrowing StateMachine
+    _ machine: StateMachine
   ) {
     let version = machine.version
     var refusals: [String] = []

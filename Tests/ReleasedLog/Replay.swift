@@ -45,7 +45,7 @@ extension ReleasedLog {
 
   /// How the results of an entry differ from the recorded ones; nil if they do not.
   private static func difference(
-    _ entry: Entry, _ kinds: [CommandKind], _ machine: borrowing StateMachine, _ output: ApplyOutput
+    _ entry: Entry, _ kinds: [CommandKind], _ machine: StateMachine, _ output: ApplyOutput
   ) -> String? {
     let isSameState = machine.digest == entry.digest
     let isSameAnswer =

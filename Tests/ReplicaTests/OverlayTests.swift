@@ -145,108 +145,46 @@ import Units
     #expect(overlay.freeze().changes == [Change(key: key, value: nil, isFresh: false)])
   }
 
-  @Test func oldLayerIsFreedInPieces() {
-    var overlay = Overlay()
-    func put(_ numbers: Range<UInt64>) {
-      for number in numbers {
-        overlay.put(Change(key: Keys.key(.live, number), value: [1], isFresh: true))
+  /// Keys of any length that differ only behind their prefix, or by zeros at their end.
+  @Test(arguments: 0..<20 as Range<UInt64>) func similarKeysAreToldApart(_ seed: UInt64) {
+    var generator = SeededGenerator(seed: seed)
+    var (overlay, truth) = (Overlay(), [Bytes: Bytes]())
+    for round in UInt8(0)..<20 {
+      var changes = ChangeList()
+      for place in UInt8(0)..<20 {
+        var key =
+          [UInt8(1 + generator.below(2))] + Bytes(repeating: 0, count: Int(generator.below(28)))
+        if generator.below(2) == 0 { key.append(0xFF) }
+        changes.append(Change(key: key, value: [round, place], isFresh: false))
+        truth[key] = [round, place]
       }
+      overlay.put(changes)
+      guard generator.below(4) == 0 else { continue }
+      let found = overlay.scan(
+        Keys.Range(lower: [1, 0, 0], upper: [2, 0]), reversed: true, limit: .max)
+      let wanted = truth.keys.filter {
+        !$0.lexicographicallyPrecedes([1, 0, 0]) && $0.lexicographicallyPrecedes([2, 0])
+      }
+      #expect(found.map(\.key) == wanted.sorted { $1.lexicographicallyPrecedes($0) })
     }
-    for numbers in [UInt64(0)..<5_000, 5_000..<5_001] {
-      put(numbers)
-      #expect(!overlay.freeze().deletes)
-      overlay.markWritten()
-    }
-    #expect(overlay.retiredCount == 5_000)
-    #expect(overlay.get(Keys.key(.live, 0)) == .unknown)
-    overlay.freeSome()
-    #expect((2_500..<5_000).contains(overlay.retiredCount))
-    for _ in 0..<10 { overlay.freeSome() }
-    #expect(overlay.retiredCount == 0)
+    #expect(truth.allSatisfy { overlay.get($0.key) == .value($0.value) })
+    #expect(
+      overlay.freeze().changes.map(\.key) == truth.keys.sorted { $0.lexicographicallyPrecedes($1) })
+  }
+}
+
+extension Overlay {
+  fileprivate mutating func put(_ change: Change) {
+    var changes = ChangeList()
+    changes.append(change)
+    put(changes)
   }
 }
 
 extension OverlayLayer {
   fileprivate var changes: [Change] {
     var changes: [Change] = []
-    forEachChange { changes.append(Change(key: $0, value: $1, isFresh: false)) }
+    forEachChange { changes.append(Change($0, in: $1)) }
     return changes
-  }
-}
-
-@Suite struct PayloadWindowTests {
-  @Test func windowHoldsTheEndOfTheLog() {
-    var window = PayloadWindow(next: LogIndex(5))
-    for index in 5..<15 { window.append([UInt8(index), 0], at: LogIndex(UInt64(index))) }
-    window.truncate(from: LogIndex(13))
-    #expect(window.payload(at: LogIndex(12)) == [12, 0])
-    #expect(window.payload(at: LogIndex(13)) == nil)
-    window.evict(to: 6, upTo: LogIndex(8))
-    #expect(window.first == LogIndex(9) && window.bytes == 8)
-    window.truncate(from: LogIndex(3))
-    #expect(window.next == LogIndex(3) && window.bytes == 0)
-  }
-}
-
-@Suite struct LeaderClockTests {
-  private let base = Instant(seconds: 1_000_000)
-
-  private func read(
-    _ offsets: [Int64], own: Int64, voters: Int
-  ) -> (Instant, Bool)? {
-    var clock = LeaderClock()
-    let now = Monotonic(nanoseconds: 10_000_000_000)
-    for (place, offset) in offsets.enumerated() {
-      clock.record(
-        base + .milliseconds(offset), of: NodeID(UInt64(place + 2)), sentAt: now, now: now)
-    }
-    let reading = clock.read(
-      own: NodeID(1), clock: base + .milliseconds(own),
-      voters: (1...UInt64(voters)).map { NodeID($0) }, now: now, tolerance: .milliseconds(500),
-      age: .seconds(5))
-    return reading.map { ($0.time, $0.isRight) }
-  }
-
-  @Test func timeNeedsTheClocksOfAMajority() {
-    #expect(read([], own: 0, voters: 3) == nil)
-    #expect(read([], own: 0, voters: 1)?.1 == true)
-    #expect(read([0], own: 0, voters: 4) == nil)
-  }
-
-  @Test func ownClockCountsIfNearTheOthersAndElseTheLowerMedian() {
-    #expect(read([0, 100], own: 400, voters: 3)?.0 == base + .milliseconds(400))
-    #expect(read([0, 100], own: 900, voters: 3).map { [$0.0] } == [base + .milliseconds(100)])
-    #expect(read([0, 100], own: 900, voters: 3)?.1 == false)
-    #expect(read([0, 0], own: -900, voters: 3)?.0 == base)
-    // Of two clocks the lower one counts.
-    #expect(read([0], own: 700, voters: 3)?.0 == base)
-  }
-
-  @Test func clockSamplesAdvanceWithTimeUntilTheyExpire() {
-    var clock = LeaderClock()
-    let then = Monotonic(nanoseconds: 10_000_000_000)
-    clock.record(base, of: NodeID(2), sentAt: then, now: then)
-    func reading(after span: Timeout) -> LeaderClock.Reading? {
-      clock.read(
-        own: NodeID(1), clock: base + span + .seconds(2), voters: [NodeID(1), NodeID(2)],
-        now: then + span, tolerance: .milliseconds(500), age: .seconds(5))
-    }
-    #expect(reading(after: .seconds(4))?.time == base + .seconds(4))
-    #expect(clock.offSince == then + .seconds(4))
-    #expect(reading(after: .seconds(5)) == nil)
-  }
-
-  @Test func clockDistanceIsAbsoluteAndNeedsARecentSample() {
-    var clock = LeaderClock()
-    let then = Monotonic(nanoseconds: 10_000_000_000)
-    clock.record(base, of: NodeID(2), sentAt: then, now: then)
-    for offset in [Timeout.seconds(-2), .seconds(2)] {
-      let distance = clock.distance(
-        of: NodeID(2), from: base + offset, now: then, age: .seconds(5))
-      #expect(distance == .seconds(2))
-    }
-    let later = then + .seconds(5)
-    #expect(clock.distance(of: NodeID(2), from: base, now: later, age: .seconds(5)) == nil)
-    #expect(clock.distance(of: NodeID(3), from: base, now: then, age: .seconds(5)) == nil)
   }
 }

@@ -16,16 +16,20 @@ public struct StoreChanges: Sendable {
   /// False if no record of the store is deleted.
   public var deletes: Bool { layer.deletes }
 
-  /// Calls `body` for each change, in the order of the keys. No value means that the key is deleted.
-  public func forEachChange(_ body: (_ key: Bytes, _ value: Bytes?) -> Void) {
+  /// Calls `body` for each change, in the order of the keys, with the arena that has its bytes.
+  public func forEachChange(_ body: (ChangeList.Row, ByteArena) -> Void) {
     // The meta record's key is below all others.
-    body(Keys.meta, meta)
-    layer.forEachChange { key, value in if value != nil || !losesDeletes { body(key, value) } }
+    var first = ChangeList()
+    first.append(Change(key: Keys.meta, value: meta, isFresh: false))
+    body(first.rows[0], first.arena)
+    layer.forEachChange { row, arena in
+      if row.action != .delete || !losesDeletes { body(row, arena) }
+    }
   }
 
   public func sorted() -> [Change] {
     var changes: [Change] = []
-    forEachChange { changes.append(Change(key: $0, value: $1, isFresh: false)) }
+    forEachChange { changes.append(Change($0, in: $1)) }
     return changes
   }
 }

@@ -1,28 +1,21 @@
-import Units
-
 /// A hash table that finds entries in an array by their keys, which only the array holds. It uses
 /// open addressing with linear probing, and is at most half full. A cell has half of its key's
 /// hash, so that a lookup hardly ever compares a wrong key, and growing compares none. Keys are
 /// never removed, and there is no iteration.
 struct KeyTable: Sendable {
   /// The upper half is the hash's upper half, the lower one the place plus one; 0 is empty.
-  private var cells: ContiguousArray<UInt64>
+  private var cells: ContiguousArray<UInt64> = []
   private var count = 0
 
-  init(expecting expected: Int = 0) {
-    var size = 64
-    while size < expected * 2 { size *= 2 }
-    cells = ContiguousArray(repeating: 0, count: expected == 0 ? 0 : size)
-  }
+  init() {}
 
-  /// - Parameter key: the key of the entry at a place.
+  /// - Parameter hasKey: whether the entry at a place has the wanted key.
   @inline(__always)
-  func find(_ wanted: Bytes, at key: (Int32) -> Bytes) -> Int32? {
+  func find(_ hash: UInt64, where hasKey: (Int32) -> Bool) -> Int32? {
     guard count > 0 else { return nil }
-    let hash = Hash128(of: wanted).low
     var cell = KeyTable.start(hash, cells.count)
     while cells[cell] != 0 {
-      if let place = KeyTable.place(in: cells[cell], hash), key(place) == wanted { return place }
+      if let place = KeyTable.place(in: cells[cell], hash), hasKey(place) { return place }
       cell = (cell + 1) & (cells.count - 1)
     }
     return nil
@@ -30,12 +23,11 @@ struct KeyTable: Sendable {
 
   /// Returns the place of a known key. Adds an unknown key with `place`, and returns nil.
   @inline(__always)
-  mutating func find(_ wanted: Bytes, orAdd place: Int32, at key: (Int32) -> Bytes) -> Int32? {
+  mutating func find(_ hash: UInt64, orAdd place: Int32, where hasKey: (Int32) -> Bool) -> Int32? {
     if 2 * (count + 1) > cells.count { grow() }
-    let hash = Hash128(of: wanted).low
     var cell = KeyTable.start(hash, cells.count)
     while cells[cell] != 0 {
-      if let known = KeyTable.place(in: cells[cell], hash), key(known) == wanted { return known }
+      if let known = KeyTable.place(in: cells[cell], hash), hasKey(known) { return known }
       cell = (cell + 1) & (cells.count - 1)
     }
     cells[cell] = hash & 0xFFFF_FFFF_0000_0000 | UInt64(UInt32(bitPattern: place + 1))

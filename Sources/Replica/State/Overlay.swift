@@ -11,9 +11,6 @@ struct Overlay: Sendable {
   private var active = OverlayLayer()
   private var frozen: OverlayLayer?
   private var written: OverlayLayer?
-  /// What is left of the layer that was written before that one. Freeing it at once would block the
-  /// event loop for several milliseconds.
-  private var retired = OverlayLayer.Retired()
 
   init() {}
 
@@ -25,24 +22,14 @@ struct Overlay: Sendable {
   /// Changes of both layers.
   var total: Int { active.count + (frozen?.count ?? 0) }
 
-  @inline(__always)
-  mutating func put(_ change: Change) { active.put(change) }
+  mutating func put(_ changes: ChangeList) { active.put(changes) }
 
-  /// Entries that only wait to be freed.
-  var retiredCount: Int { retired.count }
-
-  /// Called in every turn; takes up to half a millisecond. Smaller pieces are used again before the
-  /// allocator has joined them, which scatters new records and slows apply.
-  mutating func freeSome() { retired.free(2_048) }
-
-  /// Freezes the active layer and returns it. It stays readable until `markWritten`. O(1), apart from
-  /// allocating the next layer.
+  /// Freezes the active layer and returns it. It stays readable until `markWritten`. O(1).
   ///
   /// - Precondition: no layer is frozen.
   mutating func freeze() -> OverlayLayer {
     precondition(frozen == nil, "a layer is frozen: it has to be written first")
-    // The next one will hold about as much.
-    var layer = OverlayLayer(expecting: active.count)
+    var layer = OverlayLayer()
     swap(&layer, &active)
     frozen = layer
     return layer
@@ -50,7 +37,6 @@ struct Overlay: Sendable {
 
   /// Called when the store has the frozen layer.
   mutating func markWritten() {
-    if let old = written.take() { retired = old.retire() }
     written = frozen
     frozen = nil
   }
@@ -60,7 +46,6 @@ struct Overlay: Sendable {
     active = OverlayLayer()
     frozen = nil
     written = nil
-    retired = OverlayLayer.Retired()
   }
 
   /// What the overlay knows of a key.
@@ -72,6 +57,7 @@ struct Overlay: Sendable {
   }
 
   func get(_ key: Bytes) -> Known {
+    let key = OverlayKey(key)
     let known = active.get(key)
     if known != .unknown { return known }
     if let known = frozen?.get(key), known != .unknown { return known }
@@ -97,7 +83,7 @@ struct Overlay: Sendable {
     while values < limit {
       let new = active.peek(&newer)
       var old: Item?
-      if var cursor = older {
+      if var cursor = older.take() {
         old = frozen?.peek(&cursor)
         older = cursor
       }

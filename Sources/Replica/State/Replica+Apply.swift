@@ -55,7 +55,7 @@ extension Replica {
     if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
-    for change in output.changes { overlay.put(change) }
+    overlay.put(output.changes)
     pauseWrites(afterChanges: output.changes.count)
     let grants = output.notices.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)

@@ -45,7 +45,6 @@ struct StoreProgress: Sendable {
 /// boundary at or below `Raft.persistedIndex`.
 extension Replica {
   mutating func writeAndFlushIfDue() {
-    overlay.freeSome()
     guard !snapshots.isInstalling else { return }
     if isWriteDue { _ = write() }
     if isFlushDue { flush() }

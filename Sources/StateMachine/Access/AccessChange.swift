@@ -58,7 +58,7 @@ extension StateMachine {
     }
     access = change.table
     access.revision += 1
-    output.changes += change.writes
+    for write in change.writes { output.changes.append(write) }
     output.put(Keys.key(.access), access.encodedSwitch())
   }
 }

@@ -152,14 +152,38 @@ struct ReadyIndex: Sendable {
   /// Applies the job's present status to a group.
   mutating func update(_ group: Int32, _ status: JobStatus) {
     if groups[Int(group)].sortKey.started != status.started {
-      let listed = groups[Int(group)].listed
-      if listed != 0 { unlistAll(group) }
+      if groups[Int(group)].jobReason == status.waitReason {
+        return reorder(group, started: status.started)
+      }
+      unlistAll(group)
       groups[Int(group)].sortKey.started = status.started
     } else if groups[Int(group)].jobReason == status.waitReason {
       return
     }
     groups[Int(group)].jobReason = status.waitReason
     for level in 0..<ReadyQueue.priorities { updateListing(group, level) }
+  }
+
+  /// Gives a group its new turn at the priorities at which it is listed. Every grant does that.
+  private mutating func reorder(_ group: Int32, started: LastStart) {
+    let (kind, old) = (Int(groups[Int(group)].kind), groups[Int(group)].sortKey)
+    groups[Int(group)].sortKey.started = started
+    let new = groups[Int(group)].sortKey
+    var levels = groups[Int(group)].listed
+    while levels != 0 {
+      ReadyIndex.replace(old, by: new, in: &kinds[kind].sortKeys[levels.trailingZeroBitCount])
+      levels &= levels - 1
+    }
+  }
+
+  private static func replace(_ old: SortKey, by new: SortKey, in sortKeys: inout Deque<SortKey>) {
+    guard sortKeys.count > 1 else {
+      sortKeys[0] = new
+      return
+    }
+    let removed = sortKeys.remove(at: place(of: old, in: sortKeys))
+    precondition(removed == old, "group \(old.group) is listed elsewhere")
+    sortKeys.insert(new, at: place(of: new, in: sortKeys))
   }
 
   /// Moves a group to another kind, after its job's definition changed.

@@ -11,7 +11,9 @@ extension FieldTable<Calendar> {
       check: { text, field throws(Refusal) in try Bounds.check(text: text, field, 255) }),
     DefinitionField("days", \.days),
     DefinitionField("windows", \.windows, check: WindowCheck.check),
-    DefinitionField("labels", \.labels, check: Bounds.check(labels:_:)),
+    DefinitionField(
+      "labels", \.labels,
+      check: { labels, field throws(Refusal) in try Bounds.check(labels: labels, field) }),
   ])
 }
 

@@ -14,7 +14,7 @@ extension StateMachine {
     self.index = index
     self.term = term
     events.skip(to: max(events.next + 1, index.rawValue))
-    updateDigest([], [], digestVersion)
+    updateDigest([], ChangeList(), from: 0, digestVersion)
   }
 
   /// Removes the members of the old log, and publishes an event about the recovery.

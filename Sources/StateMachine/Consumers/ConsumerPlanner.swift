@@ -18,7 +18,7 @@ public struct ConsumerPlanner: Sendable {
   public init() {}
 
   /// When `next` may have a step; nil if only a further entry can lead to one.
-  public func wakeUp(_ machine: borrowing StateMachine) -> Monotonic? {
+  public func wakeUp(_ machine: StateMachine) -> Monotonic? {
     if machine.consumers.resources.all.isEmpty { return nil }
     if !round.isEmpty || isCounting || roundIndex != machine.index { return .zero }
     // Every change of a consumer publishes an event, so this notices a seek too.
@@ -28,7 +28,7 @@ public struct ConsumerPlanner: Sendable {
   /// The query answers the command's body, or nothing.
   ///
   /// - Parameter startsJobs: false while the disks have no room for more executions.
-  public mutating func next(_ machine: borrowing StateMachine, now: Monotonic, startsJobs: Bool)
+  public mutating func next(_ machine: StateMachine, now: Monotonic, startsJobs: Bool)
     -> (kind: CommandKind, query: QueryStep)?
   {
     if round.isEmpty, roundIndex != machine.index {

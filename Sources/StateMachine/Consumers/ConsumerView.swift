@@ -18,7 +18,7 @@ public struct ConsumerFigures: Hashable, Sendable {
 }
 
 extension Rendering {
-  static func consumer(_ machine: borrowing StateMachine, _ state: ConsumerState) -> Consumer {
+  static func consumer(_ machine: StateMachine, _ state: ConsumerState) -> Consumer {
     let figures = machine.figures(of: state)
     var message = state.definition.message
     message.id = text(state.id)

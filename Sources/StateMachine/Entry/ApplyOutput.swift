@@ -1,22 +1,6 @@
 public import Messages
 public import Units
 
-/// A write to the store. Changes are in the order in which apply made them.
-public struct Change: Hashable, Sendable {
-  public var key: Bytes
-  /// Nil deletes the key.
-  public var value: Bytes?
-  /// Whether `key` never had a value before. If a later delete meets this put while it is still in
-  /// the overlay, neither has to be written.
-  public var isFresh: Bool
-
-  public init(key: Bytes, value: Bytes?, isFresh: Bool) {
-    self.key = key
-    self.value = value
-    self.isFresh = isFresh
-  }
-}
-
 /// How a command ended. A refusal changed nothing.
 public enum CommandOutcome: Hashable, Sendable {
   /// The encoded answer; empty if `ApplyOutput.wantsAnswers` is false.
@@ -79,7 +63,7 @@ public enum CancelReason: UInt8, Hashable, Sendable {
 
 /// What applying entries gave: changes, outcomes and notices, all in order.
 public struct ApplyOutput: Sendable {
-  public var changes: [Change] = []
+  public var changes = ChangeList()
   /// One for each command of the entry.
   public var outcomes: [CommandOutcome] = []
   public var notices: [Notice] = []
@@ -89,6 +73,8 @@ public struct ApplyOutput: Sendable {
   public var unknown: UnknownContent?
   /// Outcomes whose answers name executions that do not exist yet.
   public var pending: [Pending] = []
+  /// False if the entry has no `FireCommand`.
+  var mayHaveFired = false
   /// The largest command by its changes and bytes, or `tick` for timers that expired.
   public private(set) var largestCommand: (kind: CommandKind, size: Int)?
   /// Whether outcomes carry their answers. Only a node that answers clients needs them; changes do
@@ -101,12 +87,13 @@ public struct ApplyOutput: Sendable {
   public init(wantsAnswers: Bool = true) { self.wantsAnswers = wantsAnswers }
 
   public mutating func removeAll() {
-    changes.removeAll(keepingCapacity: true)
+    changes.removeAll()
     outcomes.removeAll(keepingCapacity: true)
     notices.removeAll(keepingCapacity: true)
     pending.removeAll()
     largestCommand = nil
     check = nil
+    mayHaveFired = false
     unknown = nil
   }
 
@@ -130,25 +117,50 @@ public struct ApplyOutput: Sendable {
   /// Commands of one entry between two calls of `onProgress`.
   static let commandInterval = 16
 
+  // MARK: Changes
+
+  typealias Encoder = (inout RecordWriter) -> Void
+
+  /// Encodes a change in place.
   @inline(__always)
-  private mutating func append(_ change: Change) {
-    changes.append(change)
-    if changes.count % ApplyOutput.progressInterval == 0 { onProgress?() }
+  mutating func write(_ action: ChangeList.Action, key: Encoder, value: Encoder = { _ in }) {
+    changes.append(action, key: key, value: value)
+    if changes.rows.count % ApplyOutput.progressInterval == 0 { onProgress?() }
   }
 
   @inline(__always)
-  mutating func put(_ key: Bytes, _ value: Bytes) {
-    append(Change(key: key, value: value, isFresh: false))
+  mutating func put(_ kind: Keys.Kind, _ id: RecordID, _ value: Encoder) {
+    write(.put, key: { $0.key(kind, id.rawValue) }, value: value)
   }
 
   /// Puts a value under a key that contains an id of this entry, and so cannot exist yet.
   @inline(__always)
-  mutating func insert(_ key: Bytes, _ value: Bytes) {
-    append(Change(key: key, value: value, isFresh: true))
+  mutating func insert(_ kind: Keys.Kind, _ id: RecordID, _ value: Encoder) {
+    write(.insert, key: { $0.key(kind, id.rawValue) }, value: value)
   }
 
   @inline(__always)
-  mutating func delete(_ key: Bytes) {
-    append(Change(key: key, value: nil, isFresh: false))
+  mutating func insert(_ kind: Keys.Kind, _ group: UInt64, _ id: RecordID, _ value: Encoder) {
+    write(.insert, key: { $0.key(kind, group, id) }, value: value)
   }
+
+  mutating func delete(_ kind: Keys.Kind, _ id: RecordID) {
+    write(.delete, key: { $0.key(kind, id.rawValue) })
+  }
+
+  mutating func delete(_ kind: Keys.Kind, _ group: UInt64, _ id: RecordID) {
+    write(.delete, key: { $0.key(kind, group, id) })
+  }
+
+  // For records that are seldom written: their callers allocate key and value.
+
+  mutating func put(_ key: Bytes, _ value: Bytes) {
+    write(.put, key: { $0.append(key) }, value: { $0.append(value) })
+  }
+
+  mutating func insert(_ key: Bytes, _ value: Bytes) {
+    write(.insert, key: { $0.append(key) }, value: { $0.append(value) })
+  }
+
+  mutating func delete(_ key: Bytes) { write(.delete, key: { $0.append(key) }) }
 }

@@ -89,7 +89,11 @@ public struct CommandBatch: Sendable {
   private mutating func appendShort(_ text: String) {
     let length = min(255, text.utf8.count)
     bytes.append(UInt8(length))
-    bytes.append(contentsOf: text.utf8.prefix(length))
+    if length < text.utf8.count {
+      bytes.append(contentsOf: text.utf8.prefix(length))
+    } else if length > 0 {
+      bytes.append(contentsOf: text.utf8)
+    }
   }
 }
 
@@ -101,6 +105,7 @@ public struct CommandBatchReader: Sendable {
   /// Whether the leader has asked that this entry create fewer executions of a large batch.
   public let takesSmallStep: Bool
   private var reader: ByteReader
+  private let batch: Bytes
   private var left: Int
 
   /// A command as encoded in its batch.
@@ -108,12 +113,20 @@ public struct CommandBatchReader: Sendable {
     /// The number in the log. It is not a `CommandKind`, so that a kind that this build does not
     /// know can be reported.
     public var kind: UInt16
-    public var principal: ArraySlice<UInt8>
-    public var session: RecordID
+    public var session = RecordID.none
     public var idempotency: CommandHeader.Idempotency?
-    public var trace: ArraySlice<UInt8>
-    public var origin: ArraySlice<UInt8> = []
-    public var body: ArraySlice<UInt8>
+    // Ranges instead of slices, each of which would count a reference.
+    fileprivate var batch: Bytes
+    fileprivate var principalRange: Range<Int>
+    fileprivate var traceRange = 0..<0
+    fileprivate var originRange = 0..<0
+    fileprivate var bodyRange: Range<Int>
+
+    public var principal: ArraySlice<UInt8> { batch[principalRange] }
+    public var trace: ArraySlice<UInt8> { batch[traceRange] }
+    public var origin: ArraySlice<UInt8> { batch[originRange] }
+    public var body: ArraySlice<UInt8> { batch[bodyRange] }
+    var bodySize: Int { bodyRange.count }
   }
 
   /// Nil if the bytes are not a batch of a version that this build knows.
@@ -130,6 +143,7 @@ public struct CommandBatchReader: Sendable {
     self.count = Int(count)
     self.left = Int(count)
     self.reader = reader
+    batch = bytes
   }
 
   /// The next command; nil after the last one, and if bytes are missing (`isDamaged`).
@@ -138,47 +152,49 @@ public struct CommandBatchReader: Sendable {
     guard let kind = reader.littleEndian(UInt16.self), let flags = reader.littleEndian(UInt8.self),
       let principal = short()
     else { return nil }
-    var item = Item(
-      kind: kind, principal: principal, session: .none, idempotency: nil, trace: [], body: [])
+    var (session, key) = (RecordID.none, CommandHeader.Idempotency?.none)
     if flags & 1 != 0 {
-      guard let session = reader.littleEndian(UInt64.self) else { return nil }
-      item.session = RecordID(session)
+      guard let number = reader.littleEndian(UInt64.self) else { return nil }
+      session = RecordID(number)
     }
     if flags & 2 != 0 {
-      guard let scope = hash(), let body = hash() else { return nil }
-      item.idempotency = CommandHeader.Idempotency(scope: scope, body: body)
-      if flags & 16 != 0 {
-        guard let ttl = reader.littleEndian(UInt16.self) else { return nil }
-        item.idempotency?.ttl = ttl
-      }
+      guard let scope = hash(), let body = hash(),
+        let ttl = flags & 16 == 0 ? 0 : reader.littleEndian(UInt16.self)
+      else { return nil }
+      key = CommandHeader.Idempotency(scope: scope, body: body)
+      key?.ttl = ttl
     }
-    if flags & 4 != 0 {
-      guard let trace = short() else { return nil }
-      item.trace = trace
-    }
-    if flags & 8 != 0 {
-      guard let origin = short() else { return nil }
-      item.origin = origin
-    }
-    guard let length = reader.littleEndian(UInt32.self), let body = reader.take(Int(length)) else {
-      return nil
-    }
-    item.body = body
+    guard let trace = flags & 4 == 0 ? 0..<0 : short(),
+      let origin = flags & 8 == 0 ? 0..<0 : short(),
+      let length = reader.littleEndian(UInt32.self), let body = reader.skip(Int(length))
+    else { return nil }
     left -= 1
-    return item
+    return Item(
+      kind: kind, session: session, idempotency: key, batch: batch, principalRange: principal,
+      traceRange: trace, originRange: origin, bodyRange: body)
   }
 
   /// Whether `next` ended before the last command.
   public var isDamaged: Bool { left > 0 }
 
-  private mutating func short() -> ArraySlice<UInt8>? {
+  private mutating func short() -> Range<Int>? {
     guard let length = reader.littleEndian(UInt8.self) else { return nil }
-    return reader.take(Int(length))
+    return reader.skip(Int(length))
   }
 
   private mutating func hash() -> Hash128? {
     guard let high = reader.littleEndian(UInt64.self), let low = reader.littleEndian(UInt64.self)
     else { return nil }
     return Hash128(high: high, low: low)
+  }
+}
+
+extension CommandBatchReader.Item {
+  /// What access control reads of a command that is in no batch yet.
+  init(_ command: Command) {
+    let bytes = command.body + command.header.principal.utf8
+    self.init(
+      kind: command.header.kind.rawValue, session: command.header.session, batch: bytes,
+      principalRange: command.body.count..<bytes.count, bodyRange: command.body.indices)
   }
 }

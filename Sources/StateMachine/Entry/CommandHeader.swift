@@ -35,12 +35,15 @@ public struct CommandHeader: Hashable, Sendable {
 
     /// - Parameter hash: hash of the request's bytes.
     public init(principal: String, method: String, key: String, hash: Hash128) {
-      var named = Bytes()
+      var named = ByteArena(
+        capacity: 12 + principal.utf8.count + method.utf8.count + key.utf8.count)
       for part in [principal, method, key] {
-        named.append(littleEndian: UInt32(part.utf8.count))
-        named.append(contentsOf: part.utf8)
+        for index in 0..<4 {
+          named.append(UInt8(truncatingIfNeeded: part.utf8.count >> (8 * index)))
+        }
+        named.append(utf8: part)
       }
-      self.init(scope: Hash128(of: named), body: hash)
+      self.init(scope: named.hash(of: 0..<named.count), body: hash)
     }
 
     /// The body of `QueryKind.keyedAnswer`.

@@ -21,8 +21,6 @@ struct EntryContext: Sendable {
   var touchedRoots: [RecordID] = []
   /// Freezes that have left out due times.
   var touchedFreezes: [RecordID] = []
-  /// Of the execution that was created last.
-  var prefixes: NewExecutionPrefixes?
   /// The state of the execution that ended last.
   var lastState = ExecutionState.completed
   /// The principal of the current command, if that triggers a schedule.

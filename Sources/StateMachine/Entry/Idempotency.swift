@@ -48,7 +48,7 @@ extension StateMachine {
     _ key: CommandHeader.Idempotency, in lane: KeyLane, _ kind: CommandKind,
     _ outcome: CommandOutcome, _ output: inout ApplyOutput
   ) {
-    let answer: Bytes
+    let answer: Result<Bytes, Refusal>
     switch outcome {
     case .success(var bytes):
       // This count includes stale items of the ready index, which a restarted node does not have.
@@ -59,27 +59,27 @@ extension StateMachine {
         bytes = execution.encoded()
       }
       // All builds store the same, even if they answer with newer fields or other wording.
-      answer = StoredAnswer.encode(kind.answerRules?.kept(bytes, at: version) ?? bytes)
+      answer = .success(kind.answerRules?.kept(bytes, at: version) ?? bytes)
     case .refused(let refusal):
       // Clients repeat such a call under the same key, and the next attempt may succeed.
       if splitsLongWork && refusal.retryAfter != nil { return }
       // The right may be granted a moment later.
       if refusal.reason == .permissionDenied { return }
-      answer = StoredAnswer.encode(refusal)
+      answer = .failure(refusal)
     case .failure, .deferred: return
     }
     guard entry.room > 0 else { return }
     let record = entry.nextID()
     idempotency.insert(
       key.scope, IdempotencyWindow.StoredKey(body: key.body, record: record, lane: lane), at: time)
-    var stored = RecordWriter()
-    stored.byte(1)
-    stored.hash(key.scope)
-    stored.hash(key.body)
-    stored.time(time)
-    if lane.number != 0 { stored.byte(lane.number) }
-    output.insert(Keys.key(.idempotency, record), stored.bytes)
-    output.insert(Keys.key(.answer, record), answer)
+    output.insert(.idempotency, record) { [time] stored in
+      stored.byte(1)
+      stored.hash(key.scope)
+      stored.hash(key.body)
+      stored.time(time)
+      if lane.number != 0 { stored.byte(lane.number) }
+    }
+    output.insert(.answer, record) { StoredAnswer.write(answer, to: &$0) }
   }
 
   /// The stored answer to an idempotency key, for a repeat whose target no longer exists.
@@ -108,8 +108,8 @@ extension StateMachine {
       if mutations.contains(.forgetsKeysEarly) { oldest = time - .milliseconds(50) }
       for _ in 0..<StateMachine.expiredKeysPerEntry {
         guard let record = idempotency.popFirst(before: oldest, in: lane) else { break }
-        output.delete(Keys.key(.idempotency, record))
-        output.delete(Keys.key(.answer, record))
+        output.delete(.idempotency, record)
+        output.delete(.answer, record)
       }
     }
   }
@@ -130,17 +130,20 @@ extension StateMachine {
 
 /// The stored answer to a command with an idempotency key.
 enum StoredAnswer {
-  static func encode(_ success: Bytes) -> Bytes {
-    var record = RecordWriter(capacity: success.count + 8)
-    record.byte(0)
-    record.blob(success)
-    return record.bytes
+  static func write(_ answer: Result<Bytes, Refusal>, to record: inout RecordWriter) {
+    switch answer {
+    case .success(let bytes):
+      record.byte(0)
+      record.blob(bytes)
+    case .failure(let refusal):
+      record.byte(2)
+      refusal.write(to: &record)
+    }
   }
 
-  static func encode(_ refusal: Refusal) -> Bytes {
-    var record = RecordWriter()
-    record.byte(2)
-    refusal.write(to: &record)
+  static func encode(_ success: Bytes) -> Bytes {
+    var record = RecordWriter(capacity: success.count + 16)
+    write(.success(success), to: &record)
     return record.bytes
   }
 

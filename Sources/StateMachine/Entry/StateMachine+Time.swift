@@ -143,7 +143,7 @@ extension StateMachine {
     if !entry.touchedRoots.isEmpty { writeChangedRoots(&output) }
     for job in entry.touchedJobs where jobs[job: job].isTouched {
       jobs[job: job].isTouched = false
-      output.put(Keys.key(.jobCounts, jobs[job: job].id), jobs[job: job].counts.encoded())
+      output.put(.jobCounts, jobs[job: job].id) { jobs[job: job].counts.write(to: &$0) }
     }
     writeTouchedFreezes(&output)
     ledger.writeChanges(&output)

@@ -12,9 +12,9 @@ public struct EventSchema: Sendable {
 /// What event types mean for publishers, consumers and retention.
 extension StateMachine {
   /// Why a client or a handler cannot publish the event; nil if it can. `Services` checks the schema.
-  func refuseByType(_ new: NewEvent, at path: String) -> Refusal? {
+  func refuseByType(_ new: NewEvent, at path: @autoclosure () -> String) -> Refusal? {
     if settings.eventsMustBeDeclared != 0, eventTypes.index(for: new.name) == nil {
-      return .undeclaredEvent("\(path).name", name: new.name)
+      return .undeclaredEvent("\(path()).name", name: new.name)
     }
     guard let index = eventTypes.ruleIndex(for: new.name),
       let cap = eventTypes.resources[index].hardCap,

@@ -22,11 +22,11 @@ extension EventRecord {
       var entry = RecordWriter()
       entry.field(1, header.key)
       entry.field(2, header.value)
-      event.field(16, entry.bytes)
+      event.field(16, entry)
     }
     if let notBefore { event.field(21, notBefore) }
-    var response = RecordWriter(capacity: 6 + event.bytes.count)
-    response.field(1, event.bytes)
+    var response = RecordWriter(capacity: 6 + event.count)
+    response.field(1, event)
     return response.bytes
   }
 }
@@ -50,10 +50,16 @@ extension RecordWriter {
     blob(value)
   }
 
+  fileprivate mutating func field(_ tag: Int, _ message: RecordWriter) {
+    number(tag << 3 | 2)
+    number(message.count)
+    append(message)
+  }
+
   fileprivate mutating func field(_ tag: Int, _ value: Instant) {
     var stamp = RecordWriter(capacity: 20)
     stamp.field(1, UInt64(bitPattern: value.seconds))
     stamp.field(2, UInt64(value.microseconds - value.seconds * 1_000_000) * 1_000)
-    field(tag, stamp.bytes)
+    field(tag, stamp)
   }
 }

@@ -43,6 +43,11 @@ public struct EventRecord: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 96 + payload.count)
+    write(to: &record)
+    return record.bytes
+  }
+
+  func write(to record: inout RecordWriter) {
     record.byte(1)
     record.id(id)
     record.time(time)
@@ -65,7 +70,6 @@ public struct EventRecord: Hashable, Sendable {
       record.time(notBefore)
       record.number(publishingEntry.rawValue)
     }
-    return record.bytes
   }
 
   public init?(offset: UInt64, _ bytes: Bytes) {

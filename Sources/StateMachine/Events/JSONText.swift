@@ -3,13 +3,10 @@ import Units
 /// Writes small JSON objects, with their members in the order of the calls. They are the payloads
 /// of the runtime's own events, and of the executions that listeners start.
 struct JSONText {
-  private var bytes: Bytes = []
+  /// Most objects fit, and never move to a larger buffer.
+  private var bytes = ByteArena(capacity: 224)
 
-  init() {
-    // Most objects fit, and never move to a larger buffer.
-    bytes.reserveCapacity(224)
-    bytes.append(UInt8(ascii: "{"))
-  }
+  init() { bytes.append(UInt8(ascii: "{")) }
 
   mutating func member(_ name: String, _ value: String) {
     self.name(name)
@@ -37,7 +34,7 @@ struct JSONText {
   /// - Parameter value: a value that is already JSON.
   mutating func raw(_ name: String, _ value: Bytes) {
     self.name(name)
-    bytes.append(contentsOf: value)
+    bytes.append(value)
   }
 
   mutating func list(_ name: String, _ values: [String]) {
@@ -52,28 +49,24 @@ struct JSONText {
 
   /// Closes the object and returns it.
   func closed() -> Bytes {
-    var object = Bytes()
-    object.reserveCapacity(bytes.count + 1)
-    object.append(contentsOf: bytes)
-    object.append(UInt8(ascii: "}"))
-    return object
+    bytes.bytes(followedBy: UInt8(ascii: "}"))
   }
 
   /// Names are constants of this program, and none has a character that JSON escapes.
   private mutating func name(_ name: String) {
     if bytes.count > 1 { bytes.append(UInt8(ascii: ",")) }
     bytes.append(UInt8(ascii: "\""))
-    bytes.append(contentsOf: name.utf8)
+    bytes.append(utf8: name)
     bytes.append(UInt8(ascii: "\""))
     bytes.append(UInt8(ascii: ":"))
   }
 
-  private static func quote(_ text: String, into bytes: inout Bytes) {
+  private static func quote(_ text: String, into bytes: inout ByteArena) {
     JSONString.append(text, style: .minimal, to: &bytes)
   }
 
   /// Writes `Instant.description`, without the many texts from which that is put together.
-  private static func quote(_ time: Instant, into bytes: inout Bytes) {
+  private static func quote(_ time: Instant, into bytes: inout ByteArena) {
     let seconds = time.seconds
     let day = seconds.flooredQuotient(dividingBy: 86_400)
     let date = CivilDate(daysSinceEpoch: day)
@@ -98,14 +91,8 @@ struct JSONText {
   }
 
   /// Appends a number with zeros before it. It has at most `digits` digits.
-  private static func append(_ value: UInt64, _ digits: Int, to bytes: inout Bytes) {
-    for _ in 0..<digits { bytes.append(UInt8(ascii: "0")) }
-    var rest = value
-    var place = bytes.count - 1
-    while rest > 0 {
-      bytes[place] += UInt8(truncatingIfNeeded: rest % 10)
-      rest /= 10
-      place -= 1
-    }
+  private static func append(_ value: UInt64, _ digits: Int, to bytes: inout ByteArena) {
+    if digits > 1 { append(value / 10, digits - 1, to: &bytes) }
+    bytes.append(UInt8(ascii: "0") + UInt8(value % 10))
   }
 }

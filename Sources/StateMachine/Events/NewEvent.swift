@@ -33,8 +33,14 @@ struct EventOrigin: Sendable {
 
 extension EventRecord {
   /// The event without its offset.
-  init(_ new: NewEvent, _ origin: EventOrigin, id: RecordID, at time: Instant) {
+  init(_ new: borrowing NewEvent, _ origin: borrowing EventOrigin, id: RecordID, at time: Instant) {
     self.init()
+    fill(new, origin, id: id, at: time)
+  }
+
+  @inline(never)
+  private mutating func fill(_ new: NewEvent, _ origin: EventOrigin, id: RecordID, at time: Instant)
+  {
     self.id = id
     self.time = time
     name = new.name

@@ -33,7 +33,7 @@ extension StateMachine {
       offset.number(events.next)
       output.insert(Keys.key(.eventOffset, event.id), offset.bytes)
       bytes += event.memorySize
-      append(event, work: &work, &output)
+      append(&event, work: &work, &output)
     }
   }
 

@@ -41,7 +41,8 @@ extension StateMachine {
     }
     var newEvents: [NewEvent] = []
     newEvents.reserveCapacity(drafts.count)
-    for (place, draft) in drafts.enumerated() {
+    for place in drafts.indices {
+      let draft = drafts[place]
       var new = NewEvent()
       new.name = draft.name
       new.source = draft.source

@@ -36,8 +36,8 @@ extension StateMachine {
   ) -> Refusal? {
     let (chain, root) = (origin.chain, origin.root)
     var needs = Needs()
-    for (place, new) in newEvents.enumerated() {
-      if let refusal = refuse(new, origin, at: path(place), &needs) { return refusal }
+    for place in newEvents.indices {
+      if let refusal = refuse(newEvents[place], origin, at: path(place), &needs) { return refusal }
     }
     for (place, followUp) in followUps.enumerated() {
       guard let job = jobs.slot(nameOrID: followUp.job) else {
@@ -66,15 +66,15 @@ extension StateMachine {
   }
 
   private func refuse(
-    _ new: NewEvent, _ origin: EventOrigin, at path: String, _ needs: inout Needs
+    _ new: NewEvent, _ origin: EventOrigin, at path: @autoclosure () -> String, _ needs: inout Needs
   ) -> Refusal? {
-    if let refusal = Names.refuse(event: new.name, "\(path).name") { return refusal }
+    if let refusal = Names.refuse(event: new.name, "\(path()).name") { return refusal }
     if UInt64(new.payload.count) > settings.eventLimit {
       return .tooLarge(
-        "\(path).payload", bytes: UInt64(new.payload.count), most: settings.eventLimit)
+        "\(path()).payload", bytes: UInt64(new.payload.count), most: settings.eventLimit)
     }
     if new.source == StateMachine.systemSource {
-      return .reservedSource("\(path).source")
+      return .reservedSource("\(path()).source")
     }
     let listeners = events.listeners(of: new.name)
     guard listeners.count <= StateMachine.mostListeners else {
@@ -82,11 +82,12 @@ extension StateMachine {
     }
     needs.records += 1 + 2 * listeners.count
     guard version >= .functions else { return nil }
-    if let refusal = refuseByType(new, at: path) { return refusal }
+    if let refusal = refuseByType(new, at: path()) { return refusal }
+    guard !listeners.isEmpty || new.notBefore != nil else { return nil }
     let event = EventRecord(new, origin, id: .none, at: time)
     for listener in listeners {
       needs.work += listener.options.matcher?.maxPredicateWork(for: event) ?? 0
-      if needs.work > StateMachine.maxFilterWork { return .filtersTooCostly(path) }
+      if needs.work > StateMachine.maxFilterWork { return .filtersTooCostly(path()) }
     }
     guard new.notBefore != nil else { return nil }
     needs.delayed += 1
@@ -109,17 +110,17 @@ extension StateMachine {
     _ new: NewEvent, _ origin: EventOrigin, _ output: inout ApplyOutput
   ) -> RecordID {
     let id = entry.nextID()
-    let event = EventRecord(new, origin, id: id, at: time)
+    var event = EventRecord(new, origin, id: id, at: time)
     var work = 0
-    if new.notBefore == nil { append(event, work: &work, &output) } else { delay(event, &output) }
+    if new.notBefore == nil { append(&event, work: &work, &output) } else { delay(event, &output) }
     return id
   }
 
   /// Gives an event its offset, and starts its listeners.
-  mutating func append(_ event: EventRecord, work: inout Int, _ output: inout ApplyOutput) {
-    var event = event
+  mutating func append(_ event: inout EventRecord, work: inout Int, _ output: inout ApplyOutput) {
     appendWithoutListeners(&event, &output)
     let listeners = events.listeners(of: event.name)
+    guard !listeners.isEmpty else { return }
     for listener in listeners.prefix(StateMachine.mostListeners)
     where listener.passesFilter(event, work: &work) {
       start(listener, for: event, isReplay: false, &output)
@@ -140,8 +141,8 @@ extension StateMachine {
     store(event, &output)
     event.chain = chain
     if event.root != event.id {
-      output.insert(
-        Keys.key(.correlation, event.root.rawValue, event.id.rawValue), event.traceRecord)
+      let trace = TraceRecord(cause: event.cause, name: event.name, offset: event.offset)
+      output.insert(.correlation, event.root.rawValue, event.id) { trace.write(to: &$0) }
     }
   }
 

@@ -121,7 +121,7 @@ private struct StoredEventsWriter: Sendable {
 
   mutating func add(_ cause: StoredEvents.Cause, before end: UInt64) {
     guard end > position else { return }
-    if cause == .hole { lastHole = record.bytes.count }
+    if cause == .hole { lastHole = record.count }
     record.byte(cause.rawValue)
     record.number(end - position)
     position = end

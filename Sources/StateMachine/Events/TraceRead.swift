@@ -184,11 +184,15 @@ struct TraceRecord {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 24 + name.utf8.count)
+    write(to: &record)
+    return record.bytes
+  }
+
+  func write(to record: inout RecordWriter) {
     record.byte(1)
     record.id(cause)
     record.text(name)
     record.number(offset)
-    return record.bytes
   }
 
   init(cause: RecordID, name: String, offset: UInt64) {

@@ -248,12 +248,12 @@ public struct EnqueueItemsCommand: Sendable {
 
     /// The command's body.
     public func finished() -> Bytes {
-      var record = RecordWriter(capacity: 32 + shapes.bytes.count + items.bytes.count)
+      var record = RecordWriter(capacity: 32 + shapes.count + items.count)
       record.byte(1)
       record.number(count)
       record.number(known.count)
-      record.append(shapes.bytes)
-      record.append(items.bytes)
+      record.append(shapes)
+      record.append(items)
       return record.bytes
     }
   }

@@ -21,7 +21,12 @@ struct ExecutionDraft {
   var placement: PlacementRule?
   var options = ExecutionOptions()
 
-  init(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
+  init(_ request: borrowing EnqueueRequest, _ path: String) throws(Refusal) {
+    try read(request, path)
+  }
+
+  @inline(never)
+  private mutating func read(_ request: EnqueueRequest, _ path: String) throws(Refusal) {
     if !request.contentType.isEmpty {
       try Bounds.check(text: request.contentType, "\(path)content_type", 255)
       contentType = request.contentType
@@ -50,7 +55,7 @@ struct ExecutionDraft {
         try Bounds.check(span: delay, "\(path)delay", .hours(24 * 3_660)) ?? .zero
     }
     if let time = request.startByTime { startBy = time }
-    if request.placement != nil {
+    if case .some = request.placement {
       placement = try PlacementRule(request.placement, "\(path)placement")
     }
     if request.hasOptions { options = try ExecutionOptions(request, path) }

@@ -125,18 +125,28 @@ struct ExecutionTable: Sendable {
     }
     while previous >= 0, id < self[previous].id { previous = self[previous].previous }
     let next = previous < 0 ? ends[job].first : self[previous].next
-    self[slot].previous = previous
-    self[slot].next = next
-    if previous < 0 { ends[job].first = slot } else { self[previous].next = slot }
-    if next < 0 { ends[job].last = slot } else { self[next].previous = slot }
+    setPrevious(previous, of: slot)
+    setNext(next, of: slot)
+    if previous < 0 { ends[job].first = slot } else { setNext(slot, of: previous) }
+    if next < 0 { ends[job].last = slot } else { setPrevious(slot, of: next) }
   }
 
   private mutating func unlink(_ slot: Int32) {
     let (previous, next) = (self[slot].previous, self[slot].next)
     let job = Int(self[slot].job)
     guard job >= 0 else { return }
-    if previous < 0 { ends[job].first = next } else { self[previous].next = next }
-    if next < 0 { ends[job].last = previous } else { self[next].previous = previous }
+    if previous < 0 { ends[job].first = next } else { setNext(next, of: previous) }
+    if next < 0 { ends[job].last = previous } else { setPrevious(previous, of: next) }
+  }
+
+  // Links are no part of a brief, so these avoid the checks of the subscript.
+
+  private mutating func setNext(_ next: Int32, of slot: Int32) {
+    chunks[Int(slot) >> Self.bits].slots[Int(slot) & (Self.size - 1)].next = next
+  }
+
+  private mutating func setPrevious(_ previous: Int32, of slot: Int32) {
+    chunks[Int(slot) >> Self.bits].slots[Int(slot) & (Self.size - 1)].previous = previous
   }
 
   /// In the order of their ids. O(n log n); for tests.

@@ -36,6 +36,11 @@ public struct FinishedExecution: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 96 + (result?.count ?? 0))
+    write(to: &record)
+    return record.bytes
+  }
+
+  func write(to record: inout RecordWriter) {
     record.byte(1)
     record.id(job)
     record.byte(state.rawValue)
@@ -61,8 +66,10 @@ public struct FinishedExecution: Hashable, Sendable {
       record.byte(priority)
       record.numbers(labelHashes)
     }
-    return record.bytes
   }
+
+  /// The format, the job and the state.
+  static let maxHeadBytes = 12
 
   /// The first fields of a record, which is cheaper than to decode it.
   static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {

@@ -52,14 +52,23 @@ struct LiveExecution: Sendable, Hashable {
   var cancelling: CancelReason?
   /// The reason in a client's request to cancel it. It is also set, if only to nothing, when that
   /// request comes after the timeout.
-  var cancelNote: String?
+  var cancelNote: String? {
+    get { rare?.value.cancelNote }
+    set { change(isSet: newValue != nil) { $0.cancelNote = newValue } }
+  }
   /// Bytes of log that the attempt has sent so far.
   var logged: UInt64 = 0
   /// Bytes of log that were dropped.
-  var logDropped: UInt64 = 0
+  var logDropped: UInt64 {
+    get { rare?.value.logDropped ?? 0 }
+    set { change(isSet: newValue != 0) { $0.logDropped = newValue } }
+  }
   /// 0 to 100.
   var progress: UInt8 = 0
-  var progressMessage = ""
+  var progressMessage: String {
+    get { rare?.value.progressMessage ?? "" }
+    set { change(isSet: !newValue.isEmpty) { $0.progressMessage = newValue } }
+  }
 
   /// Hash of job and dedup key; zero if there is no key.
   var dedup = Hash128.zero
@@ -69,8 +78,14 @@ struct LiveExecution: Sendable, Hashable {
   /// The first record of its chain of causes: the execution itself if nothing caused it.
   var root = RecordID.none
   /// The listeners in its chain of causes, oldest first.
-  var chain: [RecordID] = []
-  var requeuedFrom = RecordID.none
+  var chain: [RecordID] {
+    get { rare?.value.chain ?? [] }
+    set { change(isSet: !newValue.isEmpty) { $0.chain = newValue } }
+  }
+  var requeuedFrom: RecordID {
+    get { rare?.value.requeuedFrom ?? .none }
+    set { change(isSet: newValue != .none) { $0.requeuedFrom = newValue } }
+  }
   /// Of its labels that `ExecutionIndex` has keys for.
   var labelHashes: [UInt64] = []
   /// Nil if it was created before the ledger was opened.
@@ -78,6 +93,24 @@ struct LiveExecution: Sendable, Hashable {
   /// Its own, beside that of its job.
   var placement: PlacementRule?
   var options = ExecutionOptions()
+  private var rare: Boxed<RareFields>?
+
+  /// Stored apart, because millions of executions wait without them and each copy would count them.
+  private struct RareFields: Sendable, Hashable {
+    var cancelNote: String?
+    var logDropped: UInt64 = 0
+    var progressMessage = ""
+    var chain: [RecordID] = []
+    var requeuedFrom = RecordID.none
+  }
+
+  @inline(__always)
+  private mutating func change(isSet: Bool, _ body: (inout RareFields) -> Void) {
+    if !isSet, case .none = rare { return }
+    var fields = rare?.value ?? RareFields()
+    body(&fields)
+    rare = fields == RareFields() ? nil : Boxed(fields)
+  }
 
   /// Begins an attempt under the lease `token`.
   mutating func start(
@@ -224,7 +257,7 @@ struct LiveExecution: Sendable, Hashable {
     if mask & 4 != 0 { live.dedup = record.hash() }
     if mask & 8 != 0 { live.schedule = record.id() }
     if mask & 16 != 0 { live.cause = record.id() }
-    if mask & 32 != 0 { for _ in 0..<record.items() { live.chain.append(record.id()) } }
+    if mask & 32 != 0 { live.chain = (0..<record.items()).map { _ in record.id() } }
     if mask & 64 != 0 { live.requeuedFrom = record.id() }
     if mask & 128 != 0 { live.labelHashes = record.numbers() }
     let more = record.isAtEnd ? 0 : record.byte()

@@ -13,16 +13,25 @@ struct NewExecutionPrefixes: Sendable {
     var origin: ExecutionOrigin
     var created: Instant
     var due: Instant
+    /// Differs from `due` for a backfilled run.
+    var waitsSince: Instant
     var notBefore: Instant
+    var role: ScheduleRole
     var principal: String
     var contentType: String
   }
 
-  let key: Key
-  let creation: Bytes
-  let live: Bytes
+  private var key: Key?
+  private(set) var creation = RecordWriter()
+  private(set) var live = RecordWriter()
 
-  init(_ key: Key, _ execution: LiveExecution, _ jobName: String, _ queue: String) {
+  @inline(__always)
+  func matches(_ other: Key) -> Bool { key == other }
+
+  /// Between entries, because a node that has restarted must write the same.
+  mutating func invalidate() { key = nil }
+
+  mutating func encode(_ key: Key, _ execution: LiveExecution, _ jobName: String, _ queue: String) {
     self.key = key
     var creation = NewExecutionRecord()
     creation.jobName = jobName
@@ -35,11 +44,9 @@ struct NewExecutionPrefixes: Sendable {
     creation.notBefore = key.notBefore
     creation.principal = key.principal
     creation.contentType = key.contentType
-    var record = RecordWriter()
-    creation.writeHead(to: &record)
-    self.creation = record.bytes
-    record = RecordWriter()
-    execution.writeHead(job: key.job, version: key.version, queue: queue, to: &record)
-    live = record.bytes
+    self.creation.removeAll()
+    creation.writeHead(to: &self.creation)
+    live.removeAll()
+    execution.writeHead(job: key.job, version: key.version, queue: queue, to: &live)
   }
 }

@@ -74,41 +74,6 @@ public struct NewExecutionRecord: Hashable, Sendable {
     record.text(contentType)
   }
 
-  /// - Parameter labels: already encoded, used instead of `self.labels`.
-  func writeTail(to record: inout RecordWriter, labels encoded: ArraySlice<UInt8> = []) {
-    let mask: UInt8 =
-      (startBy == .epoch ? 0 : 1) | (trace.isEmpty ? 0 : 2) | (dedupKey.isEmpty ? 0 : 4)
-      | (schedule == .none ? 0 : 8) | (cause == .none ? 0 : 16)
-      | (requeuedFrom == .none ? 0 : 32) | (labels.isEmpty && encoded.isEmpty ? 0 : 64)
-      | (payload == nil ? 0 : 128)
-    record.byte(mask)
-    if mask & 1 != 0 { record.time(startBy) }
-    if mask & 2 != 0 { record.text(trace) }
-    if mask & 4 != 0 { record.text(dedupKey) }
-    if mask & 8 != 0 {
-      record.id(schedule)
-      record.text(scheduleName)
-      record.number(standsFor)
-    }
-    if mask & 16 != 0 {
-      record.id(cause)
-      record.id(root)
-    }
-    if mask & 32 != 0 { record.id(requeuedFrom) }
-    if !encoded.isEmpty {
-      record.append(encoded)
-    } else if !labels.isEmpty {
-      record.labels(labels)
-    }
-    if let payload { record.blob(payload) }
-    if backfill != .none { record.id(backfill) }
-    inherited?.write(to: &record)
-    placement?.write(to: &record)
-    guard !options.isEmpty else { return }
-    if placement == nil { PlacementRule.writeNone(to: &record) }
-    options.write(to: &record)
-  }
-
   public init?(job: RecordID, id: RecordID, _ bytes: Bytes) {
     var record = RecordReader(bytes)
     guard record.byte() == 1 else { return nil }

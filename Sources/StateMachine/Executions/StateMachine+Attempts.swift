@@ -100,7 +100,7 @@ extension StateMachine {
     attempt.number = execution.attempt
     attempt.token = execution.token
     attempt.session = execution.session
-    attempt.worker = sessions.place(of: execution.session).map { sessions[$0].name } ?? ""
+    if let place = sessions.place(of: execution.session) { attempt.worker = sessions[place].name }
     attempt.started = execution.granted
     attempt.ended = time
     attempt.outcome = outcome

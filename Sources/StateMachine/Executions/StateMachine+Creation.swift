@@ -108,6 +108,7 @@ extension StateMachine {
       live.labelHashes = indexLabels(of: &new, id, version: current, &output)
     }
     if ledger.isOpen { live.footprint = Footprint(payloadBytes: UInt32(new.payload.count)) }
+    (new.startBy, new.root) = (live.startBy, live.root)
     write(live, new, job, &output)
 
     counts.created += 1
@@ -127,74 +128,30 @@ extension StateMachine {
   private mutating func write(
     _ live: LiveExecution, _ new: NewExecution, _ job: RecordID, _ output: inout ApplyOutput
   ) {
-    var creation = NewExecutionRecord()
-    creation.startBy = live.startBy
-    creation.trace = new.trace
-    creation.dedupKey = new.dedupKey
-    creation.schedule = new.schedule
-    creation.scheduleName = new.scheduleName
-    creation.standsFor = new.standsFor
-    creation.backfill = new.backfill
-    creation.cause = new.cause
-    creation.root = live.root
-    creation.requeuedFrom = new.requeuedFrom
-    creation.inherited = new.inherited
-    creation.placement = new.placement
-    creation.options = new.options
-    creation.labels = new.labels
-    if new.payload.count <= NewExecutionRecord.inlineLimit {
-      creation.payload = new.payload
-    } else {
-      output.insert(Keys.key(.payload, live.id), new.payload)
+    if new.payload.count > NewExecutionRecord.inlineLimit {
+      output.insert(.payload, live.id) { $0.append(new.payload) }
     }
-    var record = RecordWriter(
-      capacity: 144 + 32 * new.labels.count + new.encodedLabels.count
-        + (creation.payload?.count ?? 0))
-    var liveRecord = RecordWriter(capacity: 144)
-    if new.schedule == .none {
-      let prefixes = prefixes(live, new, job)
-      record.append(prefixes.creation)
-      liveRecord.append(prefixes.live)
-    } else {
-      // Schedules that are due together mostly have different jobs, and so different prefixes.
-      creation.jobName = jobs[job: live.job].name
-      creation.version = jobs[version: live.version].number
-      creation.queue = queues[live.queue].name
-      creation.priority = live.priority
-      creation.origin = new.origin
-      creation.created = live.created
-      creation.due = new.due ?? live.due
-      creation.notBefore = live.notBefore
-      creation.principal = new.principal
-      creation.contentType = new.contentType
-      creation.writeHead(to: &record)
-      live.writeHead(
-        job: job, version: creation.version, queue: creation.queue, to: &liveRecord)
-    }
-    creation.writeTail(to: &record, labels: new.encodedLabels)
-    output.insert(Keys.key(.creation, job.rawValue, live.id.rawValue), record.bytes)
-    live.writeTail(to: &liveRecord)
-    output.insert(Keys.key(.live, live.id), liveRecord.bytes)
-    if live.root != live.id {
-      let traceRecord = TraceRecord(cause: live.cause, name: jobs[job: live.job].name, offset: 0)
-      output.insert(
-        Keys.key(.correlation, live.root.rawValue, live.id.rawValue), traceRecord.encoded())
-    }
-  }
-
-  private mutating func prefixes(
-    _ live: LiveExecution, _ new: NewExecution, _ job: RecordID
-  ) -> NewExecutionPrefixes {
     let key = NewExecutionPrefixes.Key(
       job: job, version: jobs[version: live.version].number, queue: live.queue,
-      priority: live.priority, origin: new.origin, created: live.created, due: live.due,
-      notBefore: live.notBefore,
-      principal: new.principal, contentType: new.contentType)
-    if let prefixes = entry.prefixes, prefixes.key == key { return prefixes }
-    let prefixes = NewExecutionPrefixes(
-      key, live, jobs[job: live.job].name, queues[live.queue].name)
-    entry.prefixes = prefixes
-    return prefixes
+      priority: live.priority, origin: new.origin, created: live.created,
+      due: new.schedule == .none ? live.due : new.due ?? live.due, waitsSince: live.due,
+      notBefore: live.notBefore, role: live.role, principal: new.principal,
+      contentType: new.contentType)
+    if !prefixes.matches(key) {
+      prefixes.encode(key, live, jobs[job: live.job].name, queues[live.queue].name)
+    }
+    output.insert(.creation, job.rawValue, live.id) {
+      $0.append(prefixes.creation)
+      new.writeTail(to: &$0, labels: new.encodedLabels)
+    }
+    output.insert(.live, live.id) {
+      $0.append(prefixes.live)
+      live.writeTail(to: &$0)
+    }
+    if live.root != live.id {
+      let trace = TraceRecord(cause: live.cause, name: jobs[job: live.job].name, offset: 0)
+      output.insert(.correlation, live.root.rawValue, live.id) { trace.write(to: &$0) }
+    }
   }
 
   /// Adds a live execution, new or read from the store, to all derived counts, indexes and timers.
@@ -273,11 +230,12 @@ extension StateMachine {
 
   /// Writes the present state of a live execution.
   mutating func putLive(_ slot: Int32, _ output: inout ApplyOutput) {
-    output.put(
-      Keys.key(.live, executions[slot].id),
-      executions[slot].encoded(
-        job: jobs[job: executions[slot].job].id,
-        version: jobs[version: executions[slot].version].number,
-        queue: queues[executions[slot].queue].name))
+    let live = executions[slot]
+    output.put(.live, live.id) {
+      live.writeHead(
+        job: jobs[job: live.job].id, version: jobs[version: live.version].number,
+        queue: queues[live.queue].name, to: &$0)
+      live.writeTail(to: &$0)
+    }
   }
 }

@@ -65,8 +65,8 @@ extension StateMachine {
         jobs.addFigures(before.id, ended, to: before.job, at: version, &output)
       }
     }
-    output.delete(Keys.key(.live, before.id))
-    output.insert(Keys.key(.finished, before.id), ended.encoded())
+    output.delete(.live, before.id)
+    output.insert(.finished, before.id) { ended.write(to: &$0) }
     enter(before, ended, &output)
 
     counts.ended[Int(state.rawValue)] += 1

@@ -9,6 +9,14 @@ extension StateMachine {
     _ request: EnqueueRequest, _ command: Invocation, path: String
   ) throws(Refusal) -> NewExecution {
     var new = NewExecution(job: try job(request.job, "\(path)job"))
+    try fill(&new, from: request, command, path: path)
+    return new
+  }
+
+  @inline(never)
+  private func fill(
+    _ new: inout NewExecution, from request: EnqueueRequest, _ command: Invocation, path: String
+  ) throws(Refusal) {
     guard UInt64(request.payload.count) <= settings.payloadLimit else {
       throw .tooLarge(
         "\(path)payload", bytes: UInt64(request.payload.count), most: settings.payloadLimit)
@@ -21,11 +29,10 @@ extension StateMachine {
     if !draft.queue.isEmpty { new.queue = queues.slot(named: draft.queue) }
     if !command.item.principal.isEmpty { new.principal = command.principal }
     if !command.item.trace.isEmpty { new.trace = command.trace }
-    return new
   }
 
-  func id(_ text: String, _ field: String) throws(Refusal) -> RecordID {
-    try Bounds.id(text, field)
+  func id(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> RecordID {
+    try Bounds.id(text, field())
   }
 
   /// Creates the queue that a request names, if it is new.
@@ -55,29 +62,31 @@ extension StateMachine {
     let decision = deduplicate(&new)
     guard decision.creates else {
       try absorb(new, as: decision, isDryRun: request.validateOnly, &output)
-      return answer(output) { response(naming: decision.other, decision.disposition).encoded() }
+      return answer(output) {
+        self.response(naming: decision.other, decision.disposition).encoded()
+      }
     }
     try checkCreation(of: new, in: request.queue)
     if request.validateOnly { return answer(output) { EnqueueResponse().encoded() } }
     if !request.queue.isEmpty { new = resolveQueue(of: new, named: request.queue, &output) }
-    let id = carryOut(decision, for: new, &output)
-    let children = new.options.isEmpty ? [] : createChildren(of: id, &output)
-    return answer(output) {
-      var response = response(naming: id, decision.disposition)
-      response.children = children
-      if let rule = new.placement, let slot = executions.slot(of: id),
-        let warning = Rendering.placementWarning(
-          ofJob: new.job, queue: executions[slot].queue, rule, in: self)
-      {
-        response.warnings = [warning]
-      }
-      if let target = request.target { response.warnings += warnings(about: target, of: new.job) }
-      if !request.pools.isEmpty, flowDefinition(of: new.job)?.steps.isEmpty == false {
-        response.warnings.append(
-          "pools has no effect: a job with steps runs on no worker, so set it on the steps' jobs")
-      }
-      return response.encoded()
+    let (job, rule, hasOptions) = (new.job, new.placement, !new.options.isEmpty)
+    let id = carryOut(decision, for: consume new, &output)
+    let children = hasOptions ? createChildren(of: id, &output) : []
+    guard output.wantsAnswers else { return .success([]) }
+    var response = response(naming: id, decision.disposition)
+    response.children = children
+    if let rule, let slot = executions.slot(of: id),
+      let warning = Rendering.placementWarning(
+        ofJob: job, queue: executions[slot].queue, rule, in: self)
+    {
+      response.warnings = [warning]
     }
+    if let target = request.target { response.warnings += warnings(about: target, of: job) }
+    if !request.pools.isEmpty, flowDefinition(of: job)?.steps.isEmpty == false {
+      response.warnings.append(
+        "pools has no effect: a job with steps runs on no worker, so set it on the steps' jobs")
+    }
+    return .success(response.encoded())
   }
 
   /// Handles a call that creates nothing, because its dedup key is taken.

@@ -14,15 +14,19 @@ package struct EntryReport: Sendable {
 
   /// - Parameter machine: the state right after `batch`, which gave `output`.
   package mutating func add(
-    _ batch: Bytes, _ output: borrowing ApplyOutput, _ machine: borrowing StateMachine
+    _ batch: Bytes, _ output: borrowing ApplyOutput, _ machine: StateMachine
   ) {
-    for change in output.changes where change.key.first == Keys.Kind.finished.rawValue {
-      if let end = change.value.flatMap(FinishedExecution.head(of:)) { ends.append(end) }
+    let arena = output.changes.arena
+    for row in output.changes.rows
+    where row.action != .delete && arena[row.start] == Keys.Kind.finished.rawValue {
+      let head = arena.bytes(in: row.value.prefix(FinishedExecution.maxHeadBytes))
+      if let end = FinishedExecution.head(of: head) { ends.append(end) }
     }
     for case .granted(let grant) in output.notices
     where grant.attempt == 1 && !grant.schedule.isEmpty {
       startDelays.append(grant.granted - grant.due)
     }
+    guard output.mayHaveFired else { return }
     var reader = CommandBatchReader(batch)
     while let item = reader?.next() {
       guard item.kind == CommandKind.fire.rawValue, let command = FireCommand(item.body),

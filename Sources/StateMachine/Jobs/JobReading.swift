@@ -50,10 +50,12 @@ enum JobReading {
   }
 
   /// 1 to 9; nil for 0, which stands for a default.
-  static func priority(_ value: UInt32, _ field: String) throws(Refusal) -> UInt8? {
+  static func priority(_ value: UInt32, _ field: @autoclosure () -> String) throws(Refusal)
+    -> UInt8?
+  {
     if value == 0 { return nil }
     guard value <= 9 else {
-      throw .outOfRange(field, value: Int64(value), least: 1, most: 9)
+      throw .outOfRange(field(), value: Int64(value), least: 1, most: 9)
     }
     return UInt8(value)
   }

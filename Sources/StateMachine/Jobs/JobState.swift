@@ -196,6 +196,11 @@ struct JobCounts: Sendable, Hashable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 128)
+    write(to: &record)
+    return record.bytes
+  }
+
+  func write(to record: inout RecordWriter) {
     record.byte(1)
     record.number(created)
     for state in 1..<10 { record.number(ended[state]) }
@@ -204,7 +209,6 @@ struct JobCounts: Sendable, Hashable {
     record.id(lastExecution)
     record.byte(lastState)
     if !figures.isEmpty { figures.write(to: &record) }
-    return record.bytes
   }
 
   init() {}

@@ -12,12 +12,15 @@ struct JobVersion: Sendable {
       let job = definition.message
       (requirements, runsAtBoot) = (Requirements.of(job), job.atBoot)
       limits = JobLimits(job)
+      describesProcess = runtime != nil || job.describesProcess
     }
   }
   /// Caches `definition.runtime`, which every grant reads.
   private(set) var runtime: HandlerRuntime?
   private(set) var requirements: Requirements?
   private(set) var runsAtBoot = false
+  /// Whether a lease has to decode the definition.
+  private(set) var describesProcess = false
   private(set) var limits: JobLimits?
   /// Decoded from the definition when the first execution needs them.
   fileprivate var labels: [DeclaredLabel]?

@@ -5,16 +5,15 @@ extension StateMachine {
   // MARK: Finding
 
   /// The slot of a job that is in service, by name or id.
-  func job(_ text: String, _ field: String) throws(Refusal) -> Int32 {
-    if text.isEmpty { throw .required(field) }
+  func job(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> Int32 {
+    if text.isEmpty { throw .required(field()) }
     guard let slot = jobs.slot(nameOrID: text) else { throw .notFound(.job, name: text) }
-    let job = jobs[job: slot]
-    switch job.deletion {
+    switch jobs[job: slot].deletion {
     case .none: return slot
     case .moduleDisabled: throw .moduleDisabled(job: text, module: moduleName(of: slot))
-    case .omitted where job.live == 0: throw .notFound(.job, name: text)
+    case .omitted where jobs[job: slot].live == 0: throw .notFound(.job, name: text)
     case .omitted, .orphaning, .cancelling, .deletedWithModule:
-      throw .jobDeleted(job: text, live: job.live)
+      throw .jobDeleted(job: text, live: jobs[job: slot].live)
     }
   }
 

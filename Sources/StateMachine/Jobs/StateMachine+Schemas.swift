@@ -70,11 +70,7 @@ extension StateMachine {
   /// a principal nothing else.
   public func denial(of command: Command) -> Refusal? {
     guard access.isOn else { return nil }
-    let invocation = Invocation(
-      kind: command.header.kind,
-      item: CommandBatchReader.Item(
-        kind: command.header.kind.rawValue, principal: Bytes(command.header.principal.utf8)[...],
-        session: command.header.session, trace: [], body: command.body[...]))
+    let invocation = Invocation(kind: command.header.kind, item: .init(command))
     do throws(Refusal) {
       _ = try authorize(invocation)
       guard invocation.kind == .complete else { return nil }

@@ -9,7 +9,9 @@ extension FieldTable<Pool> {
     DefinitionField(
       "units", \.units,
       check: { units, field throws(Refusal) in try LimitCheck.count(units, field, min: 1) }),
-    DefinitionField("labels", \.labels, check: Bounds.check(labels:_:)),
+    DefinitionField(
+      "labels", \.labels,
+      check: { labels, field throws(Refusal) in try Bounds.check(labels: labels, field) }),
   ])
 }
 

@@ -77,7 +77,12 @@ struct RecordReader {
   mutating func blob() -> Bytes { Bytes(slice(count())) }
 
   mutating func text() -> String {
-    guard let text = String(validating: slice(count()), as: UTF8.self) else {
+    let size = count()
+    if size == 0 { return "" }
+    let bytes = slice(size)
+    // `String(validating:)` looks up types at run time, which costs more than a whole short text.
+    if bytes.allSatisfy({ $0 < 0x80 }) { return String(decoding: bytes, as: UTF8.self) }
+    guard let text = String(validating: bytes, as: UTF8.self) else {
       isDamaged = true
       return ""
     }

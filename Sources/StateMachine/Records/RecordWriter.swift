@@ -4,28 +4,36 @@ import Units
 /// Writes the fields of a state record or of a leader-made command, one after another.
 ///
 /// Numbers are LEB128 varints, signed ones zigzag; bytes and text are prefixed with their length. A
-/// record begins with the machine version that wrote it, and new fields are only added at its end.
+/// record begins with a byte for its format, and new fields are only added at its end.
 struct RecordWriter {
-  private(set) var bytes: Bytes
+  private(set) var arena: ByteArena
 
-  init(capacity: Int = 128) {
-    bytes = []
-    bytes.reserveCapacity(capacity)
+  init(capacity: Int = 128) { arena = ByteArena(capacity: capacity) }
+
+  var count: Int { arena.count }
+  /// A copy of what was written.
+  var bytes: Bytes { arena.bytes }
+
+  mutating func removeAll() { arena.removeAll() }
+
+  /// The beginning of a key, as `Keys.key` makes it.
+  mutating func key(_ kind: Keys.Kind, _ number: UInt64) {
+    arena.append(kind.rawValue)
+    arena.append(bigEndian: number)
   }
 
-  @inline(__always)
-  mutating func number(_ value: UInt64) {
-    var rest = value
-    while rest >= 0x80 {
-      bytes.append(UInt8(truncatingIfNeeded: rest) | 0x80)
-      rest >>= 7
-    }
-    bytes.append(UInt8(truncatingIfNeeded: rest))
+  mutating func key(_ kind: Keys.Kind, _ group: UInt64, _ id: RecordID) {
+    key(kind, group)
+    keyPart(id.rawValue)
   }
 
+  /// A further number of a key.
+  @inline(__always) mutating func keyPart(_ number: UInt64) { arena.append(bigEndian: number) }
+
+  @inline(__always) mutating func number(_ value: UInt64) { arena.append(varint: value) }
   @inline(__always) mutating func number(_ value: Int) { number(UInt64(bitPattern: Int64(value))) }
-  @inline(__always) mutating func byte(_ value: UInt8) { bytes.append(value) }
-  @inline(__always) mutating func flag(_ value: Bool) { bytes.append(value ? 1 : 0) }
+  @inline(__always) mutating func byte(_ value: UInt8) { arena.append(value) }
+  @inline(__always) mutating func flag(_ value: Bool) { arena.append(value ? 1 : 0) }
   @inline(__always) mutating func id(_ value: RecordID) { number(value.rawValue) }
 
   /// Zigzag, so that small magnitudes stay short.
@@ -38,17 +46,16 @@ struct RecordWriter {
   @inline(__always) mutating func span(_ value: Timeout) { signed(value.microseconds) }
 
   mutating func hash(_ value: Hash128) {
-    bytes.append(littleEndian: value.high)
-    bytes.append(littleEndian: value.low)
+    arena.append(littleEndian: value.high)
+    arena.append(littleEndian: value.low)
   }
 
-  mutating func content(_ value: ContentHash) { bytes.append(contentsOf: value.bytes) }
+  mutating func content(_ value: ContentHash) { arena.append(value.bytes) }
 
   @inline(__always)
   mutating func text(_ value: String) {
     number(UInt64(value.utf8.count))
-    // Many fields are empty, and an array spends time even on appending nothing.
-    if !value.isEmpty { bytes.append(contentsOf: value.utf8) }
+    if !value.isEmpty { arena.append(utf8: value) }
   }
 
   mutating func numbers(_ values: [UInt64]) {
@@ -70,18 +77,19 @@ struct RecordWriter {
   }
 
   /// Appends bytes that are already encoded as a record.
-  @inline(__always)
-  mutating func append(_ written: some Collection<UInt8>) { bytes.append(contentsOf: written) }
+  mutating func append(_ written: Bytes) { arena.append(written) }
+  mutating func append(_ written: ArraySlice<UInt8>) { arena.append(written) }
+  mutating func append(_ written: RecordWriter) { arena.append(written.arena) }
 
   @inline(__always)
   mutating func blob(_ value: Bytes) {
     number(UInt64(value.count))
-    bytes.append(contentsOf: value)
+    arena.append(value)
   }
 
   @inline(__always)
   mutating func blob(_ value: ArraySlice<UInt8>) {
     number(UInt64(value.count))
-    bytes.append(contentsOf: value)
+    arena.append(value)
   }
 }

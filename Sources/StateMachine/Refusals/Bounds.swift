@@ -6,7 +6,7 @@ extension StateMachine {
   public static let labelLimit = Bounds.labels
 }
 
-/// Limits that apply to every record that a client writes.
+/// Limits that apply to every record that a client writes. A field's path is only built for a refusal.
 enum Bounds {
   static let labels = 64
   static let labelKey = 63
@@ -14,38 +14,43 @@ enum Bounds {
   static let text = 4_096
   static let config = 256 << 10
 
-  static func check(labels: [Label], _ field: String) throws(Refusal) {
+  static func check(labels: [Label], _ field: @autoclosure () -> String) throws(Refusal) {
     guard labels.count <= Bounds.labels else {
-      throw .tooMany(field, count: labels.count, most: Bounds.labels)
+      throw .tooMany(field(), count: labels.count, most: Bounds.labels)
     }
     for label in labels {
       guard (1...labelKey).contains(label.key.utf8.count) else {
-        throw .badLabelKey(field, key: label.key)
+        throw .badLabelKey(field(), key: label.key)
       }
       guard label.value.utf8.count <= labelValue else {
-        throw .textTooLong("\(field).\(label.key)", bytes: label.value.utf8.count, most: labelValue)
+        throw .textTooLong(
+          "\(field()).\(label.key)", bytes: label.value.utf8.count, most: labelValue)
       }
     }
   }
 
-  static func id(_ text: String, _ field: String) throws(Refusal) -> RecordID {
+  static func id(_ text: String, _ field: @autoclosure () -> String) throws(Refusal) -> RecordID {
     guard let id = RecordID(text: text), id != .none else {
-      throw .badID(field, text: text)
+      throw .badID(field(), text: text)
     }
     return id
   }
 
-  static func check(text: String, _ field: String, _ most: Int = Bounds.text) throws(Refusal) {
+  static func check(text: String, _ field: @autoclosure () -> String, _ most: Int = Bounds.text)
+    throws(Refusal)
+  {
     guard text.utf8.count <= most else {
-      throw .textTooLong(field, bytes: text.utf8.count, most: most)
+      throw .textTooLong(field(), bytes: text.utf8.count, most: most)
     }
   }
 
   /// Refuses a negative span and one above the limit.
-  static func check(span: Timeout?, _ field: String, _ most: Timeout) throws(Refusal) -> Timeout? {
+  static func check(span: Timeout?, _ field: @autoclosure () -> String, _ most: Timeout)
+    throws(Refusal) -> Timeout?
+  {
     guard let span else { return nil }
     guard span >= .zero, span <= most else {
-      throw .spanOutOfRange(field, value: span, most: most)
+      throw .spanOutOfRange(field(), value: span, most: most)
     }
     return span
   }

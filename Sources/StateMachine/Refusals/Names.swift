@@ -22,8 +22,8 @@ enum Names {
   }
 
   /// Why `name` cannot name an event: dotted parts of letters, digits, `_` and `-`.
-  static func refuse(event name: String, _ field: String) -> Refusal? {
-    ReportRules.isEventName(name) ? nil : .badName(field, kind: .event, name: name)
+  static func refuse(event name: String, _ field: @autoclosure () -> String) -> Refusal? {
+    ReportRules.isEventName(name) ? nil : .badName(field(), kind: .event, name: name)
   }
 
   /// Why `pattern` cannot select events: a name whose parts may be `*`, and the last one `**`.

@@ -61,7 +61,7 @@ struct Ledger: Sendable {
     isTouched = true
   }
 
-  mutating func add(_ entry: borrowing LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
+  mutating func add(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
     let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
     let place = places[id] ?? append(Series(id: id, oldest: entry.ended))
     series[place].volume.add(entry.volume)
@@ -69,15 +69,18 @@ struct Ledger: Sendable {
     totals[id.group.place].add(entry.volume)
     touch(place)
     traffic.add(RetentionWork(executions: 1, bytes: entry.logBytes))
-    output.put(entry.key(job: job), entry.encoded())
+    output.write(
+      .put, key: { LedgerEntry.writeKey(id, ended: entry.ended, entry.id, to: &$0) },
+      value: { entry.writeRecord(to: &$0) })
   }
 
-  mutating func remove(_ entry: borrowing LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
-    guard let place = places[SeriesID(job: job, group: OutcomeGroup(entry.state))] else { return }
+  mutating func remove(_ entry: LedgerEntry, job: RecordID, _ output: inout ApplyOutput) {
+    let id = SeriesID(job: job, group: OutcomeGroup(entry.state))
+    guard let place = places[id] else { return }
     series[place].volume.subtract(entry.volume)
     totals[series[place].id.group.place].subtract(entry.volume)
     touch(place)
-    output.delete(entry.key(job: job))
+    output.write(.delete, key: { LedgerEntry.writeKey(id, ended: entry.ended, entry.id, to: &$0) })
   }
 
   mutating func setOldest(of id: SeriesID, to time: Instant) {

@@ -86,14 +86,18 @@ struct LedgerEntry: Hashable, Sendable {
   private static let keyLength = 26
 
   static func key(_ series: Ledger.SeriesID, ended: Instant, _ id: RecordID) -> Bytes {
-    var key = Bytes()
-    key.reserveCapacity(keyLength)
-    key.append(Keys.Kind.ledgerEntry.rawValue)
-    key.append(bigEndian: series.job.rawValue)
-    key.append(series.group.rawValue)
-    key.append(bigEndian: UInt64(clamping: ended.microseconds))
-    key.append(bigEndian: id.rawValue)
-    return key
+    var key = RecordWriter(capacity: keyLength)
+    writeKey(series, ended: ended, id, to: &key)
+    return key.bytes
+  }
+
+  static func writeKey(
+    _ series: Ledger.SeriesID, ended: Instant, _ id: RecordID, to key: inout RecordWriter
+  ) {
+    key.key(.ledgerEntry, series.job.rawValue)
+    key.byte(series.group.rawValue)
+    key.keyPart(UInt64(clamping: ended.microseconds))
+    key.keyPart(id.rawValue)
   }
 
   static func key(_ id: RecordID, _ finished: FinishedExecution) -> Bytes {
@@ -109,11 +113,9 @@ struct LedgerEntry: Hashable, Sendable {
   }
 
   /// Without what the key has.
-  func encoded() -> Bytes {
-    var record = RecordWriter(capacity: 16 + 10 * labelHashes.count)
+  func writeRecord(to record: inout RecordWriter) {
     record.byte(1)
     writeValue(to: &record)
-    return record.bytes
   }
 
   init?(_ stored: StoreRecord) {

@@ -38,7 +38,7 @@ public struct RetentionPlanner: Sendable {
 
   /// Whether a step should not wait for its turn: executions that are created before the ledger is open
   /// have to be measured by reading them, and a new event type shows no events until it is counted.
-  public static func isUrgent(_ machine: borrowing StateMachine) -> Bool {
+  public static func isUrgent(_ machine: StateMachine) -> Bool {
     (!machine.ledger.isOpen || !machine.eventLedger.waiting.isEmpty)
       && machine.version >= .functions && machine.heldSince == nil
   }

@@ -65,17 +65,17 @@ extension StateMachine {
     for entry in removal.entries {
       let id = entry.id
       ledger.remove(entry, job: job, &output)
-      output.delete(Keys.key(.finished, id))
-      output.delete(Keys.key(.creation, job.rawValue, id.rawValue))
-      output.delete(Keys.key(.requeued, id))
+      output.delete(.finished, id)
+      output.delete(.creation, job.rawValue, id)
+      output.delete(.requeued, id)
       if entry.parts.contains(.flow) { forgetFlow(id, &output) }
-      if entry.parts.contains(.payload) { output.delete(Keys.key(.payload, id)) }
-      if entry.parts.contains(.result) { output.delete(Keys.key(.result, id)) }
+      if entry.parts.contains(.payload) { output.delete(.payload, id) }
+      if entry.parts.contains(.result) { output.delete(.result, id) }
       if entry.parts.contains(.oneLogChunk) { output.delete(Keys.log(id, attempt: 1, offset: 0)) }
-      if entry.parts.contains(.index) { output.delete(ExecutionIndex.key(entry.state, id)) }
-      for label in entry.labelHashes { output.delete(ExecutionIndex.key(label: label, id)) }
+      if entry.parts.contains(.index) { output.delete(.byState, UInt64(entry.state.rawValue), id) }
+      for label in entry.labelHashes { output.delete(.byLabel, label, id) }
       if entry.root != .none {
-        output.delete(Keys.key(.correlation, entry.root.rawValue, id.rawValue))
+        output.delete(.correlation, entry.root.rawValue, id)
       }
     }
     ledger.setOldest(of: removal.series, to: removal.oldest)

@@ -5,12 +5,12 @@ extension StateMachine {
   /// How many events are stored.
   var storedEventCount: UInt64 { events.kept - min(events.kept, eventLedger.position.holes) }
 
-  mutating func store(_ event: borrowing EventRecord, _ output: inout ApplyOutput) {
-    let record = event.encoded()
-    ledger.addEvent(bytes: record.count)
-    output.insert(Keys.key(.event, event.offset), record)
+  mutating func store(_ event: EventRecord, _ output: inout ApplyOutput) {
+    output.write(.insert, key: { $0.key(.event, event.offset) }, value: { event.write(to: &$0) })
+    let size = Int(output.changes.rows[output.changes.count - 1].valueSize)
+    ledger.addEvent(bytes: size)
     guard !eventTypes.isEmpty else { return }
-    let counted = EventSeries.Entry(event, bytes: record.count)
+    let counted = EventSeries.Entry(event, bytes: size)
     for type in eventTypes.counting(event.name) {
       eventLedger.update(type) { $0.add(counted, &output) }
     }
@@ -37,7 +37,7 @@ extension StateMachine {
   }
 
   private mutating func deleteRecords(_ step: EventCleaning, _ output: inout ApplyOutput) {
-    for offset in step.offsets { output.delete(Keys.key(.event, offset)) }
+    for offset in step.offsets { output.write(.delete, key: { $0.key(.event, offset) }) }
     let kinds = [Keys.Kind.eventIndex, .eventOffset, .correlation].map(\.rawValue)
     for key in step.keys where kinds.contains(key.first ?? 0) { output.delete(key) }
     for index in step.indexes where index.key.first == Keys.Kind.eventIndex.rawValue {

@@ -26,7 +26,7 @@ public struct ScheduleScan: Sendable {
 
   /// The next of the schedules that the principal sees and that may be due by `horizon`.
   public mutating func part(
-    of machine: borrowing StateMachine, dueBy horizon: Instant, for principal: String?
+    of machine: StateMachine, dueBy horizon: Instant, for principal: String?
   ) -> [ScheduleState] {
     guard let from = next else { return [] }
     let visibility = machine.visibility(for: principal)

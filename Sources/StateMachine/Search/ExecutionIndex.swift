@@ -13,8 +13,6 @@ struct ExecutionIndex: Sendable {
   /// By the hash of a label's key. A key that one job declares is indexed for all jobs, or a search
   /// through the index would miss executions.
   private(set) var labelKeys: [UInt64: RecordID] = [:]
-  /// The next execution mostly has the same value, and shares its memory.
-  private var lastEntry = (job: RecordID.none, state: ExecutionState.pending, value: Bytes())
 
   static let mostLabelKeys = 1_024
 
@@ -71,18 +69,17 @@ struct ExecutionIndex: Sendable {
   }
 
   /// Each entry has job and state, so that a search checks both without another read.
-  mutating func insert(
+  func insert(
     _ id: RecordID, _ ended: borrowing FinishedExecution, _ output: inout ApplyOutput
   ) {
-    if lastEntry.job != ended.job || lastEntry.state != ended.state {
-      var record = RecordWriter(capacity: 12)
-      record.id(ended.job)
-      record.byte(ended.state.rawValue)
-      lastEntry = (ended.job, ended.state, record.bytes)
+    let (job, state) = (ended.job, ended.state.rawValue)
+    func writeEntry(to record: inout RecordWriter) {
+      record.id(job)
+      record.byte(state)
     }
-    output.insert(ExecutionIndex.key(ended.state, id), lastEntry.value)
+    output.insert(.byState, UInt64(state), id, writeEntry)
     for label in ended.labelHashes {
-      output.put(ExecutionIndex.key(label: label, id), lastEntry.value)
+      output.write(.put, key: { $0.key(.byLabel, label, id) }, value: writeEntry)
     }
   }
 

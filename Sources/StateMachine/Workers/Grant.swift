@@ -40,7 +40,7 @@ public struct Grant: Hashable, Sendable {
   public var withoutContact = Timeout.zero
   /// Configuration of the job, JSON.
   public var config: Bytes
-  /// The encoded `carillon.v1.Job`; the worker receives what it says about the process.
+  /// The encoded `carillon.v1.Job`, if it says anything about the process.
   public var resource: Bytes = []
   /// The job's, with the cluster's rules.
   public var masking: MaskingPolicy?

@@ -45,7 +45,9 @@ extension Rendering {
     lease.handlerPath = grant.module.isEmpty ? "" : grant.handler
     if grant.withoutContact > .zero { lease.withoutContact = grant.withoutContact }
     if grant.limits != AttemptLimits() { lease.resources = limits(grant.limits) }
-    if let job = try? Job(decoding: grant.resource) { lease.describeProcess(of: job) }
+    if !grant.resource.isEmpty, let job = try? Job(decoding: grant.resource) {
+      lease.describeProcess(of: job)
+    }
     lease.masking = grant.masking
     if let children {
       (lease.children, lease.childrenPageToken) = (children, grant.results?.value.nextToken ?? "")
@@ -94,5 +96,13 @@ extension Lease {
     killGrace = job.timeouts?.killGrace ?? killGrace
     (progressTimeout, logs) = (job.timeouts?.progress, job.logs)
     (launch, secrets, masking) = (job.launch, job.secrets, job.masking)
+  }
+}
+
+extension Job {
+  var describesProcess: Bool {
+    var lease = Lease()
+    lease.describeProcess(of: self)
+    return lease != Lease()
   }
 }

@@ -69,31 +69,46 @@ extension StateMachine {
   /// The lease that runs in `slot`, as its worker receives it.
   func makeGrant(_ slot: Int32) -> Grant {
     let execution = executions[slot]
-    let job = jobs[job: execution.job]
-    let version = jobs[version: execution.version]
-    let definition = version.definition
-    let place = execution.role.isBackfill ? nil : schedules.place(of: execution.schedule)
-    let schedule = place.map { schedules[$0].name } ?? ""
+    // Single fields, since a local would copy the whole definition.
+    let version = execution.version
     var grant = Grant(
-      execution: execution.id, token: execution.token, session: execution.session, job: job.id,
-      jobName: job.name, jobVersion: version.number, module: definition.module,
-      handler: definition.handler, bundle: definition.bundle, attempt: Int(execution.attempt),
-      attempts: Int(definition.attempts), granted: execution.granted,
-      timeout: execution.deadline - execution.granted, due: execution.due, schedule: schedule,
+      execution: execution.id, token: execution.token, session: execution.session,
+      job: jobs[job: execution.job].id, jobName: jobs[job: execution.job].name,
+      jobVersion: jobs[version: version].number, module: jobs[version: version].definition.module,
+      handler: jobs[version: version].definition.handler,
+      bundle: jobs[version: version].definition.bundle, attempt: Int(execution.attempt),
+      attempts: Int(jobs[version: version].definition.attempts), granted: execution.granted,
+      timeout: execution.deadline - execution.granted, due: execution.due, schedule: "",
       created: execution.created, requeuedFrom: execution.requeuedFrom, trace: "",
-      limits: definition.limits, killGrace: settings.killGracePeriod, config: definition.config)
-    grant.resource = definition.resource
+      limits: jobs[version: version].definition.limits, killGrace: settings.killGracePeriod,
+      config: jobs[version: version].definition.config)
+    addDetails(of: slot, version: version, to: &grant)
+    return grant
+  }
+
+  private static let defaultLogLimit = MachineSettings().logLimit
+
+  @inline(never)
+  private func addDetails(of slot: Int32, version: Int32, to grant: inout Grant) {
+    if executions[slot].schedule != .none, !executions[slot].role.isBackfill,
+      let place = schedules.place(of: executions[slot].schedule)
+    {
+      grant.schedule = schedules[place].name
+    }
+    if jobs[version: version].describesProcess {
+      grant.resource = jobs[version: version].definition.resource
+    }
     if !flows.isEmpty { grant.results = resultPage(for: slot).map(Boxed.init) }
-    grant.masking = settings.masking(with: definition.policy.masking)
-    grant.withoutContact = definition.policy.withoutContact
-    if settings.logLimit != MachineSettings().logLimit { grant.logLimit = settings.logLimit }
-    if !execution.options.isEmpty || definition.policy.attempts != nil {
+    grant.masking = settings.masking(with: jobs[version: version].definition.policy.masking)
+    grant.withoutContact = jobs[version: version].definition.policy.withoutContact
+    if settings.logLimit != StateMachine.defaultLogLimit { grant.logLimit = settings.logLimit }
+    if !executions[slot].options.isEmpty || jobs[version: version].definition.policy.attempts != nil
+    {
       let rules = rules(of: slot)
       (grant.attempts, grant.withoutContact) = (Int(rules.attempts), rules.withoutContact)
       grant.killGrace = rules.policy.killGrace ?? grant.killGrace
       if rules.policy.logs.limitBytes > 0 { grant.logLimit = logLimit(of: slot) }
     }
-    return grant
   }
 
   /// Takes back grants that their sessions never received. A worker that has forgotten a lease looks

@@ -13,6 +13,8 @@ extension StateMachine {
       execution: try id(execution, "\(path).execution"), token: RecordID(token))
   }
 
+  private static let plainCompletion = CompleteExecutionResponse(state: .completed).encoded()
+
   mutating func complete(
     _ request: CompleteExecutionRequest, _ command: Invocation, _ output: inout ApplyOutput
   ) throws(Refusal) -> CommandOutcome {
@@ -24,7 +26,7 @@ extension StateMachine {
     report.execution = lease.execution
     report.token = lease.token
     report.result = message.result
-    report.details = AttemptDetails(message.report)
+    if let details = message.report { report.details = AttemptDetails(details) }
     if !message.contentType.isEmpty {
       try Bounds.check(text: message.contentType, "complete.content_type", 255)
       report.contentType = message.contentType
@@ -38,6 +40,9 @@ extension StateMachine {
     guard let result = try complete(report, session: session, &output) else {
       return .deferred(
         .ended(execution: lease.execution, token: lease.token, kind: command.kind))
+    }
+    if output.wantsAnswers, result.state == .completed, result.created.isEmpty {
+      return .success(StateMachine.plainCompletion)
     }
     return answer(output) {
       CompleteExecutionResponse(

@@ -9,8 +9,7 @@ extension StateMachine {
     _ report: CompletionReport, session: RecordID, _ output: inout ApplyOutput
   ) throws(Refusal) -> ReportResult? {
     guard let slot = lease(report.execution, report.token, session) else { return nil }
-    let execution = executions[slot]
-    if execution.cancelling == .timeout {
+    if executions[slot].cancelling == .timeout {
       // An attempt that exceeded its timeout ends as TIMEOUT, even if the handler completed.
       endCancelled(
         slot, record(of: slot, .timeout, by: .complete, details: report.details), &output)
@@ -31,6 +30,21 @@ extension StateMachine {
         retryAfter: nil, isFinal: false, reason: "OUT_OF_RETRIES", &output)
       return result(of: report.execution)
     }
+    guard report.events.isEmpty, report.followUps.isEmpty, flows.isEmpty else {
+      return try completeWithSuccessors(report, at: slot, session: session, &output)
+    }
+    finish(
+      slot, .completed, last: record(of: slot, .completed, by: .complete, details: report.details),
+      result: report.result, contentType: report.contentType, &output)
+    return ReportResult(state: .completed)
+  }
+
+  /// For an attempt that may have events, follow-ups or children.
+  @inline(never)
+  private mutating func completeWithSuccessors(
+    _ report: CompletionReport, at slot: Int32, session: RecordID, _ output: inout ApplyOutput
+  ) throws(Refusal) -> ReportResult {
+    let execution = executions[slot]
     try checkEmitted(report.events, by: execution, in: session)
     var created: [RecordID] = []
     let origin = EventOrigin(
