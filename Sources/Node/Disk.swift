@@ -201,7 +201,7 @@ final class Disk {
     switch operation {
     case .write(let number, let write):
       // The threads only hand the index back, so the batch's number is passed in its place.
-      return state.write(bytes: write.bytes, applied: LogIndex(number), { write.batch() }) {
+      return state.write(write.sorted, applied: LogIndex(number)) {
         inbox.post(.written($0.rawValue))
       }
     case .flush(let number):

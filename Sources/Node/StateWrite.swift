@@ -1,23 +1,24 @@
 import Replica
+import StateMachine
 import Storage
 import Units
 
-/// Changes to be written to the state. The writing thread sorts and copies them, since they may be
+/// Changes to be written to the state. The writing thread sorts them, since they may be
 /// many megabytes and would block the event loop.
 struct StateWrite: Sendable {
   let configurations: Bytes
   let changes: StoreChanges
 
-  /// An upper bound.
-  var bytes: Int { configurations.count + changes.bytes }
-
-  func batch() -> StateBatch {
-    var batch = StateBatch()
-    batch.reserve(rows: changes.count + 1, bytes: bytes + StoredConfigurations.key.count)
-    batch.put(StoredConfigurations.key, configurations)
-    changes.forEachChange { key, value in
-      if let value { batch.put(key, value) } else { batch.delete(key) }
+  var sorted: SortedChanges {
+    SortedChanges(count: changes.count + 1, bytes: configurations.count + changes.bytes) { visit in
+      // This key is below those of the state machine.
+      let (key, first) = (
+        StoredConfigurations.key, ByteArena(StoredConfigurations.key + configurations)
+      )
+      visit(first, key.indices, key.count..<first.count)
+      changes.forEachChange { row, arena in
+        visit(arena, row.key, row.action == .delete ? nil : row.value)
+      }
     }
-    return batch
   }
 }

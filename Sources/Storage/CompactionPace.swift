@@ -5,8 +5,8 @@ internal import Units
 /// RocksDB would slow writes down.
 enum CompactionPace {
   /// The files in level 0 at which a compaction begins, and at which RocksDB delays writes.
-  static let beginsAtFiles = 8
-  static let delaysWritesAtFiles = 24
+  static let beginsAtFiles = 16
+  static let delaysWritesAtFiles = 32
 
   /// The work between two pauses.
   static let slice = Timeout.microseconds(250)

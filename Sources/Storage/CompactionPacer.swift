@@ -23,10 +23,7 @@ final class CompactionPacer: Sendable {
     nextReview.store(now + 100, ordering: .relaxed)
     var debt: UInt64 = 0
     _ = unsafe rocksdb_property_int(database, "rocksdb.estimate-pending-compaction-bytes", &debt)
-    // This property is only available as text.
-    let text = unsafe rocksdb_property_value(database, "rocksdb.num-files-at-level0")
-    defer { unsafe rocksdb_free(text) }
-    let files = unsafe text.flatMap { unsafe Int(String(cString: $0)) }
+    let files = unsafe Rocks.levelZeroFiles(of: database)
     let pause = files.map { CompactionPace.pause(levelZeroFiles: $0, debt: ByteCount(debt)) }
     pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)
   }

@@ -51,13 +51,11 @@ enum Rocks {
   }
 
   /// Opens a store with one column family, no write-ahead log, verified blocks and a small memory
-  /// budget.
+  /// budget. Fills `options`, which the caller owns.
   static func open(
     _ directory: String, _ limits: StateStore.Options, _ pacer: CompactionPacer,
-    compressed: Bool = true
+    into options: OpaquePointer?, compressed: Bool = true
   ) throws(StorageError) -> OpaquePointer {
-    let options = unsafe rocksdb_options_create()
-    defer { unsafe rocksdb_options_destroy(options) }
     unsafe try setOptionsByName(options, directory)
     unsafe rocksdb_options_set_create_if_missing(options, 1)
     unsafe rocksdb_options_set_paranoid_checks(options, 1)
@@ -69,10 +67,10 @@ enum Rocks {
     // Every flush holds keys of all kinds, so each compaction of level 0 rewrites all of level 1.
     // That level is therefore small, and a compaction waits for several files of level 0. Filters
     // keep the reads of those files cheap.
-    let levelOne = limits.writeBuffer.rawValue * 2
+    let levelOne = limits.writeBuffer.rawValue * 4
     unsafe rocksdb_options_set_max_bytes_for_level_base(options, levelOne)
     // Deeper levels have larger files, so that a large state needs few descriptors.
-    unsafe rocksdb_options_set_target_file_size_base(options, levelOne / 4)
+    unsafe rocksdb_options_set_target_file_size_base(options, levelOne / 8)
     unsafe rocksdb_options_set_target_file_size_multiplier(options, 2)
     unsafe rocksdb_options_set_level0_file_num_compaction_trigger(
       options, Int32(CompactionPace.beginsAtFiles))
@@ -129,7 +127,7 @@ enum Rocks {
       let reason = unsafe String(cString: message)
       if reason.contains("Compression type") {
         unsafe rocksdb_free(message)
-        return unsafe try open(directory, limits, pacer, compressed: false)
+        return unsafe try open(directory, limits, pacer, into: options, compressed: false)
       }
     }
     if let message = unsafe text {
@@ -142,6 +140,13 @@ enum Rocks {
         code: .io, what: "RocksDB gave no store and no reason for", path: directory)
     }
     return unsafe database
+  }
+
+  static func levelZeroFiles(of database: OpaquePointer) -> Int? {
+    // This property is only available as text.
+    let text = unsafe rocksdb_property_value(database, "rocksdb.num-files-at-level0")
+    defer { unsafe rocksdb_free(text) }
+    return unsafe text.flatMap { unsafe Int(String(cString: $0)) }
   }
 
   /// Options that the C API can only set from text.

@@ -33,11 +33,6 @@ public struct StateBatch: Sendable {
     add(.deleteRange, lower, upper)
   }
 
-  public mutating func reserve(rows count: Int, bytes: Int) {
-    rows.reserveCapacity(count)
-    arena.reserveCapacity(bytes)
-  }
-
   public mutating func removeAll() {
     arena.removeAll(keepingCapacity: true)
     rows.removeAll(keepingCapacity: true)

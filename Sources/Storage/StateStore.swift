@@ -33,6 +33,8 @@ public import Units
 
   public let directory: String
   private let database: OpaquePointer
+  private let storeOptions: OpaquePointer
+  private let writeBuffer: Int
   private let writeOptions: OpaquePointer
   private let readOptions: OpaquePointer
   private let flushOptions: OpaquePointer
@@ -45,7 +47,18 @@ public import Units
   public init(directory: String, options: Options = Options()) throws(StorageError) {
     try System.makeDirectories(directory)
     try StateStore.checkHasNoRecordedDamage(directory)
-    let opened = unsafe try Rocks.open(directory, options, pacer)
+    let filled: OpaquePointer = unsafe rocksdb_options_create()
+    let opened: OpaquePointer
+    do {
+      unsafe opened = try Rocks.open(directory, options, pacer, into: filled)
+    } catch {
+      unsafe rocksdb_options_destroy(filled)
+      throw error
+    }
+    // It only takes space, and the next ingestion tries again.
+    try? TableIngestion.removeLeftover(in: directory)
+    unsafe storeOptions = filled
+    writeBuffer = Int(options.writeBuffer.rawValue)
     self.directory = directory
     unsafe database = opened
     unsafe writeOptions = rocksdb_writeoptions_create()
@@ -63,13 +76,12 @@ public import Units
     unsafe rocksdb_readoptions_destroy(readOptions)
     unsafe rocksdb_writeoptions_destroy(writeOptions)
     unsafe rocksdb_close(database)
+    unsafe rocksdb_options_destroy(storeOptions)
   }
 
   /// Applies the batch to memory, atomically. It is durable after the next `flush`.
   public func write(_ batch: StateBatch) throws(StorageError) {
-    try Failpoint.hit(.stateWrite, directory)
-    if Failpoint.isArmed && isCompacting { try Failpoint.hit(.stateCompacting, directory) }
-    StateStore.stopCounting()
+    try beginWrite()
     let changes = unsafe rocksdb_writebatch_create()
     defer { unsafe rocksdb_writebatch_destroy(changes) }
     unsafe batch.arena.withUnsafeBytes { buffer in
@@ -93,6 +105,44 @@ public import Units
         start = row.valueEnd
       }
     }
+    unsafe try write(batch: changes)
+  }
+
+  /// Applies the changes atomically. They are durable after the next `flush`, or earlier.
+  public func write(_ changes: SortedChanges) throws(StorageError) {
+    try beginWrite()
+    guard !isWorthATable(changes) else {
+      try flush()
+      unsafe try TableIngestion.add(changes, to: database, storeOptions, in: directory)
+      return unsafe pacer.review(database)
+    }
+    let batch = unsafe rocksdb_writebatch_create()
+    defer { unsafe rocksdb_writebatch_destroy(batch) }
+    unsafe changes.forEachRow { key, keySize, value, valueSize in
+      if unsafe value == nil {
+        unsafe rocksdb_writebatch_delete(batch, key, keySize)
+      } else {
+        unsafe rocksdb_writebatch_put(batch, key, keySize, value, valueSize)
+      }
+    }
+    unsafe try write(batch: batch)
+  }
+
+  /// From a quarter of a write buffer on, in which a row takes about 32 bytes more. RocksDB delays only
+  /// ordinary writes while compaction is behind, so then all changes go that way.
+  private func isWorthATable(_ changes: SortedChanges) -> Bool {
+    guard changes.bytes + 32 * changes.count >= writeBuffer / 4 else { return false }
+    return unsafe Rocks.levelZeroFiles(of: database) ?? .max < CompactionPace.delaysWritesAtFiles
+      - 2
+  }
+
+  private func beginWrite() throws(StorageError) {
+    try Failpoint.hit(.stateWrite, directory)
+    if Failpoint.isArmed && isCompacting { try Failpoint.hit(.stateCompacting, directory) }
+    StateStore.stopCounting()
+  }
+
+  private func write(batch changes: OpaquePointer?) throws(StorageError) {
     var text: Rocks.ErrorText?
     unsafe rocksdb_write(database, writeOptions, changes, &text)
     unsafe try Rocks.check(text, "cannot write the state in", directory)

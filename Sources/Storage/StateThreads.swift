@@ -64,20 +64,29 @@ public final class StateThreads: Sendable {
   public func write(
     _ batch: StateBatch, applied: LogIndex, completion: @escaping @Sendable (LogIndex) -> Void
   ) -> Bool {
-    write(bytes: batch.byteCount, applied: applied, { batch }, completion: completion)
+    write(bytes: batch.byteCount, applied: applied, completion) { [store] () throws(StorageError) in
+      try store.store.write(batch)
+    }
   }
 
-  /// As above, for a batch that the writing thread builds; it holds about `bytes` of keys and
-  /// values.
+  /// As above, for changes that the writing thread reads in place.
   public func write(
-    bytes: Int, applied: LogIndex, _ batch: @escaping @Sendable () -> StateBatch,
-    completion: @escaping @Sendable (LogIndex) -> Void
+    _ changes: SortedChanges, applied: LogIndex, completion: @escaping @Sendable (LogIndex) -> Void
+  ) -> Bool {
+    write(bytes: changes.bytes, applied: applied, completion) { [store] () throws(StorageError) in
+      try store.store.write(changes)
+    }
+  }
+
+  private func write(
+    bytes: Int, applied: LogIndex, _ completion: @escaping @Sendable (LogIndex) -> Void,
+    _ work: @escaping @Sendable () throws(StorageError) -> Void
   ) -> Bool {
     guard progress.failure == nil else { return false }
-    return writer.add(bytes: bytes + 64) { [store, progress] in
+    return writer.add(bytes: bytes + 64) { [progress] in
       guard progress.failure == nil else { return }
       do throws(StorageError) {
-        try store.store.write(batch())
+        try work()
         progress.written(applied)
         completion(applied)
       } catch { progress.fail(error) }

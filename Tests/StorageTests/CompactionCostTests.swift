@@ -9,7 +9,7 @@ import Units
   @Test func newRowsDoNotMakeTheWholeStateBeRewritten() throws {
     let scratch = try Scratch()
     let store = try StateStore(
-      directory: scratch.path + "/db", options: StateStore.Options(writeBuffer: .kibibytes(256)))
+      directory: scratch.path + "/db", options: StateStore.Options(writeBuffer: .kibibytes(128)))
     store.pacer.setHurried(true)
     var (generator, number) = (SeededGenerator(seed: 1), 100_000)
     var known = Set<String>()
@@ -35,7 +35,7 @@ import Units
     for _ in 0..<40 { _ = try flush(rows: 150) }
     let rounds = 6
     var written = 0
-    for _ in 0..<rounds * CompactionPace.beginsAtFiles { written += try flush(rows: 6) }
+    for _ in 0..<rounds * CompactionPace.beginsAtFiles { written += try flush(rows: 3) }
     let state = Int(store.size.rawValue)
     #expect(state > 6_000_000)
     #expect(written / rounds < state / 4)

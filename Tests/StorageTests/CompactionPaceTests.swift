@@ -8,7 +8,7 @@ import Units
 @Suite struct CompactionPaceTests {
   @Test(
     arguments: [
-      (0, 0, 1_750), (9, 1_023, 1_750), (10, 0, 750), (11, 0, 250), (12, 0, 0), (40, 0, 0),
+      (0, 0, 1_750), (17, 1_023, 1_750), (18, 0, 750), (19, 0, 250), (20, 0, 0), (40, 0, 0),
       (0, 1_024, 0),
     ] as [(Int, UInt64, Int64)])
   func pausesShrinkWithTheBacklog(_ files: Int, _ mebibytes: UInt64, _ pause: Int64) {
@@ -26,7 +26,7 @@ import Units
       directory: scratch.path + "/db", options: StateStore.Options(compactsAutomatically: false))
     if kind == .unpaced { store.turnPacingOff() }
     func key(_ number: Int) -> Bytes { Bytes("key \(100_000 + number)".utf8) }
-    let files = kind == .behind ? 12 : 8
+    let files = CompactionPace.beginsAtFiles + (kind == .behind ? 4 : 0)
     for file in 0..<files {
       var batch = StateBatch()
       for number in 0..<2_000 { batch.put(key(number * files + file), [UInt8(file)]) }

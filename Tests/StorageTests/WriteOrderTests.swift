@@ -14,11 +14,11 @@ import Units
     defer { threads.stop() }
     let release = Awaited<Bool>()
     // The writing thread waits here, so that the next batch stays in the queue.
-    let isBusy = threads.write(bytes: 1, applied: LogIndex(1)) {
+    let waiting = SortedChanges(count: 1, bytes: 1) { visit in
       _ = release.get()
-      return StateBatch()
-    } completion: { _ in
+      visit(ByteArena([1]), 0..<1, nil)
     }
+    let isBusy = threads.write(waiting, applied: LogIndex(1)) { _ in }
     var large = StateBatch()
     large.put(Bytes("key".utf8), Bytes(repeating: 1, count: 4_096))
     while !threads.write(large, applied: LogIndex(2), completion: { _ in }) {}

@@ -37,10 +37,10 @@ public struct ReplicaLimits: Hashable, Sendable {
   /// Reads of the store in progress; further ones queue.
   public var storeReads = 64
   /// Changes, or bytes of changes, collected before they are written to the store.
-  public var overlayChanges = 20_000
+  public var overlayChanges = 200_000
   public var overlayBytes = ByteCount.mebibytes(16)
   /// The age at which collected changes are written even if they are few.
-  public var overlayAge = Timeout.milliseconds(500)
+  public var overlayAge = Timeout.seconds(1)
   /// Bytes written, or time passed, before the store is flushed.
   public var flushBytes = ByteCount.mebibytes(64)
   public var flushAge = Timeout.seconds(30)
