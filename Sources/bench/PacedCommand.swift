@@ -37,13 +37,6 @@ struct PacedCommand: AsyncParsableCommand {
     let runner = Runner(on: loop, disk: nil)
     let leader = try await runner.leader(of: target)
     try await runner.createJobs(target, leader)
-    let load = PacedLoad(self, on: loop)
-    let span = try await ContinuousClock().measure {
-      try await load.connect(to: leader, target.client)
-    }
-    BenchCommand.printAtOnce("{\"workers\":\(workers),\"seconds\":\(span / .seconds(1))}")
-    if idle > 0 { try await load.run(rate: 0, seconds: idle) }
-    try await load.run(rate: rate, seconds: seconds)
-    try await load.close()
+    try await PacedLoad(self, on: loop).run(at: leader, target.client)
   }
 }

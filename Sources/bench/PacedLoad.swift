@@ -14,6 +14,7 @@ actor PacedLoad {
   private let options: PacedCommand
   private lazy var turn = Turn(eventLoop: eventLoop)
   private var callers: [any Caller] = []
+  private var connections: [ClientConnection] = []
   private var workers: [LifeWorker] = []
   private var requests: [(enqueue: Bytes, publish: Bytes)] = []
   private var meter = Meter()
@@ -34,9 +35,24 @@ actor PacedLoad {
     self.eventLoop = eventLoop
   }
 
-  func connect(to leader: Address, _ client: ClientOptions) async throws {
+  func run(at leader: Address, _ client: ClientOptions) async throws {
+    // Connections must end on their event loop, and the actor may be freed elsewhere.
+    defer { for connection in connections { connection.close() } }
+    let start = ContinuousClock.now
+    try await connect(to: leader, client)
+    let seconds = start.duration(to: .now) / .seconds(1)
+    BenchCommand.printAtOnce("{\"workers\":\(workers.count),\"seconds\":\(seconds)}")
+    if options.idle > 0 { try await run(rate: 0, seconds: options.idle) }
+    try await run(rate: options.rate, seconds: options.seconds)
+    for worker in workers { worker.close() }
+    try await Task.sleep(for: .milliseconds(500))
+  }
+
+  private func connect(to leader: Address, _ client: ClientOptions) async throws {
     func connection() -> ClientConnection {
-      ClientConnection(turn: turn, address: leader, options: client)
+      let connection = ClientConnection(turn: turn, address: leader, options: client)
+      connections.append(connection)
+      return connection
     }
     var random = SeededGenerator(seed: 1)
     // Enough different payloads that no block of the store has one twice.
@@ -50,8 +66,8 @@ actor PacedLoad {
       let worker = LifeWorker(
         name: "paced-\(number)", queue: LifeLoad.queue, connection: connection(),
         capacity: UInt32(max(16, 1_000 / options.workers)))
-      worker.onCompleted = { [unowned self] in completed($0, $1) }
-      worker.onEnd = { [unowned self] in failure = "the stream of worker \(number) ended: \($0)" }
+      worker.onCompleted = { [self] in completed($0, $1) }
+      worker.onEnd = { [self] in failure = "the stream of worker \(number) ended: \($0)" }
       workers.append(worker)
       open += 1
       worker.open { [self] _ in open -= 1 }
@@ -61,7 +77,7 @@ actor PacedLoad {
   }
 
   /// Prints a line of JSON for each interval.
-  func run(rate: Int, seconds: Int) async throws {
+  private func run(rate: Int, seconds: Int) async throws {
     let start = turn.now
     var (begun, last) = (0, start)
     for end in Array(stride(from: options.interval, to: seconds, by: options.interval)) + [seconds]
@@ -87,11 +103,6 @@ actor PacedLoad {
         "p50_us":\(meter.percentile(50)),"p99_us":\(meter.percentile(99)),"max_us":\(meter.slowest)}
         """)
     }
-  }
-
-  func close() async throws {
-    for worker in workers { worker.close() }
-    try await Task.sleep(for: .milliseconds(500))
   }
 
   private func waitForAnswers() async throws {

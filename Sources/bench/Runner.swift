@@ -44,6 +44,7 @@ actor Runner {
     if setting.target.kind == .carillon, !hasJobs { try await createJobs(setting.target, leader) }
     let countBefore = try await count(setting, leader)
     let load = try await load(setting, leader)
+    defer { closeConnections(of: load) }
     load.start()
     try await pause(warmUp, load)
     let cpu = ProcessCPU(pids: setting.target.pids)
@@ -60,8 +61,6 @@ actor Runner {
     let ownMicroseconds = Glibc.clock() - ownBefore
     let flushesAfter = flushes?.count()
     try await stop(load)
-    for caller in exchange(&callers, with: []) { caller.close() }
-    for connection in exchange(&workerConnections, with: []) { connection.close() }
 
     let meter = load.meter
     guard let cpuBefore, let cpuAfter else {
@@ -118,6 +117,14 @@ actor Runner {
     }
   }
 
+  /// The load has to outlive this, because its open calls end.
+  private func closeConnections(of load: any Load) {
+    withExtendedLifetime(load) {
+      for caller in exchange(&callers, with: []) { caller.close() }
+      for connection in exchange(&workerConnections, with: []) { connection.close() }
+    }
+  }
+
   private func pause(_ seconds: Double, _ load: any Load) async throws {
     let clock = ContinuousClock()
     let end = clock.now + .milliseconds(Int(seconds * 1000))
@@ -166,7 +173,10 @@ actor Runner {
           isOpen = true
         }
       }
-      if let error { throw BenchFailure("a worker cannot work: \(error)") }
+      if let error {
+        closeConnections(of: load)
+        throw BenchFailure("a worker cannot work: \(error)")
+      }
       return load
     case (.etcd, let work):
       let value = setting.body

@@ -1,0 +1,112 @@
+"""Fills a paused queue in ten steps. For each it prints the rate, memory, disk, and the stall: the
+slowest of 100 lives a second in another queue. Lives are also measured before and after, at rest.
+Then it kills a follower, and then all nodes, and times their return. It fails if a count is wrong,
+the leader changes, or a stall exceeds 2 s.
+"""
+
+import json
+import time
+from argparse import Namespace
+from pathlib import Path
+
+from nodes import GIB, NAMES, Failure, Nodes
+from report import Report, life_figures
+
+OPTIONS = {
+    "executions": (10_000_000, "how many wait in the end"),
+    "payload": (256, "bytes of each"),
+    "seconds": (10, "how long lives are measured, at 1,000 a second"),
+}
+STEPS = 10
+MAX_STALL_MS = 2000
+
+
+def run(nodes: Nodes, report: Report, options: Namespace) -> None:
+    total = options.executions
+    if total < STEPS or not 2 <= options.payload <= 8192:
+        raise Failure(f"--executions is at least {STEPS}, and --payload 2 to 8192", 64)
+    # Compaction needs room for a second copy.
+    nodes.require(
+        memory=3 * (GIB + total * 400), disk=4 * GIB + 6 * total * (options.payload + 100)
+    )
+    nodes.start()
+    nodes.control("settings", "set", f"queue_depth={max(total, 10_000_000)}")
+    measure_life(nodes, report, "life_before", options.seconds)
+    fill(nodes, report, total, options.payload)
+    measure_life(nodes, report, "life_after", options.seconds)
+    leader = nodes.status()["leader"]
+    report.figure("restart_follower_s", restart(nodes, min(set(NAMES) - {leader})))
+    report.figure("restart_all_s", restart(nodes, *NAMES))
+    report.figure("memory_after_restart_mib", nodes.memory())
+    waiting = int(json.loads(nodes.control("queue", "get", "fill", "-o", "json")).get("pending", 0))
+    report.expect(waiting == total, f"{waiting} executions wait instead of {total}")
+
+
+def fill(nodes: Nodes, report: Report, total: int, payload: int) -> None:
+    lives = nodes.bench("paced", rate=100, seconds=86_400, interval=1)
+    next(lives)
+    for step in range(STEPS):
+        waiting = total * (step + 1) // STEPS
+        count, cpu = waiting - total * step // STEPS, nodes.cpu()
+        load = nodes.launch("fill", executions=count, payload=payload)
+        seconds: list[dict] = []
+        while load.poll() is None or not seconds:
+            seconds.append(next(lives))
+            nodes.require()
+        if load.returncode:
+            raise Failure(f"bench fill failed on the way to {waiting} executions")
+        stall = round(max(second["max_us"] for second in seconds) / 1000)
+        report.row(
+            waiting=waiting,
+            fill_per_s=round(count / max(0.1, json.loads(load.communicate()[0])["seconds"])),
+            cpu_us_each=round((nodes.cpu() - cpu) * 1e6 / count, 1),
+            stall_ms=stall,
+            memory_mib=nodes.memory(),
+            disk_mib=nodes.disk(),
+            errors=sum(second["errors"] for second in seconds),
+        )
+        report.expect(
+            stall <= MAX_STALL_MS, f"a life took {stall} ms on the way to {waiting} executions"
+        )
+    nodes.stop_loads()
+
+
+def measure_life(nodes: Nodes, report: Report, name: str, seconds: int) -> None:
+    # Waits for the end of compaction, and of the session of the last load's worker.
+    for _ in range(300):
+        before = nodes.cpu()
+        time.sleep(2)
+        if nodes.cpu() - before < 0.2 and not nodes.status().get("workers"):
+            break
+    else:
+        report.problems.append("the nodes did not come to rest in ten minutes")
+    _, interval = nodes.intervals(
+        nodes.bench("paced", rate=1000, seconds=seconds, interval=seconds)
+    )
+    report.figure(name, life_figures(interval))
+    report.expect(not interval["errors"], f"{interval['errors']} calls of {name} failed")
+
+
+def restart(nodes: Nodes, *names: str) -> float:
+    """Seconds from their start until every node has applied what was committed before the kill."""
+    committed = int(nodes.status()["committed"])
+    for name in names:
+        nodes.cluster("kill", name)
+    deadline = time.monotonic() + 900
+
+    def pause() -> None:
+        if time.monotonic() > deadline:
+            raise Failure(f"{', '.join(names)} did not return in 15 minutes")
+        time.sleep(0.1)
+
+    # A process holds its data directory until its last thread has freed the memory.
+    for name in names:
+        while Path(f"/proc/{nodes.pids[NAMES.index(name)]}").exists():
+            pause()
+    start = time.monotonic()
+    nodes.start()
+    while not all(
+        m.get("up") and int(m.get("applied", 0)) >= committed for m in nodes.status()["members"]
+    ):
+        pause()
+    return round(time.monotonic() - start, 1)

@@ -1,0 +1,94 @@
+"""Lives at a fixed rate and an event for every tenth, all with idempotency keys and random payloads.
+Executions, events and keys are kept for --retention seconds. The first third of the run is for
+settling. It fails if the last third's median exceeds the second's by 15 % (memory, what is retained),
+30 % (disk, CPU) or 200 % (p99), or if their rate is 2 % short.
+"""
+
+from argparse import Namespace
+from statistics import mean, median
+
+from nodes import GIB, Failure, Nodes
+from report import Report, life_figures
+
+OPTIONS = {
+    "rate": (None, "lives a second (default: half of what 256 clients with keys reach)"),
+    "seconds": (3600, "the length of the run"),
+    "interval": (60, "seconds for each row"),
+    "retention": (120, "seconds; keys stay at least 120, so they still grow in a shorter run"),
+}
+MAX_GROWTH = {
+    **dict.fromkeys(("memory_mib", "retained", "events", "keys"), 1.15),
+    # Compaction comes in waves, and times vary with the machine's other load.
+    **dict.fromkeys(("disk_mib", "cpu_us_per_life"), 1.3),
+    "p99_ms": 3,
+}
+
+
+def run(nodes: Nodes, report: Report, options: Namespace) -> None:
+    if options.seconds < 3 * max(options.interval, options.retention):
+        raise Failure("--seconds is at least three times --interval and --retention", 64)
+    rate = options.rate
+    if not rate:
+        nodes.start()
+        (top,) = nodes.bench(
+            "load", work="life", clients=256, keys=True, client="lean", output="json"
+        )
+        report.figure("top_rate", round(top["runs"][0]["ops_per_s"]))
+        rate = round(top["runs"][0]["ops_per_s"] / 2)
+        nodes.erase()
+    report.figure("rate", rate)
+    nodes.require(memory=3 * GIB, disk=4 * GIB + rate * options.retention * 4_000)
+    nodes.start()
+    lines = nodes.bench(
+        "paced",
+        rate=rate,
+        seconds=options.seconds,
+        interval=options.interval,
+        workers=4,
+        keys=True,
+        lives_per_event=10,
+    )
+    key_age = min(max(options.retention, 120), 86_400)
+    ages = [
+        f"{name}.age={options.retention}s" for name in ("retention.completed", "event_retention")
+    ]
+    nodes.control("settings", "set", *ages, f"idempotency_age={key_age}s")
+    next(lines)
+    elapsed = lives = 0
+    for interval in nodes.intervals(lines):
+        elapsed += interval["seconds"]
+        lives += interval["lives"]
+        status = nodes.status()
+        report.row(
+            second=round(elapsed),
+            **life_figures(interval),
+            memory_mib=nodes.memory(),
+            disk_mib=nodes.disk(),
+            retained=nodes.retained(status["leader"]),
+            events=int(status.get("events", 0)),
+            keys=int(status.get("idempotencyKeys", 0)),
+        )
+        nodes.require()
+    counted = nodes.status()["COMPLETED"]
+    report.expect(
+        counted == lives, f"{lives} lives were confirmed, but the cluster counts {counted}"
+    )
+    judge(report, rate)
+
+
+def judge(report: Report, rate: int) -> None:
+    third = len(report.rows) // 3
+    middle, last = report.rows[-2 * third : -third], report.rows[-third:]
+    reached = mean(row["lives_per_s"] for row in middle + last)
+    report.expect(reached >= 0.98 * rate, f"{reached:.0f} lives a second instead of {rate}")
+    for name, limit in MAX_GROWTH.items():
+        pairs = zip(medians(middle, name), medians(last, name))
+        growth = round(max(after / max(before, 0.1) for before, after in pairs), 2)
+        report.figure(f"{name}_growth", growth)
+        report.expect(growth <= limit, f"{name} grew {growth} times; level is up to {limit}")
+
+
+def medians(rows: list[dict], name: str) -> list[float]:
+    """One for each node, or one for the cluster."""
+    values = [row[name] if isinstance(row[name], list) else [row[name]] for row in rows]
+    return [median(column) for column in zip(*values)]

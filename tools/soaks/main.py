@@ -1,0 +1,115 @@
+"""The runs level, workers and backlog of tools/soak."""
+
+import argparse
+import os
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NoReturn
+
+import backlog
+import level
+import workers
+from nodes import ROOT, Failure, Nodes
+from report import Report
+
+RUNS = {"level": level, "workers": workers, "backlog": backlog}
+PROGRAMS = ("clusterd", "clusterctl", "bench")
+
+
+class Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        raise Failure(f"{message}; see {self.prog} --help", 64)
+
+
+def positive(text: str) -> int:
+    if not text.isdecimal() or int(text) == 0:
+        raise argparse.ArgumentTypeError(f"'{text}' is no whole number above 0")
+    return int(text)
+
+
+def parse(name: str, arguments: list[str]) -> argparse.Namespace:
+    parser = Parser(f"tools/soak {name}", description=RUNS[name].__doc__)
+    parser.epilog = (
+        "Exit status: 0 within the limits, 1 not, 64 usage, 69 too little memory or disk."
+    )
+    add = parser.add_argument
+    for option, (default, text) in RUNS[name].OPTIONS.items():
+        add(
+            f"--{option}",
+            type=positive,
+            default=default,
+            metavar="N",
+            help=f"{text} (default {default})" if default else text,
+        )
+    add("-o", "--output", choices=("table", "json"), default="table")
+    add(
+        "--bin",
+        type=Path,
+        metavar="DIR",
+        help="the programs (default: .build/release, built first)",
+    )
+    add(
+        "--dir", type=Path, default=tempfile.gettempdir(), help="where data lives meanwhile; a disk"
+    )
+    add(
+        "--port",
+        type=positive,
+        default=17800,
+        metavar="P",
+        help="P to P+2, and 90 above (default 17800)",
+    )
+    add("--keep", action="store_true", help="leave data and logs there")
+    return parser.parse_args(arguments)
+
+
+def main(name: str, arguments: list[str]) -> int:
+    options = parse(name, arguments)
+    if not options.bin:
+        subprocess.run([ROOT / "tools/build", *PROGRAMS], stdout=sys.stderr, check=True)
+    programs = (options.bin or ROOT / ".build/release").resolve()
+    for program in PROGRAMS:
+        if not (programs / program).is_file():
+            raise Failure(f"no {program} in {programs}", 69)
+    options.dir.mkdir(parents=True, exist_ok=True)
+    if subprocess.check_output(["stat", "-f", "-c", "%T", options.dir]).strip() in (
+        b"tmpfs",
+        b"ramfs",
+    ):
+        raise Failure(
+            f"{options.dir} is in memory, where a sync costs nothing: --dir on a disk", 64
+        )
+    # The caller's certificates and token are for another cluster.
+    for variable in list(os.environ):
+        if variable.startswith(("CARILLON_TLS_", "CARILLON_TOKEN")):
+            del os.environ[variable]
+    nodes = Nodes(programs, Path(tempfile.mkdtemp(prefix="soak.", dir=options.dir)), options.port)
+    report = Report(options.output == "json")
+    try:
+        RUNS[name].run(nodes, report, options)
+    except (Failure, OSError, subprocess.SubprocessError) as error:
+        if not report.rows:
+            raise
+        report.problems.append(str(error))
+    finally:
+        nodes.stop()
+        if options.keep:
+            print(f"tools/soak: data and logs are in {nodes.folder}", file=sys.stderr)
+        else:
+            shutil.rmtree(nodes.folder)
+    report.finish()
+    return 1 if report.problems else 0
+
+
+if __name__ == "__main__":
+    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
+        if signal.getsignal(ending) != signal.SIG_IGN:
+            signal.signal(ending, lambda number, _: sys.exit(128 + number))
+    try:
+        sys.exit(main(sys.argv[1], sys.argv[2:]))
+    except (Failure, OSError, subprocess.SubprocessError) as error:
+        print(f"tools/soak: {error}", file=sys.stderr)
+        sys.exit(error.status if isinstance(error, Failure) else 1)

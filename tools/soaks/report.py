@@ -1,0 +1,48 @@
+"""Rows are printed as they come, so that a run that is interrupted has shown them."""
+
+import json
+import sys
+
+
+def life_figures(interval: dict) -> dict:
+    return {
+        "lives_per_s": round(interval["lives"] / interval["seconds"]),
+        **{f"{name}_ms": round(interval[f"{name}_us"] / 1000, 1) for name in ("p50", "p99", "max")},
+        "cpu_us_per_life": round(interval["cpu"] * 1e6 / max(1, interval["lives"]), 1),
+        "errors": interval["errors"],
+    }
+
+
+class Report:
+    def __init__(self, is_json: bool) -> None:
+        self.is_json = is_json
+        self.rows: list[dict] = []
+        self.figures: dict[str, object] = {}
+        self.problems: list[str] = []
+
+    def say(self, line: str) -> None:
+        print(line, file=sys.stderr if self.is_json else sys.stdout, flush=True)
+
+    def row(self, **row: object) -> None:
+        widths = [max(len(name), 17 if isinstance(row[name], list) else 8) for name in row]
+        cells = ["/".join(map(str, v)) if isinstance(v, list) else str(v) for v in row.values()]
+        for line in [cells] if self.rows else [list(row), cells]:
+            self.say(" ".join(map(str.rjust, line, widths)))
+        self.rows.append(row)
+
+    def figure(self, name: str, value: object) -> None:
+        self.figures[name] = value
+        self.say(f"{name}: {value}")
+
+    def expect(self, holds: bool, problem: str) -> None:
+        if not holds:
+            self.problems.append(problem)
+
+    def finish(self) -> None:
+        errors = sum(row["errors"] for row in self.rows)
+        self.expect(errors == 0, f"{errors} calls failed")
+        self.say(
+            "\n".join(f"FAIL: {problem}" for problem in self.problems) or "all within the limits"
+        )
+        if self.is_json:
+            print(json.dumps({"rows": self.rows, **self.figures, "problems": self.problems}))

@@ -1,0 +1,50 @@
+"""Memory, idle CPU, and the CPU and latency of a life: first with one worker, then with many. All
+serve one queue, each over its own connection to the leader, and renew their sessions as real ones
+do. It fails if a life, without the idle CPU, costs more than three times as much with many.
+"""
+
+from argparse import Namespace
+
+from nodes import Nodes
+from report import Report, life_figures
+
+OPTIONS = {
+    "workers": (5000, "how many"),
+    "rate": (1000, "lives a second"),
+    "seconds": (10, "the length of each measurement"),
+}
+MAX_RATIO = 3
+
+
+def run(nodes: Nodes, report: Report, options: Namespace) -> None:
+    nodes.require()
+    nodes.start()
+    span = options.seconds
+    for count in (1, options.workers):
+        lines = nodes.bench(
+            "paced", workers=count, rate=options.rate, idle=2 * span, seconds=span, interval=span
+        )
+        connected = next(lines)
+        known = nodes.status().get("workers", 0)
+        report.expect(known == count, f"the cluster counts {known} workers instead of {count}")
+        intervals = nodes.intervals(lines)
+        # The first interval has what is left of the start.
+        _, idle, memory = next(intervals), next(intervals), nodes.memory()
+        (busy,) = intervals
+        idle_cores = idle["cpu"] / idle["seconds"]
+        busy["cpu"] -= idle_cores * busy["seconds"]
+        report.row(
+            workers=count,
+            connect_s=round(connected["seconds"], 1),
+            memory_mib=memory,
+            idle_cores=round(idle_cores, 3),
+            **life_figures(busy),
+        )
+    one, many = (row["cpu_us_per_life"] for row in report.rows)
+    ratio = round(many / max(one, 1), 2)
+    report.figure("cpu_ratio", ratio)
+    report.expect(ratio <= MAX_RATIO, f"a life costs {ratio} times as much as with one worker")
+    reached = report.rows[-1]["lives_per_s"]
+    report.expect(
+        reached >= 0.9 * options.rate, f"{reached} lives a second instead of {options.rate}"
+    )
