@@ -41,5 +41,5 @@ run_schedule() {
     echo "waiting for the simulator's release build"
     wait "$simulator_build" || true
   fi
-  alone simulator latency neighbours
+  alone simulator latency neighbours cost
 }

@@ -26,6 +26,7 @@ describe setup "Debian packages, .venv, and a bare Debian root for the package"
 step_setup() {
   if [ "$quick" = yes ]; then tools/setup --unit-tests; else tools/setup --tests; fi
   if is_selected languages && [ "$full" = yes ]; then tools/setup --languages; fi
+  if is_selected cost && [ "$full" = yes ]; then tools/setup --cost; fi
   if is_selected package && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
       echo "the step 'package' tries that again"
@@ -231,6 +232,12 @@ step_simulator() {
   tests tools/simulate --determinism --seeds $compared
   # With freed memory overwritten, a use of it crashes at once and not by chance.
   tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 $bin/simulate --seeds 1..3
+}
+
+describe cost "nothing" "the budgets of instructions and allocations, on a release build"
+step_cost() {
+  [ "$full" = yes ] || { echo "left out: only --full and --step cost run it"; return; }
+  tests tools/cost --check
 }
 
 describe neighbours "nothing" "one client beside the large requests of others, on a release build"

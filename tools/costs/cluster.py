@@ -1,0 +1,133 @@
+"""Three nodes on a clock that this program moves. Two of them run under callgrind."""
+
+import json
+import mmap
+import os
+import signal
+import subprocess
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+from wire import Failure
+
+ROLES = ("leader", "follower")
+MAX_WAIT_SECONDS = 300
+DAY = 86_400
+
+
+class Cluster:
+    def __init__(self, programs: Path, folder: Path, port: int) -> None:
+        self.programs, self.folder, self.port = programs, folder, port
+        self.nodes: dict[str, subprocess.Popen] = {}
+        self.environment = {"PATH": os.environ["PATH"], "TMPDIR": str(folder)}
+        with open(folder / "clock", "w+b") as file:
+            file.truncate(16)
+            self.clock = memoryview(mmap.mmap(file.fileno(), 16)).cast("q")
+        # Both are ahead of the real time, or a wait until one of their times would end at once.
+        self.clock[0] = (int(time.monotonic()) // DAY + 2) * DAY * 10**9
+        self.clock[1] = (int(time.time()) // DAY + 2) * DAY * 10**9 - self.clock[0]
+
+    def start(self) -> None:
+        source = Path(__file__).with_name("clock.c")
+        subprocess.run(
+            ["clang", "-O2", "-shared", "-fPIC", "-o", self.folder / "clock.so", source], check=True
+        )
+        self.start_node("leader", "--found")
+        # Until it listens, the port could be that of another cluster.
+        self.until("the start", lambda: " leading " in (self.folder / "leader.log").read_text(), 20)
+        for name in ("follower", "third"):
+            self.start_node(name, "--join", f"127.0.0.1:{self.port}")
+        self.control("member", "list", "--wait-voters", "3")
+
+    def start_node(self, name: str, *flags: str) -> None:
+        command = [
+            str(self.programs / "clusterd"),
+            "--name",
+            name,
+            "--data",
+            f"data/{name}",
+            *flags,
+        ]
+        command += ["--listen", f"127.0.0.1:{self.port + len(self.nodes)}"]
+        if name in ROLES:
+            tool = ["valgrind", "-q", "--tool=callgrind", "--instr-atstart=no"]
+            command = [
+                *tool,
+                "--separate-threads=yes",
+                f"--callgrind-out-file={name}.out",
+                *command,
+            ]
+        environment = self.environment | {
+            "LD_PRELOAD": "./clock.so",
+            "COST_CLOCK": "clock",
+            "SWIFT_DETERMINISTIC_HASHING": "1",
+            "CARILLON_DISK_SCRUB_RATE": "0",
+        }
+        with open(self.folder / f"{name}.log", "w") as log:
+            self.nodes[name] = subprocess.Popen(
+                command, cwd=self.folder, env=environment, stdout=log, stderr=log
+            )
+
+    def stop(self) -> None:
+        for node in self.nodes.values():
+            node.kill()
+            node.wait()
+
+    def control(self, *arguments: str) -> dict:
+        command = [str(self.programs / "clusterctl"), *arguments, "-o", "json"]
+        command += ["--endpoint", f"127.0.0.1:{self.port}", "--timeout", f"{MAX_WAIT_SECONDS}s"]
+        with subprocess.Popen(command, env=self.environment, stdout=subprocess.PIPE) as process:
+            try:
+                self.until(f"clusterctl {arguments[0]}", lambda: process.poll() is not None, 10)
+            finally:
+                process.kill()
+            if process.returncode:
+                raise Failure(f"clusterctl {' '.join(arguments)} failed")
+            return json.loads(process.communicate()[0].splitlines()[0])
+
+    def advance(self, milliseconds: int) -> None:
+        self.clock[0] += milliseconds * 10**6
+        for node in self.nodes.values():
+            node.send_signal(signal.SIGURG)
+
+    def is_busy(self) -> bool:
+        for name, node in self.nodes.items():
+            if node.poll() is not None:
+                raise Failure(
+                    f"the {name} ended:\n{(self.folder / f'{name}.log').read_text()[-1000:]}"
+                )
+            for thread in os.scandir(f"/proc/{node.pid}/task"):
+                with (
+                    suppress(FileNotFoundError, ProcessLookupError),
+                    open(f"{thread.path}/stat", "rb") as file,
+                ):
+                    if file.read().rpartition(b") ")[2][:1] in b"RD":
+                        return True
+        return False
+
+    def until(self, what: str, is_done: Callable[[], bool], milliseconds: int = 1) -> None:
+        """Waits until that holds and all nodes rest. Time passes only while they rest."""
+        deadline = time.monotonic() + MAX_WAIT_SECONDS
+        while time.monotonic() < deadline:
+            time.sleep(0.025)
+            # Twice, because work may move to a thread that was already looked at.
+            if self.is_busy() or self.is_busy():
+                continue
+            if is_done():
+                return
+            self.advance(milliseconds)
+        raise Failure(f"{what} did not end in {MAX_WAIT_SECONDS} s; --keep leaves the nodes' logs")
+
+    def callgrind(self, *command: str) -> None:
+        for role in ROLES:
+            result = subprocess.run(
+                ["vgdb", f"--pid={self.nodes[role].pid}", *command],
+                env=self.environment,
+                capture_output=True,
+                text=True,
+                timeout=MAX_WAIT_SECONDS,
+            )
+            if result.returncode:
+                raise Failure(f"vgdb {command[0]} failed: {result.stderr}")

@@ -1,0 +1,200 @@
+"""Counts instructions and allocations (calls of malloc and its kin) per operation, by callgrind.
+
+Three real nodes get rounds of 128 calls with payloads of 256 bytes. Their clock moves with the
+rounds, so the counts hardly depend on the machine's load. `cluster` is the leader and two followers.
+The kernel, and RocksDB's flushes and compactions, are not counted.
+
+Exit status: 0 measured, 1 over a budget or a call failed, 64 usage, 69 something needed is missing.
+"""
+
+import argparse
+import json
+import platform
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NoReturn
+
+import profiles
+from wire import Failure
+from works import ROUND, WORKS, Driver
+
+from cluster import ROLES, Cluster
+
+ROOT = Path(__file__).resolve().parents[2]
+BUDGETS = Path(__file__).with_name("budgets.json")
+MEASURES = ("instructions", "allocations")
+ROUNDS = 16
+# Just enough for the load to count as heavy; until then the nodes hold back few changes.
+WARM_UP_ROUNDS = {"enqueue": 8, "keyed": 8, "publish": 8, "life": 3}
+MAX_EXCESS_PERCENT = 5
+
+
+def fail(message: str, status: int) -> NoReturn:
+    print(f"tools/cost: {message}", file=sys.stderr)
+    sys.exit(status)
+
+
+class Parser(argparse.ArgumentParser):
+    def error(self, message: str) -> NoReturn:
+        fail(f"{message}; see tools/cost --help", 64)
+
+
+def parse() -> argparse.Namespace:
+    parser = Parser(
+        "tools/cost", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
+    )
+    add = parser.add_argument
+    add(
+        "--work",
+        default=",".join(WORKS),
+        metavar="LIST",
+        help="default: %(default)s; keyed is an enqueue with an idempotency key",
+    )
+    either = parser.add_mutually_exclusive_group().add_argument
+    either(
+        "--check",
+        action="store_true",
+        help=f"fail {MAX_EXCESS_PERCENT} %% above tools/costs/budgets.json",
+    )
+    either("--write", action="store_true", help="make these counts the budgets")
+    add(
+        "--keep",
+        action="store_true",
+        help="leave the logs, and the profiles for callgrind_annotate",
+    )
+    add("-o", "--output", choices=("table", "json"), default="table")
+    add(
+        "--bin",
+        type=Path,
+        metavar="DIR",
+        help="where clusterd and clusterctl are (default: .build/release, built first)",
+    )
+    add("--dir", type=Path, help="where data lives meanwhile (default: $TMPDIR or /tmp)")
+    add("--port", type=int, default=17900, metavar="P", help="ports P to P+2 (default %(default)s)")
+    options = parser.parse_args()
+    if unknown := set(options.work.split(",")) - set(WORKS):
+        parser.error(f"--work takes {', '.join(WORKS)}, not '{min(unknown)}'")
+    options.work = [work for work in WORKS if work in options.work.split(",")]
+    return options
+
+
+def measure(cluster: Cluster, works: list[str]) -> dict[str, dict]:
+    cluster.start()
+    driver = Driver(cluster)
+    before = cluster.control("status")
+    driver.drain()
+    results = {}
+    for work in works:
+        print(f"measuring {work}", file=sys.stderr)
+        for _ in range(WARM_UP_ROUNDS[work]):
+            driver.round(work)
+        cluster.callgrind("instrumentation", "on")
+        cluster.callgrind("zero")
+        for _ in range(ROUNDS):
+            driver.round(work)
+        driver.drain()
+        cluster.callgrind("dump")
+        cluster.callgrind("instrumentation", "off")
+        sums = {role: profiles.collect(cluster.folder, role, work) for role in ROLES}
+        sums["cluster"] = sums["leader"] + sums["follower"] + sums["follower"]
+        for counts in sums.values():
+            for name in MEASURES:
+                counts[name] = counts[f"loop_{name}"] + counts[f"other_{name}"]
+        results[work] = {
+            role: {name: round(count / (ROUNDS * ROUND), 1) for name, count in counts.items()}
+            for role, counts in sums.items()
+        }
+    after = cluster.control("status")
+    if (after["leader"], after["term"]) != ("leader", before["term"]):
+        raise Failure("the leader changed, so these counts are no measurement")
+    return results
+
+
+def print_table(results: dict[str, dict]) -> None:
+    print(
+        f"{'work':9}{'node':9}" + "".join(f"{name:>14}{'loop':>9}{'other':>9}" for name in MEASURES)
+    )
+    for work, roles in results.items():
+        for role, counts in roles.items():
+            cells = (
+                f"{counts.get(part + name, 0):{9 if part else 14},.{digits}f}"
+                for digits, name in enumerate(MEASURES)
+                for part in ("", "loop_", "other_")
+            )
+            print(f"{work:9}{role:9}" + "".join(cells))
+
+
+def hold_budgets(results: dict[str, dict], write: bool) -> None:
+    machines = json.loads(BUDGETS.read_text())
+    budgets = machines.setdefault(platform.machine(), {})
+    counts = {
+        f"{work} {role} {name}": results[work][role][name]
+        for work in results
+        for role in ROLES
+        for name in MEASURES
+    }
+    if write:
+        budgets.update(counts)
+        BUDGETS.write_text(json.dumps(machines, indent=2) + "\n")
+        return
+    if missing := counts.keys() - budgets.keys():
+        fail(f"no budget for {min(missing)} on {platform.machine()}: tools/cost --write", 69)
+    over = [
+        name for name in counts if counts[name] > budgets[name] * (1 + MAX_EXCESS_PERCENT / 100)
+    ]
+    for name in over:
+        print(
+            f"FAIL: {name}: {counts[name]:,}, and the budget is {budgets[name]:,}", file=sys.stderr
+        )
+    if over:
+        print(
+            "--keep leaves the profiles; if the cost is worth it: tools/cost --write",
+            file=sys.stderr,
+        )
+    print(f"{len(counts) - len(over)} passed, {len(over)} failed", file=sys.stderr)
+    sys.exit(1 if over else 0)
+
+
+def main() -> None:
+    options = parse()
+    if not shutil.which("valgrind"):
+        fail("valgrind is missing: tools/setup --cost", 69)
+    if not options.bin:
+        subprocess.run(
+            [ROOT / "tools/build", "clusterd", "clusterctl"], stdout=sys.stderr, check=True
+        )
+    programs = (options.bin or ROOT / ".build/release").resolve()
+    for name in ("clusterd", "clusterctl"):
+        if not (programs / name).is_file():
+            fail(f"no {name} in {programs}", 69)
+    if options.dir:
+        options.dir.mkdir(parents=True, exist_ok=True)
+    folder = Path(tempfile.mkdtemp(prefix="cost.", dir=options.dir)).resolve()
+    cluster = Cluster(programs, folder, options.port)
+    try:
+        results = measure(cluster, options.work)
+    finally:
+        cluster.stop()
+        shutil.rmtree(folder / "data" if options.keep else folder, ignore_errors=True)
+        if options.keep:
+            print(f"profiles of {ROUNDS * ROUND} operations each are in {folder}", file=sys.stderr)
+    if options.output == "json":
+        print(json.dumps(results))
+    else:
+        print_table(results)
+    sys.stdout.flush()
+    if options.check or options.write:
+        hold_budgets(results, options.write)
+
+
+if __name__ == "__main__":
+    for ending in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(ending, lambda number, _: sys.exit(128 + number))
+    try:
+        main()
+    except (Failure, OSError, subprocess.SubprocessError) as error:
+        fail(str(error), 1)

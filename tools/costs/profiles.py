@@ -1,0 +1,46 @@
+"""Reads callgrind's files; the format is in chapter 3 of Valgrind's technical documentation."""
+
+import re
+from collections import Counter
+from pathlib import Path
+
+from wire import Failure
+
+ALLOCATOR = re.compile(
+    r"(__libc_|__wrap_)?(malloc|calloc|realloc|(posix_)?memalign|aligned_alloc)($|['@])"
+)
+
+
+def read(path: Path) -> tuple[int, int, bool]:
+    """One thread's instructions and allocations, and whether it is an event loop."""
+    names: dict[str, str] = {}
+    current = {"fn": "", "cfn": ""}
+    instructions = allocations = 0
+    for line in path.read_text(errors="replace").splitlines():
+        key, _, value = line.partition("=")
+        if key in current:
+            number, _, name = value.partition(" ")
+            current[key] = names.setdefault(number, name)
+        elif key == "calls":
+            if ALLOCATOR.match(current["cfn"]) and not ALLOCATOR.match(current["fn"]):
+                allocations += int(value.split()[0])
+        elif line.startswith("totals:"):
+            instructions = int(line.split()[1])
+    return instructions, allocations, any(re.match("epoll_p?wait", name) for name in names.values())
+
+
+def collect(folder: Path, role: str, work: str) -> Counter[str]:
+    """Sums up a node's last dump, and names its files after the work."""
+    sums: Counter[str] = Counter()
+    threads = sorted(((read(path), path) for path in folder.glob(f"{role}.out.*-*")), reverse=True)
+    for rank, ((instructions, allocations, is_loop), path) in enumerate(threads):
+        part = "loop" if is_loop and not sums["loop_instructions"] else "other"
+        sums[f"{part}_instructions"] += instructions
+        sums[f"{part}_allocations"] += allocations
+        if instructions:
+            path.rename(folder / f"{work}.{role}.{part}{rank if part == 'other' else ''}")
+        else:
+            path.unlink()
+    if not sums["loop_allocations"]:
+        raise Failure(f"the {role}'s profile of {work} shows no event loop that calls malloc")
+    return sums
