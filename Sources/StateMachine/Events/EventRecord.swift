@@ -25,8 +25,13 @@ public struct EventRecord: Hashable, Sendable {
   public var notBefore: Instant?
   /// Of a delayed event; zero while it waits.
   var publishingEntry = LogIndex.zero
+  /// Set for the completion of a root, whose `FinishedExecution` leads to the event in place of a
+  /// `TraceRecord`. It is stored as an event without a root.
+  var isNamedByRoot = false
 
   public init() {}
+
+  var hasTraceRecord: Bool { root != id && !isNamedByRoot }
 
   /// The entry that gave it its offset. A delayed event has the id of an earlier one.
   var entry: LogIndex { notBefore == nil ? id.index : publishingEntry }
@@ -56,7 +61,7 @@ public struct EventRecord: Hashable, Sendable {
     record.text(key)
     record.text(contentType)
     record.id(cause)
-    record.id(root)
+    record.id(isNamedByRoot ? .none : root)
     record.id(execution)
     record.text(principal)
     record.number(headers.count)
@@ -85,6 +90,7 @@ public struct EventRecord: Hashable, Sendable {
     cause = record.id()
     root = record.id()
     execution = record.id()
+    if root == .none, execution != .none { (root, isNamedByRoot) = (execution, true) }
     principal = record.text()
     for _ in 0..<record.items() {
       headers.append(Label(record.text(), record.text()))

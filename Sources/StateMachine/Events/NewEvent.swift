@@ -29,6 +29,7 @@ struct EventOrigin: Sendable {
   /// The source of events that name none.
   var source = ""
   var principal = ""
+  var isNamedByRoot = false
 }
 
 extension EventRecord {
@@ -55,6 +56,7 @@ extension EventRecord {
     principal = origin.principal
     headers = new.headers
     chain = origin.chain
+    isNamedByRoot = origin.isNamedByRoot
     notBefore = new.notBefore
   }
 }

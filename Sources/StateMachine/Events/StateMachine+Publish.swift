@@ -140,7 +140,7 @@ extension StateMachine {
     if version < .functions { event.chain = [] }
     store(event, &output)
     event.chain = chain
-    if event.root != event.id {
+    if event.hasTraceRecord {
       let trace = TraceRecord(cause: event.cause, name: event.name, offset: event.offset)
       output.insert(.correlation, event.root.rawValue, event.id) { trace.write(to: &$0) }
     }
@@ -161,10 +161,11 @@ extension StateMachine {
   }
 
   /// Publishes `execution.completed` or the event of another state.
+  @discardableResult
   mutating func announce(
     _ execution: LiveExecution, job: String, _ state: ExecutionState, as name: String? = nil,
-    _ output: inout ApplyOutput
-  ) {
+    isNamedByRoot: Bool = false, _ output: inout ApplyOutput
+  ) -> RecordID {
     var text = JSONText()
     text.member("execution", execution.id)
     text.member("job", job)
@@ -178,11 +179,11 @@ extension StateMachine {
     new.name = name ?? state.eventName
     new.key = job
     new.payload = text.closed()
-    publish(
+    return publish(
       new,
       EventOrigin(
         cause: execution.id, root: execution.root, execution: execution.id,
-        chain: execution.chain, source: StateMachine.systemSource),
+        chain: execution.chain, source: StateMachine.systemSource, isNamedByRoot: isNamedByRoot),
       &output)
   }
 }

@@ -17,7 +17,10 @@ struct TraceRead: Sendable {
   /// Errors may have thousands of characters, so an answer shows only the first ones.
   private static let mostError = 200
 
-  private let root: RecordID
+  private var root = RecordID.none
+  private var completion: (id: RecordID, offset: UInt64)?
+  /// Retention has removed the events before it.
+  private let firstOffset: UInt64
   private let limit: Int
   /// Deeper nodes are only counted; 0 sets no bound.
   private let maxDepth: UInt32
@@ -27,29 +30,47 @@ struct TraceRead: Sendable {
   /// Indexes of the nodes that are executions or may be: the root first.
   private var places: [Int] = []
 
-  static func begin(root: RecordID, _ limit: Int, depth: UInt32) -> QueryStep {
-    TraceRead(root: root, limit: limit, maxDepth: depth).read()
+  init(_ request: TraceEventRequest, firstOffset: UInt64) {
+    limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.most)))
+    maxDepth = request.depth
+    self.firstOffset = firstOffset
   }
 
-  private init(root: RecordID, limit: Int, maxDepth: UInt32) {
-    self.maxDepth = maxDepth
-    self.root = root
-    self.limit = limit
-  }
-
-  private var scan: StoreRead {
-    .scan(
-      Keys.starting(with: Keys.key(.correlation, root.rawValue)), reversed: false,
-      limit: limit + TraceRead.mostCounted, bytes: TraceRead.mostBytes)
-  }
-
-  private func read() -> QueryStep {
-    .read(
-      [scan],
-      QueryRun { found in
-        var trace = self
-        return trace.buildTree(found.first ?? [])
+  /// - Parameter event: the one that was asked about, which may have outlived its root's record.
+  func begin(root: RecordID, from event: EventRecord? = nil) -> QueryStep {
+    var trace = self
+    trace.root = root
+    if let event, event.isNamedByRoot { trace.completion = (event.id, event.offset) }
+    return .read(
+      trace.descendantReads,
+      QueryRun { [trace] found in
+        var trace = trace
+        return trace.buildTree(trace.descendants(in: found))
       })
+  }
+
+  private var descendantReads: [StoreRead] {
+    let index = Keys.starting(with: Keys.key(.correlation, root.rawValue))
+    return [
+      .scan(
+        index, reversed: false, limit: limit + TraceRead.mostCounted, bytes: TraceRead.mostBytes),
+      .get(Keys.key(.finished, root)),
+    ]
+  }
+
+  /// The stored records, and in its place among them one for the event that the root's record names.
+  private func descendants(in found: QueryRun.Found) -> [StoreRecord] {
+    let ended = found[1].first.flatMap { FinishedExecution($0.value) }
+    guard let (id, offset) = completion ?? ended.map({ ($0.event, $0.eventOffset) }),
+      offset >= firstOffset
+    else { return found[0] }
+    let key = Keys.key(.correlation, root.rawValue, id.rawValue)
+    let value = TraceRecord(cause: root, name: ExecutionState.completed.eventName, offset: offset)
+    var records = found[0]
+    records.insert(
+      StoreRecord(key: key, value: value.encoded()),
+      at: records.lowerBound(where: { $0.key.lexicographicallyPrecedes(key) }))
+    return records
   }
 
   /// Builds the tree of causes from the records of the descendants.
@@ -116,15 +137,16 @@ struct TraceRead: Sendable {
       }
       response.nodes[place].kind = .execution(traced)
     }
-    var reads = [scan]
+    var reads = descendantReads
     if let rootJob { reads.append(.get(Keys.key(.creation, rootJob.rawValue, root.rawValue))) }
     return .read(
       reads,
       QueryRun { [self, rootJob] found in
         var trace = self
-        let grown = (found.first?.count ?? 0) - recordCount
+        let records = descendants(in: found)
+        let grown = records.count - recordCount
         if grown > 0 {
-          if rounds < TraceRead.mostRounds { return trace.buildTree(found[0]) }
+          if rounds < TraceRead.mostRounds { return trace.buildTree(records) }
           trace.response.more += UInt64(grown)
         }
         if rootJob == nil { return trace.addRootEvent() }
@@ -215,9 +237,9 @@ extension StateMachine {
   /// The chain of causes that an event or an execution belongs to.
   func traceEvent(_ request: TraceEventRequest) throws(Failure) -> QueryStep {
     let id = try queriedID(request.id, "id", "record")
-    let limit = request.limit == 0 ? 200 : Int(min(request.limit, UInt32(TraceRead.most)))
+    let read = TraceRead(request, firstOffset: events.first)
     if let slot = executions.slot(of: id) {
-      return TraceRead.begin(root: executions[slot].root, limit, depth: request.depth)
+      return read.begin(root: executions[slot].root)
     }
     // The id names an event of that entry, an ended execution, or the root itself.
     let plain = QueryStep.read(
@@ -232,7 +254,7 @@ extension StateMachine {
               let creation = (found.first?.first).flatMap {
                 NewExecutionRecord(job: ended.job, id: id, $0.value)
               }
-              return TraceRead.begin(root: creation?.root ?? id, limit, depth: request.depth)
+              return read.begin(root: creation?.root ?? id)
             })
         }
         guard let range = EventReads.range(found.first) else { throw .notFound("record", id.text) }
@@ -241,7 +263,7 @@ extension StateMachine {
           QueryRun { found in
             let event = (found.first ?? []).lazy.compactMap { EventReads.event($0) }
               .first { $0.id == id }
-            let trace = TraceRead.begin(root: event?.root ?? id, limit, depth: request.depth)
+            let trace = read.begin(root: event?.root ?? id, from: event)
             guard event == nil else { return trace }
             // Retention has removed the record. What it caused may still be there.
             return .read(
@@ -254,7 +276,7 @@ extension StateMachine {
           })
       })
     return findDelayed(request.id, otherwise: plain) {
-      TraceRead.begin(root: $0.root, limit, depth: request.depth)
+      read.begin(root: $0.root)
     }
   }
 }

@@ -28,6 +28,9 @@ public struct FinishedExecution: Hashable, Sendable {
   /// Its last priority; 0 if it ended before machine version 6.
   var priority: UInt8 = 0
   var labelHashes: [UInt64] = []
+  /// The event of its completion, if that has no `TraceRecord`; else `none` and 0.
+  var event = RecordID.none
+  var eventOffset: UInt64 = 0
 
   /// Whether it has keys in `ExecutionIndex`.
   var isIndexed: Bool { priority != 0 }
@@ -65,6 +68,10 @@ public struct FinishedExecution: Hashable, Sendable {
     if isIndexed {
       record.byte(priority)
       record.numbers(labelHashes)
+    }
+    if event != .none {
+      record.id(event)
+      record.number(eventOffset)
     }
   }
 
@@ -105,6 +112,7 @@ public struct FinishedExecution: Hashable, Sendable {
       priority = record.byte()
       labelHashes = record.numbers()
     }
+    if !record.isAtEnd { (event, eventOffset) = (record.id(), record.number()) }
     if record.isDamaged { return nil }
   }
 }

@@ -66,7 +66,12 @@ extension StateMachine {
       }
     }
     output.delete(.live, before.id)
-    output.insert(.finished, before.id) { ended.write(to: &$0) }
+    // Most chains of causes are one execution and its completion. They need no index: the record names
+    // that event, and so is written after it.
+    let namesEvent =
+      version >= .functions && state == .completed && before.root == before.id
+      && events.listeners(of: state.eventName).isEmpty
+    if !namesEvent { output.insert(.finished, before.id) { ended.write(to: &$0) } }
     enter(before, ended, &output)
 
     counts.ended[Int(state.rawValue)] += 1
@@ -76,7 +81,12 @@ extension StateMachine {
     output.notices.append(.changed(execution: before.id))
     output.notices.append(.finished(execution: before.id))
     if before.dedup != .zero { startCoalesced(after: before, &output) }
-    announce(before, job: name, state, &output)
+    let offset = events.next
+    let event = announce(before, job: name, state, isNamedByRoot: namesEvent, &output)
+    if namesEvent {
+      (ended.event, ended.eventOffset) = (event, offset)
+      output.insert(.finished, before.id) { ended.write(to: &$0) }
+    }
     if !before.options.isHostRun { noteEnd(of: before, ended, &output) }
     if before.cause != .none { endDelivery(by: before.id, state, &output) }
     // `isRemovable` copies the job, so most jobs are not asked.

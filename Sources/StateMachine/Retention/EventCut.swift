@@ -44,7 +44,7 @@ struct EventCut: Sendable {
     cleaning.offsets.append(event.offset)
     entries.append(event.entry)
     if let key = event.offsetKey { cleaning.keys.append(key) }
-    if event.root != event.id {
+    if event.hasTraceRecord {
       cleaning.keys.append(Keys.key(.correlation, event.root.rawValue, event.id.rawValue))
     }
     for type in types.counting(event.name) where !ledger[type].uncounted.contains(event.offset) {
