@@ -120,7 +120,7 @@ public enum Codec {
     if filled <= 4_096 {
       let buffer: UnsafeMutablePointer<UInt8> = unsafe Writing.allocate(maxPackedPerByte * filled)
       let size = unsafe protobuf_c_message_pack(base, buffer)
-      return unsafe Bytes(UnsafeBufferPointer(start: buffer, count: size))
+      return unsafe Bytes(UnsafeRawBufferPointer(start: buffer, count: size))
     }
     let size = unsafe protobuf_c_message_get_packed_size(base)
     guard size > 0 else { return [] }

@@ -25,12 +25,7 @@ enum Reading {
   @inline(never)
   static func bytes(_ data: ProtobufCBinaryData) -> Bytes {
     if unsafe data.len == 0 { return [] }
-    return unsafe Bytes(unsafeUninitializedCapacity: data.len) { buffer, count in
-      if let base = buffer.baseAddress, let source = unsafe data.data {
-        unsafe base.initialize(from: source, count: data.len)
-        count = unsafe data.len
-      }
-    }
+    return unsafe Bytes(UnsafeRawBufferPointer(start: data.data, count: data.len))
   }
 
   static func message<Message: Carried>(

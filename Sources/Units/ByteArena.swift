@@ -125,16 +125,6 @@
     unsafe withBytes(in: range) { unsafe Bytes($0) }
   }
 
-  public func bytes(followedBy last: UInt8) -> Bytes {
-    unsafe Bytes(unsafeUninitializedCapacity: end + 1) { buffer, count in
-      unsafe withBytes(in: 0..<end) {
-        unsafe UnsafeMutableRawBufferPointer(buffer).copyMemory(from: $0)
-      }
-      unsafe buffer[end] = last
-      count = end + 1
-    }
-  }
-
   @inlinable
   public subscript(offset: Int) -> UInt8 {
     unsafe withBytes(in: offset..<offset + 1) { unsafe $0[0] }

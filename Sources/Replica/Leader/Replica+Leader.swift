@@ -125,8 +125,8 @@ extension Replica {
       return setWakeUp(machine.soonestWakeUp, time)
     }
     if now < leadership.wakeAt && !leadership.lastCommands.isEmpty { return }
-    let decisions = scheduler.decide(
-      about: machine, now: time, fires: reading.isRight && space.bound == .normal)
+    let fires = reading.isRight && space.bound == .normal
+    let decisions = scheduler.decide(about: machine, now: time, fires: fires)
     guard !decisions.commands.isEmpty else {
       leadership.lastCommands = []
       return setWakeUp(decisions.wakeUp, time)

@@ -48,8 +48,9 @@ struct JSONText {
   }
 
   /// Closes the object and returns it.
-  func closed() -> Bytes {
-    bytes.bytes(followedBy: UInt8(ascii: "}"))
+  consuming func closed() -> Bytes {
+    bytes.append(UInt8(ascii: "}"))
+    return bytes.bytes
   }
 
   /// Names are constants of this program, and none has a character that JSON escapes.

@@ -26,6 +26,9 @@ extension StateMachine {
 
   /// Of the event that was published last. The executions of its listeners have the ids after its own.
   func publishedItem(_ id: RecordID, offset: UInt64) -> PublishEventsResponse.Item {
+    guard UInt32(id.position) + 1 < entry.position else {
+      return .init(id: id.text, offset: offset)
+    }
     let started = (UInt32(id.position) + 1..<entry.position).map {
       RecordID(index: entry.index, position: UInt16($0))
     }.filter { executions.slot(of: $0) != nil }

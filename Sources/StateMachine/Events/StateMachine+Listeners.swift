@@ -9,7 +9,9 @@ extension StateMachine {
   mutating func start(
     _ listener: Listener, for event: EventRecord, isReplay: Bool, _ output: inout ApplyOutput
   ) -> RecordID? {
-    guard let job = jobs.slot(of: listener.job), !jobs[job: job].isDeleting else { return nil }
+    guard let job = jobs.slot(of: listener.job), jobs[job: job].deletion == .none else {
+      return nil
+    }
     let coalesces = listener.options.coalesces
     if let reason = stopReason(listener, event) {
       recordStop(listener, event, reason, &output)
@@ -28,8 +30,9 @@ extension StateMachine {
     } else if let refusal = checkCapacity(job) {
       recordStop(listener, event, refusal.reason.rawValue, &output)
     } else {
-      return createExecution(
-        execution(of: job, for: event, isReplay: isReplay, count: coalesces ? 1 : nil), &output)
+      let count: UInt64? = coalesces ? 1 : nil
+      let new = execution(of: job, for: event, isReplay: isReplay, count: count)
+      return createExecution(new, &output)
     }
     return nil
   }

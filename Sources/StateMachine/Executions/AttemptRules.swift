@@ -74,6 +74,7 @@ extension StateMachine {
   }
 
   /// A job can only lower the cluster's limit, which protects the nodes' disks.
+  @inline(never)
   func logLimit(of slot: Int32) -> UInt64 {
     let own = logPolicy(of: slot)?.limitBytes ?? 0
     return own == 0 ? settings.logLimit : min(own, settings.logLimit)

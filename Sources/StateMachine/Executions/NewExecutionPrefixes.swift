@@ -26,7 +26,7 @@ struct NewExecutionPrefixes: Sendable {
   private(set) var live = RecordWriter()
 
   @inline(__always)
-  func matches(_ other: Key) -> Bool { key == other }
+  func matches(_ other: Key) -> Bool { if let key { key == other } else { false } }
 
   /// Between entries, because a node that has restarted must write the same.
   mutating func invalidate() { key = nil }

@@ -65,8 +65,15 @@ extension StateMachine {
   mutating func createExecution(_ new: consuming NewExecution, _ output: inout ApplyOutput)
     -> RecordID
   {
+    create(&new, &output)
+  }
+
+  /// Takes `inout`, because a consumed value as an argument makes the compiler copy the whole machine.
+  @inline(never)
+  private mutating func create(_ new: inout NewExecution, _ output: inout ApplyOutput) -> RecordID {
     let id = new.id ?? entry.nextID()
-    if mayHaveFlow(new) { enterFlows(&new, id, &output) }
+    let (jobSlot, hasOptions) = (new.job, !new.options.isEmpty)
+    if hasOptions || hasFlow(job: jobSlot) { enterFlows(&new, id, &output) }
     let job = jobs[job: new.job].id
     let current = jobs[job: new.job].current
     var live = LiveExecution()
@@ -91,7 +98,8 @@ extension StateMachine {
     live.requeuedFrom = new.requeuedFrom
     live.placement = new.placement
     if jobs[job: new.job].limits != nil {
-      new.options.limits = limitOptions(new.options.limits, job: new.job, payload: new.payload)
+      let (own, payload) = (new.options.limits, new.payload)
+      new.options.limits = limitOptions(own, job: jobSlot, payload: payload)
     }
     if !new.options.isEmpty || jobs[version: current].definition.policy.attempts != nil {
       if new.options.deduplication != nil { new.options.deduplication = nil }
@@ -99,7 +107,7 @@ extension StateMachine {
     }
     live.options = new.options
     live.blocks = new.blocks
-    if hasRequestRules(new.job) { applyRequestRules(to: &live, &new, &output) }
+    if hasRequestRules(jobSlot) { applyRequestRules(to: &live, &new, &output) }
     if !new.dedupKey.isEmpty {
       live.dedup = dedupHash(new.job, new.dedupKey)
       if !claim(key: live.dedup, for: id) { live.blocks.insert(.predecessor) }

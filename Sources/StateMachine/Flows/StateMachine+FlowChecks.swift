@@ -22,7 +22,11 @@ extension StateMachine {
 
   @inline(__always)
   func mayHaveFlow(_ new: NewExecution) -> Bool {
-    !new.options.isEmpty || jobs[version: jobs[job: new.job].current].definition.policy.flow != nil
+    !new.options.isEmpty || hasFlow(job: new.job)
+  }
+
+  func hasFlow(job: Int32) -> Bool {
+    jobs[version: jobs[job: job].current].definition.policy.flow != nil
   }
 
   /// Whether a request's target without a mode acts depends on its job, so `Services` cannot warn.

@@ -11,8 +11,10 @@ struct GatePlan {
   /// The next execution of a group with keys whose keys let it start.
   mutating func next(in group: Int32, priority: UInt8, _ machine: StateMachine) -> Int32? {
     guard let root = machine.gates.lanes.root(of: group, priority: priority) else { return nil }
-    return walks[root, default: LaneWalk(from: root, in: machine.gates.lanes)]
-      .next(in: machine, planned: planned)
+    if walks.index(forKey: root) == nil {
+      walks[root] = LaneWalk(from: root, in: machine.gates.lanes)
+    }
+    return walks[root]?.next(in: machine, planned: planned)
   }
 
   /// Whether an execution that has a worker may pass all its gates.

@@ -53,7 +53,10 @@ extension StateMachine {
     if jobs[job: job].limits?.ratePerKey != nil, executions[slot].options.limits?.rateKey == nil {
       all.append(keyGate(GateID(.rateKey, of: jobs[job: job].id.rawValue, key: ""), owner: job))
     }
-    return all + keyGates(of: executions[slot]) + poolClaims(of: slot).map(poolGate)
+    let live = executions[slot]
+    all += keyGates(of: live)
+    for claim in poolClaims(of: slot) { all.append(poolGate(claim)) }
+    return all
   }
 
   func queueGate(_ queue: Int32) -> Gate {

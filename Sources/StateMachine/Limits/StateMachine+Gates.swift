@@ -16,9 +16,10 @@ extension StateMachine {
 
   private mutating func enterLanes(_ live: LiveExecution, _ item: ReadyQueue.Item) {
     guard let group = jobs.group(of: live) else { return }
-    let path = keyGates(of: live).map { gate in
+    var path: [(GateID, LaneTree.WaitingList)] = []
+    for gate in keyGates(of: live) {
       let owner = gate.id.kind == .fairnessKey ? live.queue : live.job
-      return (gate.id, LaneTree.WaitingList(owner: owner, closure: closure(of: gate)))
+      path.append((gate.id, LaneTree.WaitingList(owner: owner, closure: closure(of: gate))))
     }
     let step = shareStep(of: live)
     gates.lanes.insert(item, in: group, path: path, step: step)
@@ -122,9 +123,10 @@ extension StateMachine {
   private mutating func refreshGate(ofJob job: Int32) {
     guard jobs[job: job].current >= 0 else { return }
     let claims = jobs[job: job].limits?.pools ?? []
-    let isGated =
-      closure(of: jobGate(job)) != nil
-      || !claims.isEmpty && claims.allSatisfy { isFull(pool: $0.pool) }
+    let gate = jobGate(job)
+    var isGated = !claims.isEmpty
+    for claim in claims where !isFull(pool: claim.pool) { isGated = false }
+    if closure(of: gate) != nil { isGated = true }
     if isGated != jobs[job: job].isGated { jobs[job: job].isGated = isGated }
   }
 

@@ -85,9 +85,9 @@ extension StateMachine {
       operation.done += 1
       return nil
     }
-    guard let slot = executions.slot(of: id),
-      mayChange(job: jobs[job: executions[slot].job].id, operation)
-    else { return notLive(id, id.text) }
+    guard let slot = executions.slot(of: id) else { return notLive(id, id.text) }
+    let job = jobs[job: executions[slot].job].id
+    guard mayChange(job: job, operation) else { return notLive(id, id.text) }
     if operation.spec.kind == .reprioritize {
       setPriority(slot, operation.spec.priority, &output)
     } else {
