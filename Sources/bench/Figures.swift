@@ -16,7 +16,7 @@ struct Figures {
   /// CPU time of this program, which shares the processors with the nodes.
   var loadMicrosecondsPerOperation = 0.0
   /// CPU time of the system from the end of the load until it rests, as for compaction.
-  var laterMicrosecondsPerOperation = 0.0
+  var laterMicrosecondsPerOperation: Double?
   /// The operations of the whole run, with its warm-up.
   var allOperations = 0
 
@@ -35,7 +35,7 @@ struct Figures {
     result.loadMicrosecondsPerOperation = middle(\.loadMicrosecondsPerOperation)
     // The mean, because a compaction follows only some of the runs.
     result.laterMicrosecondsPerOperation =
-      runs.map(\.laterMicrosecondsPerOperation).reduce(0, +) / Double(runs.count)
+      runs.compactMap(\.laterMicrosecondsPerOperation).reduce(0, +) / Double(runs.count)
     if runs.allSatisfy({ $0.flushesPerOperation != nil }) {
       result.flushesPerOperation = middle { $0.flushesPerOperation ?? 0 }
     }
@@ -55,8 +55,8 @@ struct Figures {
       cpuMicrosecondsPerOperation, peer.cpuMicrosecondsPerOperation)
     result.loadMicrosecondsPerOperation = over(
       loadMicrosecondsPerOperation, peer.loadMicrosecondsPerOperation)
-    result.laterMicrosecondsPerOperation = over(
-      laterMicrosecondsPerOperation, peer.laterMicrosecondsPerOperation)
+    // The peer's is mostly zero.
+    result.laterMicrosecondsPerOperation = nil
     result.flushesPerOperation = nil
     if let ours = flushesPerOperation, let theirs = peer.flushesPerOperation {
       result.flushesPerOperation = over(ours, theirs)
@@ -74,9 +74,11 @@ struct Figures {
       "\"p99_us\":\(p99Microseconds.rounded(to: digits))",
       "\"cpu_us_per_op\":\(cpuMicrosecondsPerOperation.rounded(to: digits))",
       "\"load_cpu_us_per_op\":\(loadMicrosecondsPerOperation.rounded(to: digits))",
-      "\"later_cpu_us_per_op\":\(laterMicrosecondsPerOperation.rounded(to: digits))",
       "\"errors\":\(errors)",
     ]
+    if let later = laterMicrosecondsPerOperation {
+      fields.append("\"later_cpu_us_per_op\":\(later.rounded(to: digits))")
+    }
     if let flushes = flushesPerOperation {
       fields.append("\"flushes_per_op\":\(flushes.rounded(to: 4))")
     }

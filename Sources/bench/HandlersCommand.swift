@@ -2,6 +2,7 @@ import ArgumentParser
 import Carillon
 import Glibc
 import Messages
+import NIOPosix
 
 /// `bench handlers`: compares executions that start a process with the starts alone.
 struct HandlersCommand: AsyncParsableCommand {
@@ -33,7 +34,7 @@ struct HandlersCommand: AsyncParsableCommand {
       executions.append(
         try await ContinuousClock().measure { try await execute(processes, client) })
       try await Task.sleep(for: .seconds(1))
-      starts.append(try ContinuousClock().measure(startBare))
+      starts.append(try await ContinuousClock().measure { try await startBare() })
     }
     func rate(_ spans: [Duration]) -> Double {
       Double(processes) / (spans.sorted()[repeats / 2] / .seconds(1))
@@ -68,19 +69,31 @@ struct HandlersCommand: AsyncParsableCommand {
     }
   }
 
-  private func startBare() throws {
+  /// A thread for each slot, because posix_spawn blocks until the child runs its program.
+  private func startBare() async throws {
+    let pool = NIOThreadPool(numberOfThreads: slots)
+    pool.start()
+    defer { pool.shutdownGracefully { _ in } }
+    try await withThrowingTaskGroup(of: Void.self) { group in
+      for count in (0..<slots).map({ (processes + $0) / slots }) {
+        group.addTask { try await pool.runIfActive { try Self.startInTurn(count) } }
+      }
+      try await group.waitForAll()
+    }
+  }
+
+  private static func startInTurn(_ count: Int) throws {
     // The copies end with a null pointer, as posix_spawn needs, and are freed after the last start.
     let words: [String] = ["sh", "-c", Self.command]
     let arguments = unsafe words.map { unsafe strdup($0) } + [nil]
     defer { for place in words.indices { unsafe free(arguments[place]) } }
-    for number in 0..<processes + slots {
+    for _ in 0..<count {
       var (status, child): (Int32, pid_t) = (0, 0)
-      if number >= slots, unsafe wait(&status) < 0 || status != 0 {
-        throw BenchFailure("sh -c \(Self.command) failed (wait status \(status))")
-      }
-      guard number < processes else { continue }
       let error = unsafe posix_spawn(&child, "/bin/sh", nil, nil, arguments, [nil])
       guard error == 0 else { throw BenchFailure("/bin/sh cannot be started (errno \(error))") }
+      guard unsafe waitpid(child, &status, 0) == child, status == 0 else {
+        throw BenchFailure("sh -c \(command) failed (wait status \(status))")
+      }
     }
   }
 }

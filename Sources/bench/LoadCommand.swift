@@ -105,10 +105,10 @@ struct LoadCommand: AsyncParsableCommand {
   {
     let others = ProcessCPU(pids: other?.pids ?? [])
     for _ in 0..<4 {
-      let (before, start) = (others.seconds() ?? 0, ContinuousClock.now)
+      let (before, start) = (try others.requireSeconds(), ContinuousClock.now)
       var figures = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
       let cores =
-        ((others.seconds() ?? 0) - before) / max(1, start.duration(to: .now) / .seconds(1))
+        try (others.requireSeconds() - before) / max(1, start.duration(to: .now) / .seconds(1))
       let later = try await ProcessCPU(pids: setting.target.pids).waitForRest()
       figures.laterMicrosecondsPerOperation = later * 1e6 / Double(figures.allOperations)
       if cores <= ProcessCPU.maxRestingCores || figures.errors > 0 { return figures }

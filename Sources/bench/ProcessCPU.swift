@@ -27,13 +27,18 @@ struct ProcessCPU {
     return ticks / Self.ticksPerSecond
   }
 
+  func requireSeconds() throws -> Double {
+    guard let seconds = seconds() else { throw BenchFailure("one of the nodes \(pids) has ended") }
+    return seconds
+  }
+
   /// Waits until the processes rest for a second, and returns the CPU seconds that they used before it.
   func waitForRest() async throws -> Double {
     var used = 0.0
     for _ in 0..<120 {
-      let before = seconds() ?? 0
+      let before = try requireSeconds()
       try await Task.sleep(for: .seconds(1))
-      let step = (seconds() ?? 0) - before
+      let step = try requireSeconds() - before
       if step <= Self.maxRestingCores { return used }
       used += step
     }

@@ -51,7 +51,7 @@ struct Report {
       figures.p99Microseconds.rounded(to: digits),
       figures.cpuMicrosecondsPerOperation.rounded(to: finer),
       figures.flushesPerOperation?.rounded(to: 3) ?? "-",
-      figures.laterMicrosecondsPerOperation.rounded(to: finer),
+      figures.laterMicrosecondsPerOperation?.rounded(to: finer) ?? "-",
       figures.loadMicrosecondsPerOperation.rounded(to: finer),
     ]
   }

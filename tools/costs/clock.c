@@ -57,7 +57,7 @@ __attribute__((constructor)) static void map_clock(void) {
   signal(SIGURG, fire_timers);
 }
 
-// Other threads keep the real CLOCK_MONOTONIC, because they give the kernel the ends of their waits by it.
+// Other threads keep the real CLOCK_MONOTONIC: they give the kernel the ends of their waits by it.
 int clock_gettime(clockid_t clock, struct timespec *time) {
   int64_t now;
   if (shared && clock == CLOCK_BOOTTIME) now = shared[0];

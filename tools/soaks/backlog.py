@@ -38,7 +38,7 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
     report.figure("restart_follower_s", restart(nodes, min(set(NAMES) - {leader})))
     report.figure("restart_all_s", restart(nodes, *NAMES))
     report.figure("memory_after_restart_mib", nodes.memory())
-    waiting = int(json.loads(nodes.control("queue", "get", "fill", "-o", "json")).get("pending", 0))
+    waiting = sum(int(q.get("pending", 0)) for q in nodes.status()["queues"] if q["name"] == "fill")
     report.expect(waiting == total, f"{waiting} executions wait instead of {total}")
 
 

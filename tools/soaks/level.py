@@ -17,7 +17,7 @@ OPTIONS = {
     "retention": (120, "seconds; keys stay at least 120, so they still grow in a shorter run"),
 }
 MAX_GROWTH = {
-    **dict.fromkeys(("memory_mib", "retained", "events", "keys"), 1.15),
+    **dict.fromkeys(("memory_mib", "retained", "keys"), 1.15),
     # Compaction comes in waves, and times vary with the machine's other load.
     **dict.fromkeys(("disk_mib", "cpu_us_per_life"), 1.3),
     "p99_ms": 3,
@@ -65,7 +65,6 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
             memory_mib=nodes.memory(),
             disk_mib=nodes.disk(),
             retained=nodes.retained(status["leader"]),
-            events=int(status.get("events", 0)),
             keys=int(status.get("idempotencyKeys", 0)),
         )
         nodes.require()

@@ -1,6 +1,6 @@
 """Memory, idle CPU, and the CPU and latency of a life: first with one worker, then with many. All
 serve one queue, each over its own connection to the leader, and renew their sessions as real ones
-do. It fails if a life, without the idle CPU, costs more than three times as much with many.
+do. It fails if a life, idle CPU included, costs over three times as much, or the rate is 10 % short.
 """
 
 from argparse import Namespace
@@ -32,7 +32,6 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
         _, idle, memory = next(intervals), next(intervals), nodes.memory()
         (busy,) = intervals
         idle_cores = idle["cpu"] / idle["seconds"]
-        busy["cpu"] -= idle_cores * busy["seconds"]
         report.row(
             workers=count,
             connect_s=round(connected["seconds"], 1),

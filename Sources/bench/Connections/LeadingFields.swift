@@ -1,6 +1,6 @@
 import Units
 
-/// Reads the first fields of a protobuf message, in the order of their numbers, as nodes write them. A load
+/// Reads the first fields of a message, in the order of their numbers, as nodes write them. A load
 /// needs three of a lease's forty fields. Each method returns nil if another field is next.
 struct LeadingFields {
   private(set) var rest: ArraySlice<UInt8>

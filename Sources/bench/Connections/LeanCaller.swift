@@ -1,10 +1,10 @@
 import GRPC
 import Units
 
-/// Calls one method in plain text with prepared HTTP/2 frames (RFC 9113), so that the load takes as little
+/// Calls one method in plain text with prepared HTTP/2 frames (RFC 9113), so the load takes as little
 /// from the nodes' processors as that of a peer with a simpler protocol.
 ///
-/// It does not decode headers: a call has succeeded if a message came before its trailers. `Runner` checks
+/// It does not decode headers: a call succeeds if a message comes before its trailers. `Runner` checks
 /// the number of successes against the cluster's.
 final class LeanCaller: Caller {
   /// A request fits into one frame, and those of a connection's clients into the node's window.

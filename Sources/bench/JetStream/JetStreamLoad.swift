@@ -1,7 +1,7 @@
 import GRPC
 import Units
 
-/// Closed-loop clients that publish to a stream. For a life, workers pull each message and acknowledge it,
+/// Closed-loop clients that publish to a stream. For a life, workers pull and acknowledge each message,
 /// and the operation ends when the server has confirmed both. Confined to one event loop.
 final class JetStreamLoad: Load {
   /// A worker asks for the next batch while it has another one to come, as `LifeWorker` does with credit.
