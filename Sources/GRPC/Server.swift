@@ -44,6 +44,7 @@ public final class Server {
   var callsStarted: UInt64 = 0
   var callsRunning = 0
   var trailerCache = TrailerCache()
+  private var nextTicked = 0
   var plainResponses: UInt64 = 0
   private var missingTE: UInt64 = 0
   private var ended: [String: UInt64] = [:]
@@ -148,9 +149,12 @@ public final class Server {
     whenEmpty = nil
   }
 
+  /// Checks the timeouts of some connections in turn, and so of each about once a second or more often.
   private func ticked(_ now: Monotonic) {
-    let all = connections
-    for connection in all { connection.ticked(now) }
+    if nextTicked >= connections.count { nextTicked = 0 }
+    let some = connections[nextTicked...].prefix(max(256, connections.count / 10 + 1))
+    nextTicked = some.endIndex
+    for connection in some { connection.ticked(now) }
   }
 
   /// Stops accepting connections and drains the open ones: each gets a first GOAWAY, and the final

@@ -72,6 +72,7 @@ final class ServerConnection: Connection, SecuredConnection {
     // A handler that still works for a closed stream counts too (CVE-2023-44487).
     if running >= server.options.maxConcurrentStreams { return nil }
     server.callsStarted += 1
+    idleSince = now
     return ServerStream(owner: self)
   }
 

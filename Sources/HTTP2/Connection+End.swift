@@ -81,7 +81,7 @@ extension Connection {
     unsafe nghttp2_submit_ping(session, UInt8(NGHTTP2_FLAG_NONE.rawValue), data)
   }
 
-  /// Checks all timeouts. Call it a few times a second, after updating `now`.
+  /// Checks all timeouts. Call it at least once a second, after updating `now`.
   public final func tick() {
     guard phase == .open else { return }
     if isServer, !isReady, now - lastProgress >= limits.prefaceTimeout {
