@@ -40,7 +40,7 @@ extension Node {
       query.resume(found)
     } then: { [weak self] next in
       guard let self, end == nil else { return }
-      guard case .read = next, options.isPaced, !NodeOptions.rulesOff.contains("scans"),
+      guard case .read = next, options.isPaced,
         let pause = scanPacer.pause(
           after: records, isSearch: isSearch, applied: appliedPosition.index, now: turn.now)
       else { return step(.evaluated(id, next)) }

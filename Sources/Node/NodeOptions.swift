@@ -1,6 +1,5 @@
 public import CoreMetrics
 public import GRPC
-import Glibc
 public import Replica
 import StateMachine
 public import Telemetry
@@ -59,18 +58,7 @@ public struct NodeOptions: Sendable {
     limits = NodeLimits()
     replica = ReplicaLimits()
     server = ServerOptions()
-    let off = NodeOptions.rulesOff
-    if off.contains("surge") { replica.pacing.surge = .zero }
-    if off.contains("pause") { replica.pacing.writePause = .zero }
-    if off.contains("definitions") { replica.pacing.definitionPause = .zero }
-    if off.contains("writes") { replica.pacing.overlayChanges = 1 << 30 }
-    if off.contains("grants") { replica.pacing.grants = 1 << 30 }
-    if off.contains("steps") { replica.pacing.takesSmallSteps = false }
   }
-
-  /// Pacing rules that a measurement leaves out.
-  static let rulesOff =
-    unsafe getenv("PACING_OFF").map { unsafe String(cString: $0).split(separator: ",") } ?? []
 }
 
 /// Replica limits that an operator can set.
@@ -93,7 +81,7 @@ extension NodeOptions {
     get { replica.flushAge }
     set { replica.flushAge = newValue }
   }
-  /// Whether bursts, long queries and compactions yield to small calls.
+  /// Whether writes to the store, long queries and compactions yield to small calls.
   public var isPaced: Bool {
     get { replica.pacing.isOn }
     set { replica.pacing.isOn = newValue }

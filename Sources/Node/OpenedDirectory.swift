@@ -33,7 +33,7 @@ struct OpenState: Sendable {
   ) throws {
     let store = try StateStore(
       directory: directory, options: StateStore.Options(compactsAutomatically: false))
-    if !options.isPaced || NodeOptions.rulesOff.contains("compaction") { store.turnPacingOff() }
+    if !options.isPaced { store.turnPacingOff() }
     machine = try OpenState.load(store, directory, options.machineVersion)
     configurations = try OpenState.configurations(store, directory)
     threads = StateThreads(store, applied: .zero) { inbox.post(.failed($0)) }

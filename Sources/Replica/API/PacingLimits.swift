@@ -1,34 +1,12 @@
-public import Units
-
-/// How finely work is divided so that small calls do not wait for it. The values were measured with
-/// three nodes that share two cores.
+/// When writes to the store are kept small, so that calls do not wait for them (decision 0035).
 public struct PacingLimits: Hashable, Sendable {
   /// Whether anything is paced at all.
   public var isOn = true
-  public var takesSmallSteps = true
   /// Commands and grants a second from which on the load counts as heavy.
   public var heavyLoad = 4_000
   /// Under a light load, the changes that are collected before they are written to the store:
   /// RocksDB takes them in one piece.
   public var overlayChanges = 64
-  /// An entry with four times as many is written this much later, so that a call waits for either its
-  /// apply or its write, not for both.
-  public var writePause = Timeout.milliseconds(4)
-  /// For this long after the load has turned heavy, up to eight times as many changes are collected
-  /// for a write. A burst, such as thousands of due times, then has the processors to itself.
-  public var surge = Timeout.seconds(1)
-  /// For how long after a small call other work yields.
-  public var span = Timeout.seconds(1)
-  /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's
-  /// pause for each grant that it got.
-  public var grants = 12
-  public var grantPause = Timeout.microseconds(300)
-  /// Such entries are one burst if less than `burstGap` lies between them. After `longestBurst` the
-  /// load counts as heavy.
-  public var burstGap = Timeout.milliseconds(50)
-  public var longestBurst = Timeout.milliseconds(120)
-  /// Meanwhile: how long after an entry with definitions no entry is written for definitions alone.
-  public var definitionPause = Timeout.milliseconds(5)
 
   public init() {}
 }

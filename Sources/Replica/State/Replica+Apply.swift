@@ -56,7 +56,6 @@ extension Replica {
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
     overlay.put(output.changes)
-    pauseWrites(afterChanges: output.changes.count)
     let grants = output.notices.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)
     // One command may make thousands of records.

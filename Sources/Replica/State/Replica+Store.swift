@@ -12,8 +12,6 @@ struct StoreProgress: Sendable {
   var requestedIndex: LogIndex
   /// Since when there are changes that no batch has.
   var dirtySince: Monotonic?
-  /// Until then few changes are no reason for a batch: see `PacingLimits.writePause`.
-  var pausesUntil = Monotonic.zero
   /// Bytes of batches since the last flush was requested, and since when there are applied entries
   /// that no flush covers. Entries that change nothing, such as ticks, count too, or a log of them
   /// would grow for ever.
@@ -53,40 +51,20 @@ extension Replica {
   private var isWriteDue: Bool {
     // Write before a flush, or the flush would be due again at once.
     if isFlushDue && store.requestedIndex < machine.index { return true }
-    if wantsSmallWrite, now >= store.pausesUntil { return true }
-    return overlay.count >= usualWrite.changes || overlay.bytes >= usualWrite.bytes
-      || !overlay.isEmpty && now >= writeDeadline(since: store.dirtySince ?? now)
+    if wantsSmallWrite { return true }
+    return overlay.count >= limits.overlayChanges
+      || overlay.bytes >= Int(limits.overlayBytes.rawValue)
+      || !overlay.isEmpty && now >= (store.dirtySince ?? now) + limits.overlayAge
   }
 
   /// Whether apply has to wait for the store: unwritten changes must not grow without bound.
   var isOverlayFull: Bool {
-    overlay.count > usualWrite.changes + 3 * limits.overlayChanges
+    overlay.count > 4 * limits.overlayChanges
       || overlay.bytes > 4 * Int(limits.overlayBytes.rawValue)
   }
 
-  /// How much is collected for one write under a heavy load.
-  private var usualWrite: (changes: Int, bytes: Int) {
-    let (changes, bytes) = (limits.overlayChanges, Int(limits.overlayBytes.rawValue))
-    return now < surgeEnd ? (8 * changes, 3 * bytes) : (changes, bytes)
-  }
-
-  private var surgeEnd: Monotonic { load.heavySince.map { $0 + limits.pacing.surge } ?? .zero }
-
-  private func writeDeadline(since: Monotonic) -> Monotonic {
-    max(since + limits.overlayAge, surgeEnd)
-  }
-
-  var wantsSmallWrite: Bool {
-    overlay.count >= limits.pacing.overlayChanges && !load.isHeavy(at: now)
-  }
-
-  /// Lets the calls that waited for a large entry go first. The pause is not prolonged, or the writes
-  /// would grow.
-  mutating func pauseWrites(afterChanges count: Int) {
-    guard count >= 4 * limits.pacing.overlayChanges, now >= store.pausesUntil,
-      overlay.count - count < limits.pacing.overlayChanges
-    else { return }
-    store.pausesUntil = now + limits.pacing.writePause
+  private var wantsSmallWrite: Bool {
+    limits.pacing.isOn && overlay.count >= limits.pacing.overlayChanges && !load.isHeavy(at: now)
   }
 
   /// Requests a batch up to the state's index; returns false if that is not possible yet.
@@ -198,7 +176,7 @@ extension Replica {
     var deadline = Monotonic.distantFuture
     // Blocked work needs no alarm: the next answer from the disk brings another turn.
     if let since = store.dirtySince, !overlay.isFrozen, machine.index <= raft.persistedIndex {
-      deadline = writeDeadline(since: since)
+      deadline = since + limits.overlayAge
     }
     if let since = store.unflushedSince, store.flushing == nil, !overlay.isFrozen,
       machine.index <= raft.persistedIndex
