@@ -25,12 +25,7 @@ enum Reading {
   @inline(never)
   static func bytes(_ data: ProtobufCBinaryData) -> Bytes {
     if unsafe data.len == 0 { return [] }
-    return unsafe Bytes(unsafeUninitializedCapacity: data.len) { buffer, count in
-      if let base = buffer.baseAddress, let source = unsafe data.data {
-        unsafe base.initialize(from: source, count: data.len)
-        count = unsafe data.len
-      }
-    }
+    return unsafe Bytes(UnsafeRawBufferPointer(start: data.data, count: data.len))
   }
 
   static func message<Message: Carried>(
@@ -38,7 +33,9 @@ enum Reading {
   ) throws(MessageError) -> Message? {
     guard let carrier = unsafe carrier else { return nil }
     do {
-      return try unsafe Message(carrier: carrier)
+      var message = Message()
+      try unsafe message.read(carrier)
+      return message
     } catch {
       throw error.inside(field)
     }
@@ -54,7 +51,8 @@ enum Reading {
     for place in 0..<count {
       guard let carrier = unsafe carriers[place] else { continue }
       do {
-        messages.append(try unsafe Message(carrier: carrier))
+        messages.append(Message())
+        try unsafe messages[messages.count - 1].read(carrier)
       } catch {
         throw error.inside(field, at: place)
       }

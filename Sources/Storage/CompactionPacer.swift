@@ -8,6 +8,7 @@ internal import Units
 final class CompactionPacer: Sendable {
   private let pauseMicroseconds = Atomic<Int64>(0)
   private let isHurried = Atomic(false)
+  private let isOff = Atomic(false)
   private let nextReview = Atomic<Int>(0)
   /// How often compactions have paused.
   let pauses = Atomic<Int>(0)
@@ -16,20 +17,24 @@ final class CompactionPacer: Sendable {
   /// nothing else adds to the backlog.
   func review(_ database: OpaquePointer) {
     let now = Condition.monotonicMilliseconds
-    guard now >= nextReview.load(ordering: .relaxed) else { return }
+    guard !isOff.load(ordering: .relaxed), now >= nextReview.load(ordering: .relaxed) else {
+      return
+    }
     nextReview.store(now + 100, ordering: .relaxed)
     var debt: UInt64 = 0
     _ = unsafe rocksdb_property_int(database, "rocksdb.estimate-pending-compaction-bytes", &debt)
-    // This property is only available as text.
-    let text = unsafe rocksdb_property_value(database, "rocksdb.num-files-at-level0")
-    defer { unsafe rocksdb_free(text) }
-    let files = unsafe text.flatMap { unsafe Int(String(cString: $0)) }
+    let files = unsafe Rocks.levelZeroFiles(of: database)
     let pause = files.map { CompactionPace.pause(levelZeroFiles: $0, debt: ByteCount(debt)) }
     pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)
   }
 
   /// For a disk that is filling up: a compaction frees its input only when it ends.
   func setHurried(_ isHurried: Bool) { self.isHurried.store(isHurried, ordering: .relaxed) }
+
+  fileprivate func turnOff() {
+    isOff.store(true, ordering: .relaxed)
+    pauseMicroseconds.store(0, ordering: .relaxed)
+  }
 
   /// Stores that are opened with these options keep the pacer alive.
   func install(in options: OpaquePointer?) {
@@ -78,6 +83,11 @@ final class CompactionPacer: Sendable {
       sliceBegan = .now
     }
   }
+}
+
+extension StateStore {
+  /// Compactions never pause. Call it before other threads write to the store.
+  public func turnPacingOff() { pacer.turnOff() }
 }
 
 private func release(_ object: UnsafeMutableRawPointer?) {

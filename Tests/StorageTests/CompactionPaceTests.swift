@@ -8,7 +8,7 @@ import Units
 @Suite struct CompactionPaceTests {
   @Test(
     arguments: [
-      (0, 0, 1_750), (9, 1_023, 1_750), (10, 0, 750), (11, 0, 250), (12, 0, 0), (40, 0, 0),
+      (0, 0, 1_750), (17, 1_023, 1_750), (18, 0, 750), (19, 0, 250), (20, 0, 0), (40, 0, 0),
       (0, 1_024, 0),
     ] as [(Int, UInt64, Int64)])
   func pausesShrinkWithTheBacklog(_ files: Int, _ mebibytes: UInt64, _ pause: Int64) {
@@ -17,15 +17,16 @@ import Units
         == .microseconds(pause))
   }
 
-  enum Compaction: CaseIterable { case background, behind, hurried, requested }
+  enum Compaction: CaseIterable { case background, behind, hurried, requested, unpaced }
 
   @Test(arguments: Compaction.allCases)
   func onlyABackgroundCompactionThatKeepsUpPauses(_ kind: Compaction) throws {
     let scratch = try Scratch()
     let store = try StateStore(
       directory: scratch.path + "/db", options: StateStore.Options(compactsAutomatically: false))
+    if kind == .unpaced { store.turnPacingOff() }
     func key(_ number: Int) -> Bytes { Bytes("key \(100_000 + number)".utf8) }
-    let files = kind == .behind ? 12 : 8
+    let files = CompactionPace.beginsAtFiles + (kind == .behind ? 4 : 0)
     for file in 0..<files {
       var batch = StateBatch()
       for number in 0..<2_000 { batch.put(key(number * files + file), [UInt8(file)]) }
@@ -39,7 +40,7 @@ import Units
     var isInTime: Bool { Condition.monotonicMilliseconds < reviewed + 60_000 }
     switch kind {
     case .requested: store.compact(from: [], to: [.max])
-    case .background, .behind: try store.setAutomaticCompaction(true)
+    case .background, .behind, .unpaced: try store.setAutomaticCompaction(true)
     case .hurried:
       try store.setAutomaticCompaction(true)
       while store.pacer.pauses.load(ordering: .relaxed) == 0, isInTime { sched_yield() }

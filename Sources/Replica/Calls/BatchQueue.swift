@@ -26,8 +26,22 @@ struct Batch: Sendable {
   var weight = 0
   /// Sum of `Command.size`.
   var size = 0
-  /// How many of the commands change definitions.
-  var definitions = 0
+
+  /// Returns false, and adds nothing, if a batch with commands has no room for this one.
+  mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int)
+    -> Bool
+  {
+    let (size, weight) = (command.size, command.weight)
+    guard callers.isEmpty || commands.hasRoom(for: size) && self.weight + weight <= most else {
+      return false
+    }
+    commands.append(command)
+    callers.append(caller)
+    self.tasks.formUnion(tasks)
+    self.weight += weight
+    self.size += size
+    return true
+  }
 }
 
 /// The batches of a lane that are not proposed yet. The last one still accepts commands.
@@ -35,34 +49,19 @@ struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
 
-  /// Whether all that waits is changes of definitions, in a batch that may take more.
-  var hasOnlyDefinitions: Bool {
-    batches.count == 1 && batches[0].definitions == batches[0].callers.count
-  }
-
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
   /// has a weight of at most `most`, or is a single command.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int) {
-    let size = command.size
-    let weight = command.weight
-    if batches.isEmpty || !batches[batches.count - 1].commands.hasRoom(for: size)
-      || batches[batches.count - 1].weight + weight > most
+    while batches.isEmpty || !batches[batches.count - 1].append(command, caller, tasks, most: most)
     {
       batches.append(Batch())
     }
-    bytes += size
-    let last = batches.count - 1
-    batches[last].commands.append(command)
-    batches[last].callers.append(caller)
-    batches[last].tasks.formUnion(tasks)
-    batches[last].weight += weight
-    batches[last].size += size
-    if command.header.kind.has(.changesDefinitions) { batches[last].definitions += 1 }
+    bytes += command.size
   }
 
   /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.
-  mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool) -> Bytes {
-    batches[0].commands.stamp(time: time, seed: seed, takesSmallStep: takesSmallStep)
+  mutating func stampFirst(time: Instant, seed: UInt64) -> Bytes {
+    batches[0].commands.stamp(time: time, seed: seed)
     return batches[0].commands.bytes
   }
 

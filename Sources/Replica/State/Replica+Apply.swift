@@ -55,8 +55,7 @@ extension Replica {
     if authored?.includes(header.term) == true { authored?.report.add(payload, output, machine) }
     store.logged += UInt64(payload.count)
     if store.dirtySince == nil, !output.changes.isEmpty { store.dirtySince = now }
-    for change in output.changes { overlay.put(change) }
-    pauseWrites(afterChanges: output.changes.count)
+    overlay.put(output.changes)
     let grants = output.notices.count { if case .granted = $0 { true } else { false } }
     load.add(commands: output.outcomes.count + grants, at: now)
     // One command may make thousands of records.

@@ -29,12 +29,19 @@ struct EventOrigin: Sendable {
   /// The source of events that name none.
   var source = ""
   var principal = ""
+  var isNamedByRoot = false
 }
 
 extension EventRecord {
   /// The event without its offset.
-  init(_ new: NewEvent, _ origin: EventOrigin, id: RecordID, at time: Instant) {
+  init(_ new: borrowing NewEvent, _ origin: borrowing EventOrigin, id: RecordID, at time: Instant) {
     self.init()
+    fill(new, origin, id: id, at: time)
+  }
+
+  @inline(never)
+  private mutating func fill(_ new: NewEvent, _ origin: EventOrigin, id: RecordID, at time: Instant)
+  {
     self.id = id
     self.time = time
     name = new.name
@@ -49,6 +56,7 @@ extension EventRecord {
     principal = origin.principal
     headers = new.headers
     chain = origin.chain
+    isNamedByRoot = origin.isNamedByRoot
     notBefore = new.notBefore
   }
 }

@@ -26,6 +26,9 @@ extension StateMachine {
 
   /// Of the event that was published last. The executions of its listeners have the ids after its own.
   func publishedItem(_ id: RecordID, offset: UInt64) -> PublishEventsResponse.Item {
+    guard UInt32(id.position) + 1 < entry.position else {
+      return .init(id: id.text, offset: offset)
+    }
     let started = (UInt32(id.position) + 1..<entry.position).map {
       RecordID(index: entry.index, position: UInt16($0))
     }.filter { executions.slot(of: $0) != nil }
@@ -41,7 +44,8 @@ extension StateMachine {
     }
     var newEvents: [NewEvent] = []
     newEvents.reserveCapacity(drafts.count)
-    for (place, draft) in drafts.enumerated() {
+    for place in drafts.indices {
+      let draft = drafts[place]
       var new = NewEvent()
       new.name = draft.name
       new.source = draft.source

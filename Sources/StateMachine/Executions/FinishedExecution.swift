@@ -28,6 +28,9 @@ public struct FinishedExecution: Hashable, Sendable {
   /// Its last priority; 0 if it ended before machine version 6.
   var priority: UInt8 = 0
   var labelHashes: [UInt64] = []
+  /// The event of its completion, if that has no `TraceRecord`; else `none` and 0.
+  var event = RecordID.none
+  var eventOffset: UInt64 = 0
 
   /// Whether it has keys in `ExecutionIndex`.
   var isIndexed: Bool { priority != 0 }
@@ -36,6 +39,11 @@ public struct FinishedExecution: Hashable, Sendable {
 
   func encoded() -> Bytes {
     var record = RecordWriter(capacity: 96 + (result?.count ?? 0))
+    write(to: &record)
+    return record.bytes
+  }
+
+  func write(to record: inout RecordWriter) {
     record.byte(1)
     record.id(job)
     record.byte(state.rawValue)
@@ -61,8 +69,14 @@ public struct FinishedExecution: Hashable, Sendable {
       record.byte(priority)
       record.numbers(labelHashes)
     }
-    return record.bytes
+    if event != .none {
+      record.id(event)
+      record.number(eventOffset)
+    }
   }
+
+  /// The format, the job and the state.
+  static let maxHeadBytes = 12
 
   /// The first fields of a record, which is cheaper than to decode it.
   static func head(of bytes: Bytes) -> (job: RecordID, state: ExecutionState)? {
@@ -98,6 +112,7 @@ public struct FinishedExecution: Hashable, Sendable {
       priority = record.byte()
       labelHashes = record.numbers()
     }
+    if !record.isAtEnd { (event, eventOffset) = (record.id(), record.number()) }
     if record.isDamaged { return nil }
   }
 }
