@@ -210,6 +210,19 @@ import Units
     #expect(worker.state.attempts.isEmpty)
   }
 
+  @Test func repeatsOldChangesBeforeItSendsNewOnes() {
+    var worker = SimulatedWorker.connected()
+    for token in [5, 6] as [UInt64] { worker.lease(token) }
+    worker.end(5)
+    worker.step(.closed(reason: "", isExpired: false, refusal: nil))
+    worker.run(100)
+    // These lines become due with the welcome.
+    worker.write(6, .output, "line\n")
+    worker.now = worker.now + .seconds(1)
+    worker.welcome(held: [5, 6])
+    #expect(worker.changes.map(\.token) == [5, 6])
+  }
+
   /// A leader of an earlier release ends the stream if it cannot read a report. If the worker
   /// always repeated that report with the others, every stream would end, and the others would
   /// never arrive.

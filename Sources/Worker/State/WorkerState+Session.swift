@@ -54,6 +54,8 @@ extension WorkerState {
     drop { !alive.contains($0.token) && !$0.isEnd }
     link = .open
     for place in changes.indices { changes[place].retryTime = .zero }
+    // Before any new change: the server takes a number below the last one for a repeat.
+    sendChanges(now, &actions)
     // The drain was cancelled while no stream was open.
     if !welcome.isDraining { interruptAt = .distantFuture }
   }
