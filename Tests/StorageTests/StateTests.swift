@@ -263,9 +263,9 @@ func key(_ number: Int) -> Bytes {
       Issue.record("not flushed")
     }
     try threads.setAutomaticCompaction(false)
-    for _ in 0..<12 { write() }
-    // Three times as many as there can be with automatic compaction.
-    #expect(try tables(in: directory).count == 12)
+    let files = CompactionPace.beginsAtFiles + 4
+    for _ in 0..<files { write() }
+    #expect(try tables(in: directory).count == files)
     try threads.setAutomaticCompaction(true)
     write()
     var left = Int.max
