@@ -40,7 +40,11 @@ class Certificates(unittest.TestCase):
 
     def openssl(self, words, ago=0):
         command = ["faketime", "-f", f"-{ago}", "openssl", *words.split()]
-        done = subprocess.run(command, cwd=self.pki, capture_output=True, text=True)
+        # libfaketime names a semaphore after its process id, and a killed process leaves it behind.
+        for _ in range(10):
+            done = subprocess.run(command, cwd=self.pki, capture_output=True, text=True)
+            if "File exists" not in done.stderr:
+                break
         self.assertEqual(done.returncode, 0, done.stderr)
 
     def join(self, file, *names):

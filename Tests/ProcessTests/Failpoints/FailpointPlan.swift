@@ -78,6 +78,8 @@ extension FailpointTrigger {
   var timeout: Duration {
     switch self {
     case .receiver, .sender: .seconds(30)
+    // A compaction begins after sixteen flushes.
+    case .load: .seconds(15)
     default: .seconds(6)
     }
   }
