@@ -2,7 +2,7 @@ import StateMachine
 import Units
 
 /// The 16 bytes behind a key's kind as two numbers, most significant byte first, with zeros behind the
-/// end of a shorter key. Most keys are no longer, so that comparing them reads no arena.
+/// end of a shorter key. Most keys fit, so that comparing them reads no arena.
 struct KeyPrefix: Sendable {
   let first: UInt64
   let second: UInt64
