@@ -96,6 +96,7 @@ public struct StateMachine: Sendable {
   var entry = EntryContext()
   /// Of the execution that was created last.
   var prefixes = NewExecutionPrefixes()
+  var keyRecords = KeyRecords()
 
   /// Known bugs that tests switch on; empty otherwise.
   package var mutations: StateMutations = []
@@ -222,7 +223,7 @@ public struct StateMachine: Sendable {
       {
         delayAnswer(until: last.first, &output)
       }
-      return .deferred(.repeated(known.record))
+      return .deferred(.repeated(known.record, index: known.index))
     }
     guard let lane = lane(for: key, of: kind) else {
       return .refused(.idempotencyKeysFull(count: idempotency.count))

@@ -51,6 +51,43 @@ import Units
     #expect(node.apply([enqueue("long")])[0].isDeferred == (life < 86_400))
   }
 
+  @Test(arguments: UInt64(1)...8)
+  func everyRepeatGetsItsOwnAnswerFromSharedRecords(seed: UInt64) throws {
+    var (node, random) = (node(), SeededGenerator(seed: seed))
+    let commands = (0..<200).map { number in
+      switch random.below(seed * 10) {
+      case 0: command(.enqueue, EnqueueRequest(job: "missing\(number)"), key: "\(number)")
+      case 1: enqueue("\(number)", ttl: 120)
+      case 2: command(.enableJob, EnableJobRequest(job: "a"), key: "\(number)")
+      default: enqueue("\(number)")
+      }
+    }
+    func resolved(_ outcomes: some Sequence<CommandOutcome>) -> [CommandOutcome?] {
+      outcomes.map {
+        guard case .deferred(let repeated) = $0 else { return nil }
+        return repeated.resolve(repeated.reads.map(node.read))
+      }
+    }
+    let outcomes = node.apply(commands + commands)
+    let first = Array(outcomes.prefix(200))
+    #expect(resolved(outcomes.suffix(200)) == first)
+    try node.expectSameAfterRestart()
+    node.machine = try node.reloaded()
+    let later = node.apply(commands)
+    #expect(resolved(later) == first)
+    node.tick(after: .minutes(3))
+    try node.expectSameAfterRestart()
+    node.tick(after: .hours(24))
+    #expect(KeepingTests.count(node, [.idempotency, .answer]) == 0)
+  }
+
+  @Test(arguments: [(UInt32(8), 130), (9, 3)])
+  func keysOfAnEntryShareRecords(version: UInt32, records: Int) {
+    var node = node(version: version)
+    node.apply((0..<130).map { enqueue("\($0)") })
+    #expect(KeepingTests.count(node, [.idempotency, .answer]) == 2 * records)
+  }
+
   @Test func settingBoundsEveryLife() {
     var node = node()
     node.apply([enqueue("k", ttl: 3_600)])
@@ -79,6 +116,7 @@ import Units
     while let time = node.machine.soonestWakeUp, ticks < 5 {
       #expect(node.machine.needsTick(at: time) && !node.machine.needsTick(at: node.clock))
       node.tick(after: time - node.clock)
+      try node.expectSameAfterRestart()
       ticks += 1
     }
     #expect(ticks == 2 && KeepingTests.count(node, [.idempotency, .answer]) == 0)

@@ -15,8 +15,8 @@ public enum CommandOutcome: Hashable, Sendable {
 /// An outcome whose answer is on disk, which apply does not read. The leader reads it, through the
 /// overlay first, and resolves the outcome. The command changed nothing.
 public enum DeferredOutcome: Hashable, Sendable {
-  /// A command repeats an idempotency key: it gets the first answer.
-  case repeated(RecordID)
+  /// A command repeats an idempotency key: it gets the first answer, at this index in its record.
+  case repeated(RecordID, index: UInt8 = 0)
   /// A worker reported on a lease that no longer exists. It may repeat the report that ended the
   /// attempt.
   case ended(execution: RecordID, token: RecordID, kind: CommandKind)

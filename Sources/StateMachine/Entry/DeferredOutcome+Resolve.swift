@@ -5,7 +5,7 @@ extension DeferredOutcome {
   /// The reads that `resolve` needs. They check the overlay first.
   public var reads: [StoreRead] {
     switch self {
-    case .repeated(let record): [.get(Keys.key(.answer, record))]
+    case .repeated(let record, _): [.get(Keys.key(.answer, record))]
     case .ended(let execution, _, _):
       [
         .get(Keys.key(.finished, execution)),
@@ -24,8 +24,8 @@ extension DeferredOutcome {
   /// nothing of the report was applied, and it is refused with FAILED_PRECONDITION.
   public func resolve(_ found: QueryRun.Found) -> CommandOutcome {
     switch self {
-    case .repeated(let record):
-      guard let stored = found.first?.first, let outcome = StoredAnswer.decode(stored.value) else {
+    case .repeated(let record, let index):
+      guard let stored = found.first?.first, let outcome = StoredAnswer.decode(stored.value, index: index) else {
         return .failure(
           Failure(.dataLoss, .internalError, "the first answer, under \(record), is not there"))
       }

@@ -17,8 +17,8 @@ extension StateMachine {
 
   private var keyWindow: Timeout { .milliseconds(Int64(settings.idempotencyWindow)) }
 
-  /// The most expired keys that one entry removes from a lane. That is more than an entry usually
-  /// adds, so that they do not pile up.
+  /// The expired keys that one entry removes from a lane, rounded up to whole records. That is more
+  /// than an entry usually adds, so that they do not pile up.
   static let expiredKeysPerEntry = 600
 
   /// The most keys of one life that a full table admits. Each life has its own reserve, so that a
@@ -69,17 +69,12 @@ extension StateMachine {
     case .failure, .deferred: return
     }
     guard entry.room > 0 else { return }
-    let record = entry.nextID()
-    idempotency.insert(
-      key.scope, IdempotencyWindow.StoredKey(body: key.body, record: record, lane: lane), at: time)
-    output.insert(.idempotency, record) { [time] stored in
-      stored.byte(1)
-      stored.hash(key.scope)
-      stored.hash(key.body)
-      stored.time(time)
-      if lane.number != 0 { stored.byte(lane.number) }
-    }
-    output.insert(.answer, record) { StoredAnswer.write(answer, to: &$0) }
+    if !keyRecords.hasRoom(for: answer, in: lane) { keyRecords.write(at: time, &output) }
+    let stored = keyRecords.add(key, answer, in: lane, id: entry.nextID())
+    idempotency.insert(key.scope, stored, at: time)
+    // A refusal's encoding does not tell where it ends, so nothing may follow it.
+    if case .success = answer, version >= .functions { return }
+    keyRecords.write(at: time, &output)
   }
 
   /// The stored answer to an idempotency key, for a repeat whose target no longer exists.
@@ -89,7 +84,7 @@ extension StateMachine {
     let request = record.hash()
     guard !record.isDamaged, let known = idempotency.find(scope) else { return .answer([0]) }
     guard known.body == request else { return .refused(.idempotencyKeyReused) }
-    let outcome = DeferredOutcome.repeated(known.record)
+    let outcome = DeferredOutcome.repeated(known.record, index: known.index)
     return .read(
       outcome.reads,
       QueryRun { found in
@@ -106,25 +101,14 @@ extension StateMachine {
     for lane in idempotency.lanes {
       var oldest = time - lane.life(within: keyWindow)
       if mutations.contains(.forgetsKeysEarly) { oldest = time - .milliseconds(50) }
-      for _ in 0..<StateMachine.expiredKeysPerEntry {
-        guard let record = idempotency.popFirst(before: oldest, in: lane) else { break }
+      let floor = idempotency.count(in: lane) - StateMachine.expiredKeysPerEntry
+      while idempotency.count(in: lane) > floor,
+        let record = idempotency.popFirst(before: oldest, in: lane)
+      {
         output.delete(.idempotency, record)
         output.delete(.answer, record)
       }
     }
-  }
-
-  mutating func loadKey(_ record: RecordID, _ bytes: Bytes) -> Bool {
-    var reader = RecordReader(bytes)
-    guard reader.byte() == 1 else { return false }
-    let scope = reader.hash()
-    let body = reader.hash()
-    let time = reader.time()
-    let lane = KeyLane(number: reader.isAtEnd ? 0 : reader.byte())
-    guard !reader.isDamaged, lane.number < KeyLane.all.count else { return false }
-    idempotency.insert(
-      scope, IdempotencyWindow.StoredKey(body: body, record: record, lane: lane), at: time)
-    return true
   }
 }
 
@@ -147,8 +131,13 @@ enum StoredAnswer {
     return record.bytes
   }
 
-  static func decode(_ bytes: Bytes) -> CommandOutcome? {
+  /// - Parameter index: how many answers come before it in the record.
+  static func decode(_ bytes: Bytes, index: UInt8 = 0) -> CommandOutcome? {
     var record = RecordReader(bytes)
+    for _ in 0..<index {
+      guard record.byte() == 0 else { return nil }
+      _ = record.slice(record.count())
+    }
     switch record.byte() {
     case 0:
       let body = record.blob()

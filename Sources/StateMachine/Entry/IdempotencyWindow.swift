@@ -37,6 +37,8 @@ struct IdempotencyWindow: Sendable {
     /// The id under which the answer is stored.
     var record: RecordID
     var lane = KeyLane()
+    /// Among the keys that share the record.
+    var index: UInt8 = 0
     /// When the first request came, in whole seconds. Apply does not read it.
     var seconds: UInt32 = 0
   }
@@ -69,13 +71,15 @@ struct IdempotencyWindow: Sendable {
     used |= 1 << entry.lane.number
   }
 
-  /// Removes the oldest key of a lane if it came before `time`, and returns the id of its answer.
+  /// Removes the keys of a lane's oldest record if they came before `time`, and returns its id.
   mutating func popFirst(before time: Instant, in lane: KeyLane = KeyLane()) -> RecordID? {
     let place = Int(lane.number)
     guard let oldest = ages[place].first, oldest.time < time else { return nil }
-    ages[place].removeFirst()
+    while let key = ages[place].first, key.record == oldest.record {
+      ages[place].removeFirst()
+      known[key.scope] = nil
+    }
     if ages[place].isEmpty { used &= ~(1 << lane.number) }
-    known[oldest.scope] = nil
     return oldest.record
   }
 
@@ -99,5 +103,5 @@ struct IdempotencyWindow: Sendable {
   }
 
   /// By lane and in the order of their age, for tests.
-  var records: [[RecordID]] { ages.map { $0.map(\.record) } }
+  var records: [[StoredKey?]] { ages.map { $0.map { known[$0.scope] } } }
 }

@@ -135,6 +135,7 @@ extension StateMachine {
 
   /// Writes what is collected during an entry: counts of jobs, audit events, the range of its events.
   mutating func finishEntry(_ output: inout ApplyOutput) {
+    keyRecords.write(at: time, &output)
     advanceFlows(&output)
     finishNotices(&output)
     applyChangedLimits()

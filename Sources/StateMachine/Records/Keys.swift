@@ -55,7 +55,7 @@ public import Units
 /// 4B recipient                Outbox
 /// 4C recipient                SealNoticesCommand of its message under way
 /// 4D serial                   JobNotice
-/// 50 record                   IdempotencyWindow.StoredKey
+/// 50 record                   KeyRecords: hashes of idempotency keys
 /// 51 execution                Flow.Source
 /// 52 execution                Flow.Progress
 /// 53 execution place          FlowMember
@@ -79,7 +79,7 @@ public import Units
 /// 92 root id                  a record that the root of a chain caused
 /// 93 series offset            EventSeries.Entry
 /// 98 event                    offset of an event that was delayed
-/// A0 record                   answer of a keyed command
+/// A0 record                   KeyRecords: their answers
 /// B0 bundle hash chunk        bytes of a bundle
 /// B1 module number            manifest of a version that was replaced
 /// C0 index place              AuditRecord

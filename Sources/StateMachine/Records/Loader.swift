@@ -179,7 +179,7 @@ extension StateMachine {
         machine.operations.put(operation)
       case .idempotency:
         guard let id = key.number() else { return false }
-        return machine.loadKey(RecordID(id), value)
+        return KeyRecords.load(RecordID(id), value, into: &machine.idempotency)
       case .finished, .creation, .payload, .result, .attempt, .log, .requeued, .event, .eventIndex,
         .correlation, .answer, .bundleChunk, .moduleVersion, .audit, .byState, .byLabel,
         .removedJob, .outcomes, .jobDay, .earlierSettings, .ledgerEntry, .ledgerNote, .flowArchive,

@@ -1,0 +1,77 @@
+import Units
+
+/// The two records of idempotency keys: one with their hashes, and one with their answers.
+///
+/// Keys that follow each other in an entry and a lane expire together, so from machine version 9 on they
+/// share these records. The store's cost depends far more on the number of records than on their size.
+struct KeyRecords: Sendable {
+  /// A repeat reads all answers of its record.
+  static let maxKeys = 64
+  static let maxAnswerBytes = 4 << 10
+
+  private enum Format: UInt8 { case oneKey = 1, severalKeys }
+
+  private var id = RecordID.none
+  private var lane = KeyLane()
+  private var keys: [(scope: Hash128, body: Hash128)] = []
+  private var answers = RecordWriter()
+
+  /// Whether a key with this answer may join the ones that are not written yet.
+  func hasRoom(for answer: Result<Bytes, Refusal>, in lane: KeyLane) -> Bool {
+    guard case .success(let bytes) = answer else { return false }
+    return lane == self.lane && keys.count < KeyRecords.maxKeys
+      && answers.count + bytes.count <= KeyRecords.maxAnswerBytes
+  }
+
+  /// - Parameter id: names the records, if this is their first key.
+  mutating func add(
+    _ key: CommandHeader.Idempotency, _ answer: Result<Bytes, Refusal>, in lane: KeyLane,
+    id: RecordID
+  ) -> IdempotencyWindow.StoredKey {
+    if keys.isEmpty { (self.id, self.lane) = (id, lane) }
+    keys.append((key.scope, key.body))
+    StoredAnswer.write(answer, to: &answers)
+    return IdempotencyWindow.StoredKey(
+      body: key.body, record: self.id, lane: lane, index: UInt8(keys.count - 1))
+  }
+
+  /// Writes the keys that were added since the last call.
+  mutating func write(at time: Instant, _ output: inout ApplyOutput) {
+    guard let first = keys.first else { return }
+    let format: Format = keys.count == 1 ? .oneKey : .severalKeys
+    output.insert(.idempotency, id) { record in
+      record.byte(format.rawValue)
+      record.hash(first.scope)
+      record.hash(first.body)
+      record.time(time)
+      if lane.number != 0 || format == .severalKeys { record.byte(lane.number) }
+      for key in keys.dropFirst() {
+        record.hash(key.scope)
+        record.hash(key.body)
+      }
+    }
+    output.insert(.answer, id) { $0.append(answers) }
+    keys.removeAll(keepingCapacity: true)
+    if answers.count > 2 * KeyRecords.maxAnswerBytes {
+      answers = RecordWriter()
+    } else {
+      answers.removeAll()
+    }
+  }
+
+  /// Returns false if the record is damaged.
+  static func load(_ id: RecordID, _ bytes: Bytes, into window: inout IdempotencyWindow) -> Bool {
+    var record = RecordReader(bytes)
+    guard let format = Format(rawValue: record.byte()) else { return false }
+    var (scope, body) = (record.hash(), record.hash())
+    let time = record.time()
+    let lane = KeyLane(number: record.isAtEnd ? 0 : record.byte())
+    for index in 0..<UInt8(maxKeys) {
+      guard !record.isDamaged, lane.number < KeyLane.all.count else { return false }
+      window.insert(scope, .init(body: body, record: id, lane: lane, index: index), at: time)
+      if format == .oneKey || record.isAtEnd { return true }
+      (scope, body) = (record.hash(), record.hash())
+    }
+    return false
+  }
+}
