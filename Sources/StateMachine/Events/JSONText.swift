@@ -24,7 +24,15 @@ struct JSONText {
     JSONText.append(value, digits, to: &bytes)
   }
 
-  mutating func member(_ name: String, _ value: RecordID) { member(name, value.text) }
+  mutating func member(_ name: String, _ value: RecordID) { member(name, word: value.text) }
+
+  /// - Parameter word: text without a character that JSON escapes.
+  mutating func member(_ name: String, word: String) {
+    self.name(name)
+    bytes.append(UInt8(ascii: "\""))
+    bytes.append(utf8: word)
+    bytes.append(UInt8(ascii: "\""))
+  }
 
   mutating func member(_ name: String, _ value: Instant) {
     self.name(name)
@@ -48,7 +56,10 @@ struct JSONText {
   }
 
   /// Closes the object and returns it.
-  consuming func closed() -> Bytes {
+  consuming func closed() -> Bytes { close() }
+
+  /// Unlike `closed`, this never works on a copy.
+  mutating func close() -> Bytes {
     bytes.append(UInt8(ascii: "}"))
     return bytes.bytes
   }

@@ -169,7 +169,7 @@ extension StateMachine {
     var text = JSONText()
     text.member("execution", execution.id)
     text.member("job", job)
-    text.member("state", state.name)
+    text.member("state", word: state.name)
     text.member("attempt", UInt64(execution.attempt))
     if let parent = execution.options.flow?.parent, parent != .none {
       text.member("parent", parent)
@@ -178,7 +178,7 @@ extension StateMachine {
     var new = NewEvent()
     new.name = name ?? state.eventName
     new.key = job
-    new.payload = text.closed()
+    new.payload = text.close()
     return publish(
       new,
       EventOrigin(

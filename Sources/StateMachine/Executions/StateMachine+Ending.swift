@@ -5,7 +5,7 @@ extension StateMachine {
   /// Ends a live execution for good: writes its record, publishes its event and releases all that
   /// it held.
   mutating func finish(
-    _ slot: Int32, _ state: ExecutionState, reason: String = "", last: AttemptRecord? = nil,
+    _ slot: Int32, _ state: ExecutionState, reason: String = "", last: consuming AttemptRecord? = nil,
     result: Bytes = [], contentType: String = "", _ output: inout ApplyOutput
   ) {
     entry.lastState = state
@@ -36,7 +36,7 @@ extension StateMachine {
     ended.ended = time
     ended.used = before.used
     if !before.options.isEmpty { ended.keepApproval(of: before) }
-    if let last { ended.last = last }
+    if let last = consume last { ended.last = last }
     ended.cancelNote = before.cancelNote ?? ""
     ended.progress = before.progress
     ended.progressMessage = before.progressMessage

@@ -58,7 +58,6 @@ extension Rendering {
       lease.lastError = error(of: last)
     }
     if grant.logLimit > 0 { lease.logs.orEmpty.limitBytes = grant.logLimit }
-    var due = DueTime(dueTime: grant.due, fireTime: grant.created)
     if let creation {
       lease.payload = creation.payload ?? separate ?? []
       lease.contentType = creation.contentType
@@ -74,10 +73,11 @@ extension Rendering {
       let cause = creation.firstCause
       lease.schedule = cause.scheduleName
       lease.event = text(cause.event)
-      due = self.due(cause)
+      lease.due = due(cause)
+    } else {
+      lease.due = DueTime(dueTime: grant.due, fireTime: grant.created)
     }
-    due.grantTime = grant.granted
-    lease.due = due
+    lease.due?.grantTime = grant.granted
     return lease.encoded()
   }
 
