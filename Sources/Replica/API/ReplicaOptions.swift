@@ -40,7 +40,7 @@ public struct ReplicaLimits: Hashable, Sendable {
   public var overlayChanges = 200_000
   public var overlayBytes = ByteCount.mebibytes(16)
   /// The age at which collected changes are written even if they are few.
-  public var overlayAge = Timeout.seconds(1)
+  public var overlayAge = Timeout.seconds(3)
   /// Bytes written, or time passed, before the store is flushed.
   public var flushBytes = ByteCount.mebibytes(64)
   public var flushAge = Timeout.seconds(30)
