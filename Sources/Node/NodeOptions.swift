@@ -81,7 +81,7 @@ extension NodeOptions {
     get { replica.flushAge }
     set { replica.flushAge = newValue }
   }
-  /// Whether writes to the store, long queries and compactions yield to small calls.
+  /// Whether bursts, long queries and compactions yield to small calls.
   public var isPaced: Bool {
     get { replica.pacing.isOn }
     set { replica.pacing.isOn = newValue }

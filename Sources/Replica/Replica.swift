@@ -47,6 +47,7 @@ public struct Replica: Sendable {
   var repair: Repair
   var space = DiskLevels()
   var load: LoadGauge
+  var pacing: Pacing
   /// While this node leads.
   var leadership = Leadership.none
   var alarms = Alarms()
@@ -93,6 +94,7 @@ public struct Replica: Sendable {
     store = StoreProgress(index: machine.index, replayEnd: raft.last.index)
     proposals = Proposals()
     load = LoadGauge(commandsPerSecond: limits.pacing.heavyLoad)
+    pacing = Pacing(limits.pacing)
     repair = Repair(checksums: Dictionary(uniqueKeysWithValues: zip(restored.damaged, damaged)))
     reportedMembers = machine.allMembers
   }
@@ -226,6 +228,10 @@ extension Replica {
     if !snapshots.isInstalling { next = min(next, min(storeDeadline, reads.deadline)) }
     if !snapshots.wanted.isEmpty { next = min(next, snapshotDeadline) }
     if isLeader, mayProposeOwnWork { next = min(next, leadership.deadline) }
+    if isLeader {
+      if pacing.holdsDefinitions(at: now) { next = min(next, pacing.nextDefinitionsAt) }
+      if leadership.nextGrantsAt > now { next = min(next, leadership.nextGrantsAt) }
+    }
     if digests.divergence != nil && !digests.hasStopped { next = min(next, digests.stopsAt) }
     guard next < alarms.requested else { return }
     alarms.requested = next

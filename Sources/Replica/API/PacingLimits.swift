@@ -1,4 +1,7 @@
-/// When writes to the store are kept small, so that calls do not wait for them (decision 0035).
+public import Units
+
+/// How finely work is divided so that small calls do not wait for it. The values were measured with
+/// three nodes that share two cores.
 public struct PacingLimits: Hashable, Sendable {
   /// Whether anything is paced at all.
   public var isOn = true
@@ -7,6 +10,18 @@ public struct PacingLimits: Hashable, Sendable {
   /// Under a light load, the changes that are collected before they are written to the store:
   /// RocksDB takes them in one piece.
   public var overlayChanges = 64
+  /// For how long after a small call other work yields.
+  public var span = Timeout.seconds(1)
+  /// Meanwhile, under a light load: the most grants to streams in an entry, and after so many a stream's
+  /// pause for each grant that it got.
+  public var grants = 12
+  public var grantPause = Timeout.microseconds(300)
+  /// Such entries are one burst if less than `burstGap` lies between them. After `longestBurst` the
+  /// load counts as heavy.
+  public var burstGap = Timeout.milliseconds(50)
+  public var longestBurst = Timeout.milliseconds(120)
+  /// Meanwhile: how long after an entry with definitions no entry is written for definitions alone.
+  public var definitionPause = Timeout.milliseconds(5)
 
   public init() {}
 }

@@ -26,6 +26,8 @@ struct Batch: Sendable {
   var weight = 0
   /// Sum of `Command.size`.
   var size = 0
+  /// How many of the commands change definitions.
+  var definitions = 0
 
   /// Returns false, and adds nothing, if a batch with commands has no room for this one.
   mutating func append(_ command: Command, _ caller: Caller, _ tasks: LeaderTasks, most: Int)
@@ -40,6 +42,7 @@ struct Batch: Sendable {
     self.tasks.formUnion(tasks)
     self.weight += weight
     self.size += size
+    if command.header.kind.has(.changesDefinitions) { definitions += 1 }
     return true
   }
 }
@@ -48,6 +51,11 @@ struct Batch: Sendable {
 struct BatchQueue: Sendable {
   private(set) var batches: Deque<Batch> = []
   private(set) var bytes = 0
+
+  /// Whether all that waits is changes of definitions, in a batch that may take more.
+  var hasOnlyDefinitions: Bool {
+    batches.count == 1 && batches[0].definitions == batches[0].callers.count
+  }
 
   /// Adds a command to the last batch, or starts another. Nodes apply an entry in one turn, so a batch
   /// has a weight of at most `most`, or is a single command.
@@ -60,8 +68,8 @@ struct BatchQueue: Sendable {
   }
 
   /// Stamps the first batch and returns its bytes. It stays until Raft has accepted it.
-  mutating func stampFirst(time: Instant, seed: UInt64) -> Bytes {
-    batches[0].commands.stamp(time: time, seed: seed)
+  mutating func stampFirst(time: Instant, seed: UInt64, takesSmallStep: Bool) -> Bytes {
+    batches[0].commands.stamp(time: time, seed: seed, takesSmallStep: takesSmallStep)
     return batches[0].commands.bytes
   }
 

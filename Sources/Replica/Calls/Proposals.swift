@@ -91,12 +91,12 @@ struct Proposals: Sendable {
 
   /// The lane whose first batch is proposed next; nil if none may be. If both have one they take
   /// turns, so that neither starves.
-  func nextLane(_ limits: ReplicaLimits, now: Monotonic) -> Lane? {
+  func nextLane(_ limits: ReplicaLimits, now: Monotonic, holdsDefinitions: Bool = false) -> Lane? {
     guard proposed.count < limits.entriesInFlight else { return nil }
     let mayTakeBulk =
       !self[.bulk].batches.isEmpty
       && (now >= bulkYieldsUntil || !proposed.contains { $0.lane == .bulk })
-    if self[.ordinary].batches.isEmpty {
+    if self[.ordinary].batches.isEmpty || holdsDefinitions && self[.ordinary].hasOnlyDefinitions {
       return mayTakeBulk ? .bulk : nil
     }
     return mayTakeBulk && lastLane == .ordinary ? .bulk : .ordinary

@@ -15,7 +15,10 @@ extension Replica {
       return effects.append(.answer(call, failure(refusal)))
     }
     proposals.calls += 1
-    if lane == .ordinary { proposals.bulkYieldsUntil = now + limits.bulkYield }
+    if lane == .ordinary {
+      proposals.bulkYieldsUntil = now + limits.bulkYield
+      pacing.called(command.header, at: now)
+    }
     proposals[lane].append(
       command, Caller(call: call, hasKey: command.header.idempotency != nil), [],
       most: limits.batchCommands)
@@ -71,10 +74,14 @@ extension Replica {
     }
     let term = leadership.term
     while leadership.term == term,
-      let lane = proposals.nextLane(limits, now: now)
+      let lane = proposals.nextLane(
+        limits, now: now, holdsDefinitions: pacing.holdsDefinitions(at: now))
     {
+      let hasDefinitions = proposals[lane].batches[0].definitions > 0
       let stamp = stampTime()
-      let payload = proposals[lane].stampFirst(time: stamp, seed: generator.next())
+      let payload = proposals[lane].stampFirst(
+        time: stamp, seed: generator.next(),
+        takesSmallStep: machine.mayTakeSmallStep && spreadsBursts)
       proposals.offered = lane
       let before = proposals.proposed.count
       log.offered = (raft.last.index.next(), payload)
@@ -83,8 +90,12 @@ extension Replica {
       // Raft refuses proposals during a leadership transfer, and while too much is uncommitted.
       guard proposals.proposed.count > before else { return }
       proposals.lastStamp = stamp
+      if hasDefinitions { pacing.definitionsProposed(at: now) }
     }
   }
+
+  /// Whether work that comes in a burst is done in small pieces, with room for other calls between.
+  var spreadsBursts: Bool { pacing.yields(at: now) && !load.isHeavy(at: now) }
 
   /// A time strictly after every earlier stamp.
   func stampTime() -> Instant {

@@ -26,6 +26,10 @@ struct Leadership: Sendable {
   var tasksInProgress: LeaderTasks = []
   /// The pairs of the grant entry in flight.
   var granting: [GrantCommand.Pair] = []
+  /// Whether it was cut short to spread a burst.
+  var areGrantsSpread = false
+  /// When the first session that pauses between such entries gets grants again.
+  var nextGrantsAt = Monotonic.distantFuture
   /// When to run the scheduler again.
   var wakeAt = Monotonic.zero
   /// The scheduler's last commands, so that the leader does not repeat commands that change

@@ -3,13 +3,22 @@ import Units
 
 /// Grants ready executions to sessions with credit. Only one entry of grants is in flight at a time,
 /// so that nothing is granted twice.
+///
+/// Hundreds of grants at once, and the results that follow them, keep all nodes busy for many
+/// milliseconds. While `spreadsBursts`, streams therefore get a few in each entry, and pause after it.
 extension Replica {
   mutating func grant() {
     guard isLeader,
       !leadership.tasksInProgress.contains(.grants) || mutations.contains(.grantsOverlap),
       leadership.sessions.attached > 0
     else { return }
-    let pairs = machine.readyWork(for: &leadership.sessions.free, limit: limits.batchCommands)
+    let spreads = spreadsBursts
+    // In a fixed order all parts of a burst would go to the first few sessions.
+    let takesTurns = spreads && pacing.isInBurst(at: now)
+    var pairs = machine.readyWork(
+      for: &leadership.sessions.free, limit: limits.batchCommands, takesTurns: takesTurns)
+    (leadership.areGrantsSpread, leadership.nextGrantsAt) = (false, .distantFuture)
+    if spreads { holdBack(&pairs) }
     guard !pairs.isEmpty else { return }
     for pair in pairs {
       guard let place = leadership.sessions.place(of: pair.session) else { continue }
@@ -17,7 +26,27 @@ extension Replica {
       leadership.sessions[place].inFlight += 1
     }
     leadership.granting = pairs
+    if leadership.areGrantsSpread, pacing.isBacklog(grantedAt: now) { load.markHeavy(at: now) }
     propose(Command(CommandHeader(.grant), body: GrantCommand(pairs: pairs).encoded()), .grants)
+  }
+
+  /// Removes the pairs that have to wait. They were matched all the same, so that work of a lower
+  /// priority does not take their places in a queue. A poll is answered once, and gets all of its own.
+  private mutating func holdBack(_ pairs: inout [GrantCommand.Pair]) {
+    var room = limits.pacing.grants
+    pairs = pairs.filter { pair in
+      guard let place = leadership.sessions.place(of: pair.session),
+        !leadership.sessions[place].isPoll
+      else { return true }
+      let pauseEnd = leadership.sessions[place].pausesUntil
+      guard pauseEnd <= now else {
+        leadership.nextGrantsAt = min(leadership.nextGrantsAt, pauseEnd)
+        return false
+      }
+      room -= 1
+      return room >= 0
+    }
+    leadership.areGrantsSpread = room < 0
   }
 
   /// The entry of grants is applied. A session whose grant had no effect gets its credit back.
@@ -29,7 +58,12 @@ extension Replica {
       if machine.holder(of: pair.execution) != pair.session, leadership.sessions[place].isAttached {
         leadership.sessions.free[credits: pair.session] += 1
       }
+      if leadership.areGrantsSpread, !leadership.sessions[place].isPoll {
+        leadership.sessions[place].pausesUntil =
+          max(now, leadership.sessions[place].pausesUntil) + limits.pacing.grantPause
+      }
     }
+    if leadership.areGrantsSpread { pacing.spreadGrantsApplied(at: now) }
     leadership.granting = []
   }
 }

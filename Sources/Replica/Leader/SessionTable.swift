@@ -13,6 +13,8 @@ struct TrackedSession: Sendable {
   var epoch: UInt64 = 0
   /// Grants to it that are proposed and not applied.
   var inFlight = 0
+  /// Until then it gets no grants, because it has had a part of a burst.
+  var pausesUntil = Monotonic.zero
   /// Since when it has had free capacity and has requested no work.
   var idleSince: Monotonic?
   /// Whether the loss of some of its leases was proposed since it was last attached.

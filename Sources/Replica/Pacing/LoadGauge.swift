@@ -1,7 +1,7 @@
 import Units
 
-/// Tells a light load from a heavy one. Under a light load a call waits mostly for large writes to the
-/// store, which are therefore kept small. Under a heavy one large writes cost less, and every
+/// Tells a light load from a heavy one. Under a light load a call waits mostly for the bursts of other
+/// work, which is therefore done in small pieces. Under a heavy one large pieces cost less, and every
 /// call gains from that.
 struct LoadGauge: Sendable {
   static let window = Timeout.milliseconds(250)
@@ -23,6 +23,9 @@ struct LoadGauge: Sendable {
     // Through the next window, which needs its time to fill.
     heavyUntil = windowEnd + LoadGauge.window
   }
+
+  /// For work that was held back, and so has not shown in the count.
+  mutating func markHeavy(at now: Monotonic) { add(commands: threshold, at: now) }
 
   func isHeavy(at now: Monotonic) -> Bool { now < heavyUntil }
 }

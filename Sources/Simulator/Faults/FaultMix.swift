@@ -136,7 +136,8 @@ extension FaultMix {
   private mutating func drawPacing(_ generator: inout SeededGenerator) {
     limits.pacing.heavyLoad = [40, 400, 4_000][Int(generator.below(3))]
     limits.pacing.overlayChanges = [4, 64, 1_000, 1_000][Int(generator.below(4))]
-    limits.pacing.isOn = generator.below(3) > 0
+    limits.pacing.grants = [0, 1, 2, 12][Int(generator.below(4))]
+    limits.pacing.isOn = limits.pacing.grants > 0
   }
 
   /// Draws whether the run has this kind of fault, as about one seed in three does, and its rate.

@@ -15,13 +15,15 @@ extension StateMachine {
   ///
   /// The order is: priority; then one execution of each job in turn, starting with the job whose
   /// last start is oldest; within a job fair shares, the first due time, the id. `Admission` and
-  /// gates say what may start. The oldest sessions come first. No other grant may be in flight.
+  /// gates say what may start. No other grant may be in flight at this call.
   ///
+  /// - Parameter takesTurns: whether sessions continue after the last grants. Otherwise the oldest
+  ///   come first.
   /// - Complexity: O(changed sessions + queues with ready work + the groups that serve them + kinds that
   ///   these may run + pairs), without logarithms. Work that no session may run and jobs at their limit
   ///   cost nothing. A kind with requirements also passes over the busy sessions that meet them.
   public func readyWork(
-    for free: inout FreeSessions, limit: Int
+    for free: inout FreeSessions, limit: Int, takesTurns: Bool = false
   ) -> [GrantCommand.Pair] {
     free.update(sessions, access)
     guard free.room > 0, Admission.waitReason(ofAllIn: self) == nil else { return [] }
@@ -34,7 +36,7 @@ extension StateMachine {
       demanding.append(kind)
     }
     guard !jobs.ready.queues.isEmpty || !demanding.isEmpty else { return [] }
-    var dispatch = Dispatch(limit: min(limit, free.room))
+    var dispatch = Dispatch(limit: min(limit, free.room), takesTurns: takesTurns)
     swap(&dispatch.free, &free)
     dispatch.run(self, demanding: demanding)
     swap(&dispatch.free, &free)
@@ -46,6 +48,7 @@ extension StateMachine {
 private struct Dispatch {
   private(set) var pairs: [GrantCommand.Pair] = []
   private let limit: Int
+  private let takesTurns: Bool
   var free = FreeSessions()
   /// The groups that serve a queue with ready work, and the index here of each one in `free`.
   private var sessionGroups: [SessionGroup] = []
@@ -61,12 +64,16 @@ private struct Dispatch {
   /// Takes the free sessions of a group in turn, and looks at none before its turn.
   private struct SessionGroup {
     let profile: FreeSessions.Profile
-    private var unvisited: Slice<Deque<RecordID>>
+    private let sessions: Deque<RecordID>
+    /// Positions in `sessions`, which wrap around.
+    private var unvisited: Range<Int>
     /// The places of the others, while they have room.
     private var visited: Deque<Int> = []
 
-    init(_ group: FreeSessions.Group) {
-      (profile, unvisited) = (group.profile, group.free[...])
+    init(_ group: FreeSessions.Group, takesTurns: Bool) {
+      (profile, sessions) = (group.profile, group.free)
+      let start = takesTurns ? group.free.lowerBound { $0 <= group.lastGrant.session } : 0
+      unvisited = start..<start + sessions.count
     }
 
     mutating func next(among members: [FreeSessions.Member], _ planned: [Int: Int]) -> Int? {
@@ -79,7 +86,8 @@ private struct Dispatch {
     }
 
     private mutating func nextUnvisited(among members: [FreeSessions.Member]) -> Int? {
-      guard let id = unvisited.popFirst() else { return nil }
+      guard let position = unvisited.popFirst() else { return nil }
+      let id = sessions[position % sessions.count]
       return members.lowerBound { $0.id < id }
     }
   }
@@ -116,8 +124,9 @@ private struct Dispatch {
     case matchIsDone
   }
 
-  init(limit: Int) {
+  init(limit: Int, takesTurns: Bool) {
     self.limit = limit
+    self.takesTurns = takesTurns
   }
 
   mutating func run(_ machine: StateMachine, demanding: [Int32]) {
@@ -178,12 +187,14 @@ private struct Dispatch {
 
   /// Indexes in `sessionGroups`, in the order in which the groups get work.
   private mutating func sessionGroups(serving queue: String) -> [Int] {
-    let groups = free.groups
-    let serving = free.groups(serving: queue).sorted { groups[$0].free[0] < groups[$1].free[0] }
-    return serving.map { group in
+    let (groups, takesTurns) = (free.groups, takesTurns)
+    func rank(_ group: Int) -> (UInt64, RecordID) {
+      (takesTurns ? groups[group].lastGrant.number : 0, groups[group].free[0])
+    }
+    return free.groups(serving: queue).sorted { rank($0) < rank($1) }.map { group in
       if let known = sessionGroupIndexes[group] { return known }
       sessionGroupIndexes[group] = sessionGroups.count
-      sessionGroups.append(SessionGroup(groups[group]))
+      sessionGroups.append(SessionGroup(groups[group], takesTurns: takesTurns))
       return sessionGroups.count - 1
     }
   }

@@ -30,6 +30,7 @@ public struct FreeSessions: Sendable {
     let profile: Profile
     /// Ascending. Work goes to the first ones, so most changes are near the front.
     var free: Deque<RecordID> = []
+    var lastGrant = (number: UInt64(0), session: RecordID.none)
   }
 
   struct Member: Sendable {
@@ -53,6 +54,7 @@ public struct FreeSessions: Sendable {
   /// Sessions whose credits have changed since `update`.
   private var changed: Set<RecordID> = []
   private var seen: (changes: Int, access: UInt64)?
+  private var grants: UInt64 = 0
 
   public init() {}
 
@@ -68,7 +70,9 @@ public struct FreeSessions: Sendable {
 
   /// Uses up a credit for a pair that `readyWork` has returned.
   public mutating func granted(to id: RecordID) {
-    guard let index = index(of: id) else { return }
+    guard let index = index(of: id), let group = members[index].group else { return }
+    grants += 1
+    groups[group].lastGrant = (grants, id)
     members[index].credits -= 1
     set(room: min(members[index].room, members[index].credits), at: index)
   }

@@ -6,20 +6,20 @@ extension CommandKind {
   /// Describes each kind. The switch has no default, so a new kind does not compile without its row.
   func describe() -> CommandSpec {
     switch self {
-    case .createJob: Spec("CreateJob", .operator, Job.rules, .grows)
-    case .updateJob: Spec("UpdateJob", .operator, Job.rules, .grows)
-    case .deleteJob: Spec("DeleteJob", .admin, nil, [])
+    case .createJob: Spec("CreateJob", .operator, Job.rules, [.grows, .changesDefinitions])
+    case .updateJob: Spec("UpdateJob", .operator, Job.rules, [.grows, .changesDefinitions])
+    case .deleteJob: Spec("DeleteJob", .admin, nil, .changesDefinitions)
     case .enableJob: Spec("EnableJob", .operator, Job.rules, [])
     case .disableJob: Spec("DisableJob", .operator, Job.rules, [])
     case .executeJob: Spec("ExecuteJob", .operator, Execution.rules, [.grows, .floods])
     case .applyJobs:
-      Spec("ApplyJobs", .operator, ApplyJobsResponse.rules, .grows)
+      Spec("ApplyJobs", .operator, ApplyJobsResponse.rules, [.grows, .changesDefinitions])
 
     case .createSchedule:
-      Spec("CreateSchedule", .operator, Schedule.rules, .grows)
+      Spec("CreateSchedule", .operator, Schedule.rules, [.grows, .changesDefinitions])
     case .updateSchedule:
-      Spec("UpdateSchedule", .operator, Schedule.rules, .grows)
-    case .deleteSchedule: Spec("DeleteSchedule", .operator, nil, [])
+      Spec("UpdateSchedule", .operator, Schedule.rules, [.grows, .changesDefinitions])
+    case .deleteSchedule: Spec("DeleteSchedule", .operator, nil, .changesDefinitions)
     case .pauseSchedule: Spec("PauseSchedule", .operator, Schedule.rules, [])
     case .resumeSchedule: Spec("ResumeSchedule", .operator, Schedule.rules, [])
     case .triggerSchedule: Spec("TriggerSchedule", .operator, TriggerScheduleResponse.rules, .grows)
@@ -58,14 +58,14 @@ extension CommandKind {
     case .callHook: Spec("CallHook", .publisher, PublishEventsResponse.rules, [.grows, .floods])
 
     case .createEventType:
-      Spec("CreateEventType", .operator, EventType.rules, .grows)
-    case .updateEventType: Spec("UpdateEventType", .operator, EventType.rules, [])
-    case .deleteEventType: Spec("DeleteEventType", .operator, nil, [])
+      Spec("CreateEventType", .operator, EventType.rules, [.grows, .changesDefinitions])
+    case .updateEventType: Spec("UpdateEventType", .operator, EventType.rules, .changesDefinitions)
+    case .deleteEventType: Spec("DeleteEventType", .operator, nil, .changesDefinitions)
 
     case .createConsumer:
-      Spec("CreateConsumer", .operator, Consumer.rules, .grows)
-    case .updateConsumer: Spec("UpdateConsumer", .operator, Consumer.rules, [])
-    case .deleteConsumer: Spec("DeleteConsumer", .operator, nil, [])
+      Spec("CreateConsumer", .operator, Consumer.rules, [.grows, .changesDefinitions])
+    case .updateConsumer: Spec("UpdateConsumer", .operator, Consumer.rules, .changesDefinitions)
+    case .deleteConsumer: Spec("DeleteConsumer", .operator, nil, .changesDefinitions)
     case .pauseConsumer: Spec("PauseConsumer", .operator, Consumer.rules, [])
     case .resumeConsumer: Spec("ResumeConsumer", .operator, Consumer.rules, [])
     case .seekConsumer: Spec("SeekConsumer", .operator, Consumer.rules, [])

@@ -42,6 +42,8 @@ public struct CommandTraits: OptionSet, Sendable {
   public static var clusterWide: Self { Self(rawValue: 4) }
   /// It is audited even while access control is off.
   public static var changesAccess: Self { Self(rawValue: 8) }
+  /// The leader paces it. Pausing and disabling do not count, since an operator may need them at once.
+  public static var changesDefinitions: Self { Self(rawValue: 16) }
   /// It changes the cluster's identity or the rules by which executions are created, so accepted
   /// batches are created first. No client's command has this trait, since that may take long.
   public static var needsFinishedBatches: Self { Self(rawValue: 32) }
