@@ -41,6 +41,8 @@ final class CompactionPacer: Sendable {
     let factory = unsafe rocksdb_compactionfilterfactory_create(
       Unmanaged.passRetained(self).toOpaque(), release,
       { pacer, context in
+        // This is called on the thread that compacts.
+        StateStore.stopCounting()
         // Somebody waits for a compaction that was asked for.
         guard let pacer = unsafe pacer,
           unsafe rocksdb_compactionfiltercontext_is_manual_compaction(context) == 0

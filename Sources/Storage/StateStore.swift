@@ -170,7 +170,7 @@ public import Units
 
   /// Stops RocksDB from counting what the calling thread does. It counts every comparison of two
   /// keys, which costs about a seventh of a write, and nobody reads the counts.
-  private static func stopCounting() { rocksdb_set_perf_level(Int32(rocksdb_disable)) }
+  static func stopCounting() { rocksdb_set_perf_level(Int32(rocksdb_disable)) }
 
   /// The value of `key`, or nil if there is none.
   public func get(_ key: Bytes) throws(StorageError) -> Bytes? {

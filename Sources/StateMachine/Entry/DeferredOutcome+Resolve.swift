@@ -25,7 +25,9 @@ extension DeferredOutcome {
   public func resolve(_ found: QueryRun.Found) -> CommandOutcome {
     switch self {
     case .repeated(let record, let index):
-      guard let stored = found.first?.first, let outcome = StoredAnswer.decode(stored.value, index: index) else {
+      guard let stored = found.first?.first,
+        let outcome = StoredAnswer.decode(stored.value, index: index)
+      else {
         return .failure(
           Failure(.dataLoss, .internalError, "the first answer, under \(record), is not there"))
       }

@@ -5,7 +5,8 @@ extension StateMachine {
   /// Ends a live execution for good: writes its record, publishes its event and releases all that
   /// it held.
   mutating func finish(
-    _ slot: Int32, _ state: ExecutionState, reason: String = "", last: consuming AttemptRecord? = nil,
+    _ slot: Int32, _ state: ExecutionState, reason: String = "",
+    last: consuming AttemptRecord? = nil,
     result: Bytes = [], contentType: String = "", _ output: inout ApplyOutput
   ) {
     entry.lastState = state
