@@ -1,7 +1,7 @@
 """Lives at a fixed rate and an event for every tenth, all with idempotency keys and random payloads.
 Executions, events and keys are kept for --retention seconds. The first third of the run is for
 settling. It fails if the last third's median exceeds the second's by 15 % (memory, what is retained),
-30 % (disk, CPU) or 200 % (p99), or if their rate is 2 % short.
+30 % (disk, CPU) or 200 % (p99), if their rate is 2 % short, or if the nodes' states differ.
 """
 
 from argparse import Namespace
@@ -73,6 +73,7 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
         counted == lives, f"{lives} lives were confirmed, but the cluster counts {counted}"
     )
     judge(report, rate)
+    nodes.control("cluster", "check", "--full")
 
 
 def judge(report: Report, rate: int) -> None:
