@@ -45,6 +45,7 @@ extension ProcessTests {
         ("{\n\"name\": \"M\u{FFFF}nchen\"}", "FILE, line 2: the byte 0xfc is not UTF-8"),
         (#"{"drain": {"seconds": "2h"}}"#, "drain.seconds: 7200s is not in 0ms to 3600s"),
         (#"{"log": {"level": "loud"}}"#, "log.level: 'loud' is not one of"),
+        (#"{"pacing": "sometimes"}"#, "pacing: "),
       ] as [(String, String)])
     func errorNamesThePlaceOfAnInvalidSetting(_ text: String, _ expected: String) async throws {
       let directory = try TemporaryDirectory()
