@@ -154,6 +154,9 @@ enum Rocks {
     // By default a compaction allocates the size of all its input when it begins. On a disk that is
     // filling up, that takes all the space that is left, though deleted rows need next to none.
     "allow_fallocate=false",
+    // By default the file that overlaps least goes down a level first. Deletions of large rows overlap
+    // most, so they would stay above those rows for as long as new ones are appended.
+    "compaction_pri=kOldestSmallestSeqFirst",
     // By default a failed write or sync of the file of options is only logged.
     "fail_if_options_file_error=true",
     // With any compaction filter, files are by default rewritten after thirty days.

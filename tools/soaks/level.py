@@ -1,7 +1,7 @@
 """Lives at a fixed rate and an event for every tenth, all with idempotency keys and random payloads.
 Executions, events and keys are kept for --retention seconds. The first third of the run is for
-settling. It fails if the last third's median exceeds the second's by 15 % (memory, what is retained),
-30 % (disk, CPU) or 200 % (p99), if their rate is 2 % short, or if the nodes' states differ.
+settling. It fails if the last third's median exceeds the second's by 15 % (memory, disk, what is
+retained), 30 % (CPU) or 200 % (p99), if their rate is 2 % short, or if the nodes' states differ.
 """
 
 from argparse import Namespace
@@ -17,9 +17,9 @@ OPTIONS = {
     "retention": (120, "seconds; keys stay at least 120, so they still grow in a shorter run"),
 }
 MAX_GROWTH = {
-    **dict.fromkeys(("memory_mib", "retained", "keys"), 1.15),
-    # Compaction comes in waves, and times vary with the machine's other load.
-    **dict.fromkeys(("disk_mib", "cpu_us_per_life"), 1.3),
+    **dict.fromkeys(("memory_mib", "disk_mib", "retained", "keys"), 1.15),
+    # Times vary with the machine's other load.
+    "cpu_us_per_life": 1.3,
     "p99_ms": 3,
 }
 
