@@ -17,9 +17,9 @@ import Units
       Bytes("\(kind) \(1_000 + round) \(1_000 + row)".utf8)
     }
     var sizes: [Int] = []
-    for round in 0..<300 {
+    for round in 0..<200 {
       var batch = StateBatch()
-      for (kind, rows) in [10, 100].enumerated() {
+      for (kind, rows) in [50, 1_000].enumerated() {
         let size = noise.count / rows
         for row in 0..<rows {
           batch.put(key(kind, round, row), Bytes(noise[(row * size)...].prefix(size)))
