@@ -101,8 +101,8 @@ extension ProcessTests {
       for sync in 1...100 {
         let node = try setup.start(sync)
         try await eventually("a leader") { node.output.contains("leading") }
-        // Changes reach RocksDB after half a second, and only then has the stop something to flush.
-        let written = ContinuousClock.now + .seconds(1)
+        // Changes reach RocksDB after `overlayAge`, and only then has the stop something to flush.
+        let written = ContinuousClock.now + .seconds(4)
         try await eventually("the first write of the state") { ContinuousClock.now >= written }
         try setup.fail(sync)
         node.kill(SIGTERM)
