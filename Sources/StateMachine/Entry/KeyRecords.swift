@@ -35,7 +35,7 @@ struct KeyRecords: Sendable {
       body: key.body, record: self.id, lane: lane, index: UInt8(keys.count - 1))
   }
 
-  /// Writes the keys that were added since the last call.
+  /// Writes the pending keys and their answers.
   mutating func write(at time: Instant, _ output: inout ApplyOutput) {
     guard let first = keys.first else { return }
     let format: Format = keys.count == 1 ? .oneKey : .severalKeys
