@@ -1,4 +1,4 @@
-"""Reads the store of a stopped node, whose files are compressed."""
+"""Reads the store of a node, whose files are compressed."""
 
 import ctypes
 import ctypes.util
@@ -17,7 +17,8 @@ def records(directory):
     path = min(directory.glob("state/**/CURRENT"), key=lambda one: len(one.parts)).parent
     error, size, found = c_char_p(), c_size_t(), []
     store = call("open_for_read_only", call("options_create"), bytes(path), 0, byref(error))
-    assert not error.value, error.value
+    if error.value:
+        raise OSError(error.value.decode())
     cursor = call("create_iterator", store, call("readoptions_create"))
     call("iter_seek_to_first", cursor)
     while call("iter_valid", cursor, result=c_ubyte):
@@ -27,3 +28,11 @@ def records(directory):
     call("iter_destroy", cursor)
     call("close", store)
     return b"".join(found)
+
+
+def has_flushed(directory, content):
+    """Whether a running node's store has this. A compaction can remove a file during the read."""
+    try:
+        return content in records(directory)
+    except OSError:
+        return False

@@ -66,6 +66,7 @@ class Secrets(unittest.TestCase):
             # Less empty space to search.
             "CARILLON_DISK_SEGMENT": str(9 << 20),
             "CARILLON_DISK_RESERVE": "0",
+            "CARILLON_DISK_FLUSH_MILLISECONDS": "1000",
             "CARILLON_ENDPOINTS": ",".join(self.addresses.values()),
         }
         self.printed, self.processes = [], {}
@@ -155,13 +156,19 @@ class Secrets(unittest.TestCase):
         )
         for line in ("snapshot save backup", "snapshot inspect backup", restore):
             self.assertIn(f"need the key {self.key}", self.ctl(line))
+        # A stop leaves the newest changes in the log alone, and the search must see them as records.
+        self.ctl("job create last-write --command true")
+        eventually(
+            "everything is in the stores",
+            lambda: all(stores.has_flushed(self.folder / name, b"last-write") for name in NODES),
+        )
         for process in self.processes.values():
             process.terminate()
         for process in self.processes.values():
             process.wait(60)
 
         places = {name: stores.records(self.folder / name) for name in (*NODES, "new")}
-        self.assertTrue(all(digest(value).encode() in one for one in places.values()))
+        self.assertEqual([one for one in places if digest(value).encode() not in places[one]], [])
         places |= {"answers": b"".join(self.printed), "traces": b"".join(self.collector.spans)}
         self.assertTrue(b"CreateSecret" in places["traces"])
         forms = [value[:16], value[-16:], quote(value).encode(), value.hex().encode()]
