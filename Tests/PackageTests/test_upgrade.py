@@ -48,7 +48,8 @@ class Upgrade(unittest.TestCase):
         self.assert_runs_with_its_data(is_restarted=True)
         self.assertEqual(self.machine.show("ActiveState", "carillon-worker"), "active")
 
-        self.machine.sh("apt purge carillon")
+        self.assertIn("secret.key is kept", self.machine.sh("apt purge carillon"))
+        self.machine.sh("cd /etc; rm carillon/keys/secret.key; rmdir carillon/keys carillon")
         left = self.machine.sh("find /etc /usr /var/lib /run -iname '*carillon*'")
         self.assertEqual(left, "")
 
