@@ -174,7 +174,7 @@ class Work(Cluster):
             n1.api.ok("POST", "/jobs/report/execute", {"wait": True})
         self.enqueue("long", priority=1)
         self.enqueue("short")
-        n1.api.ok("PATCH", "/settings", {"idempotencyKeys": 1})
+        n1.api.ok("PUT", "/settings?updateMask=idempotencyKeys", {"idempotencyKeys": 1})
 
         self.fires("CarillonExecutionsFail", job_name="report")
         self.fires("CarillonCertificateEnds", instance=n1.instance, certificate="node")
@@ -183,7 +183,7 @@ class Work(Cluster):
         self.fires("CarillonWorkWaits", queue="default")
         self.fires("CarillonDeadLetters")
         self.fires("CarillonIdempotencyKeysFill")
-        n1.api.ok("PATCH", "/settings", {"idempotencyKeys": 1000})
+        n1.api.ok("PUT", "/settings?updateMask=idempotencyKeys", {"idempotencyKeys": 1000})
 
         self.apply_module(report="true", long="sleep 200", short="true")
         self.spawn("worker", ["clusterd", "worker", "--data", "worker", "--name", "w1"])
