@@ -226,7 +226,8 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.CancelExecution", "UNIMPLEMENTED", {"execution": "$waits", "expected_version": 1}),
     ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {
         "job": "run-~", "retry": {"lost_limit": 1}, "timeouts": {"total": "0.002s", "finish_within": "0.001s"}}),
-    ("JobService.UpdateJob", "|UNIMPLEMENTED", {"update_mask": "retry,logs", "job": {
+    # 0.1.0 does not know the path `logs`.
+    ("JobService.UpdateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"update_mask": "retry,logs", "job": {
         "name": "run-~", "retry": {"multiplier_permille": 1500, "final_exit_codes": [2]}, "logs": {"overflow": "FAIL"}}}),
     ("ExecutionService.DeleteExecution", "", {"execution": "$held"}),
     ("ExecutionService.DeleteExecution", "NOT_FOUND", {"execution": "$held"}),
