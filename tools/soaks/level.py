@@ -1,6 +1,6 @@
 """Lives at a fixed rate and an event for every tenth, all with idempotency keys and random payloads.
 Executions, events and keys are kept for --retention seconds. The first third of the run is for
-settling. It fails if the last third's median exceeds the second's by 15 % (memory, disk, what is
+settling. It fails if the last third's median exceeds the second's by 15 % (memory, disk, keys, what is
 retained), 30 % (CPU) or 200 % (p99), if their rate is 2 % short, or if the nodes' states differ.
 """
 
@@ -14,7 +14,7 @@ OPTIONS = {
     "rate": (None, "lives a second (default: half of what 256 clients with keys reach)"),
     "seconds": (3600, "the length of the run"),
     "interval": (60, "seconds for each row"),
-    "retention": (120, "seconds; keys stay at least 120, so they still grow in a shorter run"),
+    "retention": (120, "seconds; keys stay at least 120"),
 }
 MAX_GROWTH = {
     **dict.fromkeys(("memory_mib", "disk_mib", "retained", "keys"), 1.15),
@@ -25,8 +25,11 @@ MAX_GROWTH = {
 
 
 def run(nodes: Nodes, report: Report, options: Namespace) -> None:
-    if options.seconds < 3 * max(options.interval, options.retention):
-        raise Failure("--seconds is at least three times --interval and --retention", 64)
+    key_age = min(max(options.retention, 120), 86_400)
+    shortest = 3 * max(options.interval, options.retention, key_age)
+    if options.seconds < shortest:
+        reason = "three times --interval, --retention and the life of keys"
+        raise Failure(f"--seconds is at least {shortest}: {reason}", 64)
     rate = options.rate
     if not rate:
         nodes.start()
@@ -48,7 +51,6 @@ def run(nodes: Nodes, report: Report, options: Namespace) -> None:
         keys=True,
         lives_per_event=10,
     )
-    key_age = min(max(options.retention, 120), 86_400)
     ages = [
         f"{name}.age={options.retention}s" for name in ("retention.completed", "event_retention")
     ]
