@@ -72,7 +72,7 @@ struct FillCommand: AsyncParsableCommand {
     await client.close()
     print(
       "{\"job\":\"\(job)\",\"executions\":\(executions),\"payload\":\(payload),"
-        + "\"seconds\":\((span * 10).rounded() / 10)}")
+        + "\"seconds\":\((span * 1000).rounded() / 1000)}")
   }
 
   /// Enqueues one batch. While the cluster is overloaded, it retries with the same idempotency key.

@@ -58,7 +58,7 @@ def fill(nodes: Nodes, report: Report, total: int, payload: int) -> None:
         stall = round(max(second["max_us"] for second in seconds) / 1000)
         report.row(
             waiting=waiting,
-            fill_per_s=round(count / max(0.1, json.loads(load.communicate()[0])["seconds"])),
+            fill_per_s=round(count / max(0.001, json.loads(load.communicate()[0])["seconds"])),
             cpu_us_each=round((nodes.cpu() - cpu) * 1e6 / count, 1),
             stall_ms=stall,
             memory_mib=nodes.memory(),

@@ -13,6 +13,12 @@ def life_figures(interval: dict) -> dict:
     }
 
 
+def as_text(value: object) -> str:
+    if isinstance(value, dict):
+        return ", ".join(f"{name} {as_text(part)}" for name, part in value.items())
+    return "/".join(map(str, value)) if isinstance(value, list) else str(value)
+
+
 class Report:
     def __init__(self, is_json: bool) -> None:
         self.is_json = is_json
@@ -25,14 +31,14 @@ class Report:
 
     def row(self, **row: object) -> None:
         widths = [max(len(name), 17 if isinstance(row[name], list) else 8) for name in row]
-        cells = ["/".join(map(str, v)) if isinstance(v, list) else str(v) for v in row.values()]
+        cells = [as_text(value) for value in row.values()]
         for line in [cells] if self.rows else [list(row), cells]:
             self.say(" ".join(map(str.rjust, line, widths)))
         self.rows.append(row)
 
     def figure(self, name: str, value: object) -> None:
         self.figures[name] = value
-        self.say(f"{name}: {value}")
+        self.say(f"{name}: {as_text(value)}")
 
     def expect(self, holds: bool, problem: str) -> None:
         if not holds:
