@@ -226,7 +226,7 @@ EXECUTIONS: list[Case] = [
     ("ExecutionService.CancelExecution", "UNIMPLEMENTED", {"execution": "$waits", "expected_version": 1}),
     ("ExecutionService.Enqueue", "|UNIMPLEMENTED", {
         "job": "run-~", "retry": {"lost_limit": 1}, "timeouts": {"total": "0.002s", "finish_within": "0.001s"}}),
-    # 0.1.0 does not know the path `logs`.
+    # 0.1.0 does not know the path `logs`. COMMANDS requires it of an upgraded cluster.
     ("JobService.UpdateJob", "|UNIMPLEMENTED|FIELD_INVALID", {"update_mask": "retry,logs", "job": {
         "name": "run-~", "retry": {"multiplier_permille": 1500, "final_exit_codes": [2]}, "logs": {"overflow": "FAIL"}}}),
     ("ExecutionService.DeleteExecution", "", {"execution": "$held"}),
@@ -756,6 +756,7 @@ COMMANDS: list[Case] = [
         "name": "command-~", "command": "true", "environment": {"A": "b"}}}, {"c": "id?"}),
     ("JobService.UpdateJob", "FIELD_INVALID", {"job": {"name": "command-~", "shell": "sh"}, "update_mask": "shell"}),
     ("JobService.UpdateJob", "", {"job": {"name": "command-~", "isolation": "SANDBOX"}, "update_mask": "isolation"}),
+    ("JobService.UpdateJob", "", {"job": {"name": "command-~", "logs": {"overflow": "FAIL"}}, "update_mask": "logs"}),
     ("JobService.DeleteJob", "", {"job": "$c"}),
 ]
 
