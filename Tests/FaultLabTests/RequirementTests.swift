@@ -143,8 +143,26 @@ struct RequirementTests {
     while System.startTime(of: node.pid ?? 0) != nil { System.pause(.milliseconds(1)) }
     node.kill()
     #expect(node.pid == nil)
-    #expect(node.reapUnread() == 9)
-    #expect(node.reapUnread() == nil)
+    #expect(node.removeEnds().map(\.status) == [9])
+    #expect(node.removeEnds().isEmpty)
+  }
+
+  @Test func judgesAnEndByTheFaultsOfItsOwnStart() throws {
+    let node = try node()
+    for excused in [[74], [], [74]] as [Set<Int32>] {
+      try node.start([], ["74"], environment: [:], network: -1, ledger: nil, excused: excused)
+      while System.startTime(of: node.pid ?? 0) != nil { System.pause(.milliseconds(1)) }
+      node.kill()
+    }
+    #expect(node.removeEnds().map(\.isExcused) == [true, false, true])
+  }
+
+  @Test func nodesKilledTogetherDidNotEndByThemselves() throws {
+    let nodes = try (0..<5).map { _ in try node() }
+    for node in nodes { try node.start([], ["wait"], environment: [:], network: -1, ledger: nil) }
+    LabNode.kill(nodes)
+    #expect(nodes.allSatisfy { $0.pid == nil })
+    #expect(nodes.flatMap { $0.removeEnds() }.isEmpty)
   }
 
   @Test func emptiesADiskOrThrows() throws {

@@ -228,9 +228,9 @@ final class Lab {
     pids.pids.withLock { $0[place] = pid }
   }
 
-  /// Nodes that ended by themselves since the last call, with their exit statuses.
-  func endedNodes() -> [(place: Int, status: Int32)] {
-    nodes.indices.compactMap { place in nodes[place].reapUnread().map { (place, $0) } }
+  /// Nodes that ended by themselves since the last call.
+  func endedNodes() -> [(place: Int, end: LabNode.End)] {
+    nodes.indices.flatMap { place in nodes[place].removeEnds().map { (place, $0) } }
   }
 
   func kill(_ place: Int) {
@@ -338,8 +338,7 @@ final class Lab {
       try nodes[place].disk.powerOff()
       withoutPower.insert(place)
     }
-    for place in places { nodes[place].signal(SIGKILL) }
-    for place in places { nodes[place].kill() }
+    LabNode.kill(places.map { nodes[$0] })
   }
 
   /// Damages a file of the node. The node is killed first, so that the file does not change

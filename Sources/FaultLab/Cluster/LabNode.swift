@@ -97,25 +97,40 @@ final class LabNode {
     return status
   }
 
-  /// The exit status of a process that had ended by itself before `kill` was called.
-  private var unreadStatus: Int32?
-
-  /// Like `reap`, but also returns a status that `kill` found and nobody has read.
-  func reapUnread() -> Int32? {
-    defer { unreadStatus = nil }
-    return unreadStatus ?? reap()
+  /// How a process ended by itself. It is judged at once, because the next start has other excuses.
+  struct End {
+    var status: Int32
+    var isExcused: Bool
+    var lastLogLines: String
   }
 
-  func kill() {
-    if let status = reap() {
-      unreadStatus = status
-      return
+  /// Ends that `kill` found and nobody has read.
+  private var unreadEnds: [End] = []
+
+  /// The ends since the last call, without those that `kill` caused.
+  func removeEnds() -> [End] {
+    noteEnd()
+    defer { unreadEnds = [] }
+    return unreadEnds
+  }
+
+  private func noteEnd() {
+    guard let status = reap() else { return }
+    unreadEnds.append(End(status: status, isExcused: isExcused(status), lastLogLines: lastLogLines))
+  }
+
+  func kill() { LabNode.kill([self]) }
+
+  /// Sends SIGKILL to all before it waits for the first.
+  static func kill(_ nodes: [LabNode]) {
+    for node in nodes { node.noteEnd() }
+    for node in nodes { node.signal(SIGKILL) }
+    for node in nodes {
+      // This exit must not count as the effect of the failpoint.
+      let waits = node.armed
+      while node.pid != nil, node.reap() == nil { System.pause(.milliseconds(1)) }
+      node.armed = waits
     }
-    // This exit must not count as the effect of the failpoint.
-    let waits = armed
-    signal(SIGKILL)
-    while pid != nil, reap() == nil { System.pause(.milliseconds(1)) }
-    armed = waits
   }
 
   /// Exit statuses of a node that ends by itself, as listed in `clusterd --help`.

@@ -19,9 +19,9 @@ struct ClockCheck {
 
 /// Checks that clock faults took effect.
 extension Run {
-  /// libfaketime reads its settings once a second.
+  /// libfaketime compares whole seconds, so it keeps its settings for up to two. A new rate also
+  /// makes the clock jump, which must come before the first reading.
   static let clockDelay = Timeout.milliseconds(2_500)
-  private static let driftDelay = Timeout.milliseconds(1_500)
   /// How long a drifting clock is observed.
   static let driftSpan = Timeout.seconds(4)
   /// How far a clock may be from the offset that was set, in microseconds.
@@ -48,7 +48,7 @@ extension Run {
   func watchDrift(_ text: String, _ place: Int, permille: Int) {
     guard let setting = lab?.clockSettings[place] else { return }
     checkClock(text, place) { run, clock in
-      try? await Task.sleep(for: .microseconds(Run.driftDelay.microseconds))
+      try? await Task.sleep(for: .microseconds(Run.clockDelay.microseconds))
       guard let first = await clock.read() else {
         return .unseen("n\(place + 1) does not answer")
       }

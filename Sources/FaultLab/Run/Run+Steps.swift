@@ -274,7 +274,8 @@ extension Run {
             "n\(place + 1) ended with \(status) after SIGTERM:\n\(lab.nodes[place].lastLogLines)")
         }
         if System.now > last {
-          fail("n\(place + 1) did not end within 15 s after SIGTERM")
+          let lines = lab.nodes[place].lastLogLines
+          fail("n\(place + 1) did not end within 15 s after SIGTERM:\n\(lines)")
           lab.kill(place)
         }
         try await Task.sleep(for: .milliseconds(2))

@@ -21,10 +21,9 @@ extension Run {
         let isSettled = !status.changeInProgress && !status.leader.isEmpty
         if status.votersUp == wanted, status.voters == wanted, isSettled { return }
       }
-      if atStart, let (place, status) = lab?.endedNodes().first, let lab {
+      if atStart, let (place, end) = lab?.endedNodes().first, let lab {
         throw LabError(
-          .unavailable,
-          "\(lab.nodes[place].name) ended with \(status):\n\(lab.nodes[place].lastLogLines)")
+          .unavailable, "\(lab.nodes[place].name) ended with \(end.status):\n\(end.lastLogLines)")
       }
       checkEndedNodes()
       if let lab, !atStart {

@@ -420,12 +420,12 @@ public actor Run {
   /// status, as a failed disk does.
   func checkEndedNodes() {
     guard let lab else { return }
-    for (place, status) in lab.endedNodes() {
+    for (place, end) in lab.endedNodes() {
       let node = lab.nodes[place]
-      mark(.note, "\(node.name) ended by itself (\(status))")
+      mark(.note, "\(node.name) ended by itself (\(end.status))")
       markFaulty([place])
-      if !node.isExcused(status) {
-        fail("\(node.name) ended by itself with status \(status):\n\(node.lastLogLines)")
+      if !end.isExcused {
+        fail("\(node.name) ended by itself with status \(end.status):\n\(end.lastLogLines)")
       }
     }
   }
