@@ -34,6 +34,8 @@ public final class Server {
   private var listeners: [any Channel] = []
   private var connections: [ServerConnection] = []
   private var whenEmpty: EventLoopPromise<Void>?
+  /// When a server that stops gives up the connections that are left.
+  private var dropAt = Monotonic.distantFuture
   private var nextNumber: UInt64 = 1
 
   private var ticker: Turn.Ticker?
@@ -154,12 +156,17 @@ public final class Server {
     if nextTicked >= connections.count { nextTicked = 0 }
     let some = connections[nextTicked...].prefix(max(256, connections.count / 10 + 1))
     nextTicked = some.endIndex
-    for connection in some { connection.ticked(now) }
+    for connection in some { now < dropAt ? connection.ticked(now) : connection.drop() }
   }
+
+  /// How long a server that stops waits for its last bytes to arrive. An unreachable peer would
+  /// otherwise hold it for the stall timeout.
+  private static let closingTime = Timeout.seconds(2)
 
   /// Stops accepting connections and drains the open ones: each gets a first GOAWAY, and the final
   /// one after the answer to a PING or 10 s. Open calls may continue for `options.drainGrace`; then
-  /// their connections are closed. The future succeeds when the last connection is closed.
+  /// their connections are closed. The future succeeds when the last connection is closed, which is
+  /// `closingTime` after that grace at the latest.
   public func drain() -> EventLoopFuture<Void> {
     stopListening()
     if phase == .serving { phase = .draining }
@@ -168,7 +175,7 @@ public final class Server {
       connection.now = turn.now
       connection.beginDrain()
     }
-    return closedFuture()
+    return closedFuture(within: options.drainGrace + Server.closingTime)
   }
 
   /// Closes everything now; handlers receive `onCancel(.connection)`.
@@ -177,7 +184,7 @@ public final class Server {
     if phase == .serving { phase = .draining }
     let all = connections
     for connection in all { connection.close() }
-    return closedFuture()
+    return closedFuture(within: Server.closingTime)
   }
 
   private func stopListening() {
@@ -185,7 +192,8 @@ public final class Server {
     listeners = []
   }
 
-  private func closedFuture() -> EventLoopFuture<Void> {
+  private func closedFuture(within span: Timeout) -> EventLoopFuture<Void> {
+    dropAt = min(dropAt, turn.now + span)
     let promise = whenEmpty ?? turn.eventLoop.makePromise()
     whenEmpty = promise
     completeIfEmpty()

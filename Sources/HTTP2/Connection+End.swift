@@ -94,15 +94,19 @@ extension Connection {
     case .ping:
       submitPing(Connection.keepalivePing)
       wantsFlush()
-    case .giveUp:
-      ending = .silent
-      guard let context else { return }
-      phase = .ending
-      closeStreams(ending)
-      context.close(promise: nil)
-      // TLS waits for the peer's answer before the channel closes.
-      lost(ending)
+    case .giveUp: drop()
     }
+  }
+
+  /// Gives the peer up: closes the socket without waiting for the remaining output to arrive.
+  public final func drop() {
+    guard let context else { return }
+    if phase == .open { ending = .silent }
+    phase = .ending
+    closeStreams(ending)
+    context.close(promise: nil)
+    // TLS waits for the peer's answer before the channel closes.
+    lost(ending)
   }
 
   /// Called after a flush. Closes the connection if neither side has anything left to send.

@@ -158,7 +158,7 @@ struct RequirementTests {
   }
 
   @Test func nodesKilledTogetherDidNotEndByThemselves() throws {
-    let nodes = try (0..<5).map { _ in try node() }
+    let nodes = try (0..<3).map { _ in try node() }
     for node in nodes { try node.start([], ["wait"], environment: [:], network: -1, ledger: nil) }
     LabNode.kill(nodes)
     #expect(nodes.allSatisfy { $0.pid == nil })

@@ -27,6 +27,7 @@ step_setup() {
   if [ "$quick" = yes ]; then tools/setup --unit-tests; else tools/setup --tests; fi
   if is_selected languages && [ "$full" = yes ]; then tools/setup --languages; fi
   if is_selected cost && [ "$full" = yes ]; then tools/setup --cost; fi
+  if is_selected failover && [ "$full" = yes ]; then tools/setup --faults; fi
   if is_selected package && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
       echo "the step 'package' tries that again"
@@ -217,10 +218,11 @@ step_upgrade() {
 }
 
 describe failover "what clients see if the leader is killed, or all nodes" \
-  "altered bytes, SIGTERM of all nodes, a failed sync, consumers"
+  "altered bytes, SIGTERM of all nodes, a failed sync, consumers; as root: power, clocks, a partition"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
   [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
+  if [ "$full" = yes ] && [ "$(id -u)" = 0 ]; then scenarios+=(power-cut clock-jump stop-cut-off); fi
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
