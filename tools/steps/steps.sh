@@ -222,7 +222,7 @@ describe failover "what clients see if the leader is killed, or all nodes" \
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
   [ "$full" = no ] || scenarios+=(bad-links stop-all failing-sync outlasts-majority never-twice consumer-kills)
-  if [ "$full" = yes ] && [ "$(id -u)" = 0 ]; then scenarios+=(power-cut clock-jump stop-cut-off); fi
+  if [ "$full" = yes ] && is_root; then scenarios+=(power-cut clock-jump stop-cut-off); fi
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
