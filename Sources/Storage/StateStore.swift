@@ -128,12 +128,20 @@ public import Units
     unsafe try write(batch: batch)
   }
 
-  /// From a quarter of a write buffer on, in which a row takes about 32 bytes more. RocksDB delays only
+  /// Compares with the write buffer, in which a row takes about 32 bytes more. RocksDB delays only
   /// ordinary writes while compaction is behind, so then all changes go that way.
   private func isWorthATable(_ changes: SortedChanges) -> Bool {
-    guard changes.bytes + 32 * changes.count >= writeBuffer / 4 else { return false }
+    let size = changes.bytes + 32 * changes.count
+    // Buffered rows are flushed first, so writes of mixed sizes would fill level 0 with small files.
+    guard size >= writeBuffer / 4, size >= writeBuffer || isBufferEmpty else { return false }
     return unsafe Rocks.levelZeroFiles(of: database) ?? .max < CompactionPace.delaysWritesAtFiles
       - 2
+  }
+
+  private var isBufferEmpty: Bool {
+    var rows: UInt64 = 0
+    _ = unsafe rocksdb_property_int(database, "rocksdb.num-entries-active-mem-table", &rows)
+    return rows == 0
   }
 
   private func beginWrite() throws(StorageError) {

@@ -9,7 +9,7 @@ import Units
 
   static func key(_ number: Int) -> Bytes { Bytes("key \(100_000 + number)".utf8) }
 
-  /// A thousand are large enough for a table.
+  /// A thousand are large enough for a table, and three thousand also after buffered rows.
   static func changes(_ numbers: some Collection<Int> & Sendable, _ value: Bytes?) -> SortedChanges
   {
     SortedChanges(count: numbers.count, bytes: 0) { visit in
@@ -30,7 +30,7 @@ import Units
     var (generator, truth) = (SeededGenerator(seed: 1), [Bytes: Bytes]())
     for round in UInt8(0)..<24 {
       let start = Int(generator.below(2_000))
-      let numbers = start..<start + (generator.below(2) == 0 ? 1_000 : 300)
+      let numbers = start..<start + [300, 1_000, 3_000][Int(generator.below(3))]
       let value: Bytes? = [nil, [], [round]][Int(generator.below(3))]
       try store.write(Self.changes(numbers, value))
       for number in numbers { truth[Self.key(number)] = value }
@@ -40,12 +40,22 @@ import Units
     }
   }
 
+  @Test(arguments: [(false, 300, 0), (false, 600, 1), (true, 600, 0), (true, 3_000, 2)])
+  func onlyAFullTableIsWorthAFlush(isBuffered: Bool, rows: Int, files: Int) throws {
+    let scratch = try Scratch()
+    let store = try StateStore(directory: scratch.path + "/db", options: Self.options)
+    if isBuffered { try store.write(Self.changes(0..<1, [1])) }
+    try store.write(Self.changes(1...rows, [2]))
+    let tables = try Self.tables(store.directory)
+    #expect(tables.count == files)
+  }
+
   /// The files of an open store are what a crash leaves.
   @Test func aTableIsNeverDurableWithoutEarlierChanges() throws {
     let scratch = try Scratch()
     let store = try StateStore(directory: scratch.path + "/db", options: Self.options)
     try store.write(Self.changes(0..<1, [1]))
-    try store.write(Self.changes(1_000..<2_000, [2]))
+    try store.write(Self.changes(1_000..<4_000, [2]))
     try store.write(Self.changes(1..<2, [3]))
     let copy = scratch.path + "/copy"
     try System.makeDirectories(copy)
