@@ -21,8 +21,7 @@ final class CompactionPacer: Sendable {
       return
     }
     nextReview.store(now + 100, ordering: .relaxed)
-    var debt: UInt64 = 0
-    _ = unsafe rocksdb_property_int(database, "rocksdb.estimate-pending-compaction-bytes", &debt)
+    let debt = unsafe Rocks.property("rocksdb.estimate-pending-compaction-bytes", of: database)
     let files = unsafe Rocks.levelZeroFiles(of: database)
     let pause = files.map { CompactionPace.pause(levelZeroFiles: $0, debt: ByteCount(debt)) }
     pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)

@@ -142,6 +142,13 @@ enum Rocks {
     return unsafe database
   }
 
+  /// A numeric property, or 0 if RocksDB does not know the name.
+  static func property(_ name: String, of database: OpaquePointer) -> UInt64 {
+    var value: UInt64 = 0
+    _ = unsafe rocksdb_property_int(database, name, &value)
+    return value
+  }
+
   static func levelZeroFiles(of database: OpaquePointer) -> Int? {
     // This property is only available as text.
     let text = unsafe rocksdb_property_value(database, "rocksdb.num-files-at-level0")

@@ -139,9 +139,7 @@ public import Units
   }
 
   private var isBufferEmpty: Bool {
-    var rows: UInt64 = 0
-    _ = unsafe rocksdb_property_int(database, "rocksdb.num-entries-active-mem-table", &rows)
-    return rows == 0
+    unsafe Rocks.property("rocksdb.num-entries-active-mem-table", of: database) == 0
   }
 
   private func beginWrite() throws(StorageError) {
@@ -159,10 +157,8 @@ public import Units
 
   /// Whether a background compaction runs or is due.
   var isCompacting: Bool {
-    var (running, pending): (UInt64, UInt64) = (0, 0)
-    // 0 for success; a name that is not known leaves the value.
-    _ = unsafe rocksdb_property_int(database, "rocksdb.num-running-compactions", &running)
-    _ = unsafe rocksdb_property_int(database, "rocksdb.compaction-pending", &pending)
+    let running = unsafe Rocks.property("rocksdb.num-running-compactions", of: database)
+    let pending = unsafe Rocks.property("rocksdb.compaction-pending", of: database)
     return running + pending > 0
   }
 
@@ -409,9 +405,6 @@ public import Units
 
   /// Bytes of the live table files.
   public var size: ByteCount {
-    var value: UInt64 = 0
-    // 0 for success; a name that is not known leaves the value.
-    _ = unsafe rocksdb_property_int(database, "rocksdb.live-sst-files-size", &value)
-    return ByteCount(value)
+    ByteCount(unsafe Rocks.property("rocksdb.live-sst-files-size", of: database))
   }
 }
