@@ -6,6 +6,7 @@ internal import Units
 /// Makes background compactions pause as `CompactionPace` says. It is a compaction filter that keeps
 /// every row: RocksDB's own rate limiter counts bytes written, which say little about processor time.
 final class CompactionPacer: Sendable {
+  private let pace = Mutex(CompactionPace())
   private let pauseMicroseconds = Atomic<Int64>(0)
   private let isHurried = Atomic(false)
   private let isOff = Atomic(false)
@@ -23,7 +24,9 @@ final class CompactionPacer: Sendable {
     nextReview.store(now + 100, ordering: .relaxed)
     let debt = unsafe Rocks.property("rocksdb.estimate-pending-compaction-bytes", of: database)
     let files = unsafe Rocks.levelZeroFiles(of: database)
-    let pause = files.map { CompactionPace.pause(levelZeroFiles: $0, debt: ByteCount(debt)) }
+    let pause = files.map { files in
+      pace.withLock { $0.pause(levelZeroFiles: files, debt: ByteCount(debt)) }
+    }
     pauseMicroseconds.store(pause?.microseconds ?? 0, ordering: .relaxed)
   }
 

@@ -12,9 +12,20 @@ import Units
       (0, 1_024, 0),
     ] as [(Int, UInt64, Int64)])
   func pausesShrinkWithTheBacklog(_ files: Int, _ mebibytes: UInt64, _ pause: Int64) {
-    #expect(
-      CompactionPace.pause(levelZeroFiles: files, debt: .mebibytes(mebibytes))
-        == .microseconds(pause))
+    var pace = CompactionPace()
+    #expect(pace.pause(levelZeroFiles: files, debt: .mebibytes(mebibytes)) == .microseconds(pause))
+  }
+
+  @Test func pausesReturnOnlyWhenAllLevelsHaveCaughtUp() {
+    let reviews: [(files: Int, mebibytes: UInt64, pause: Int64)] = [
+      (16, 80, 1_750), (18, 80, 750), (2, 30, 750), (20, 90, 0), (4, 30, 0), (16, 90, 0),
+      (3, 0, 1_750), (16, 80, 1_750),
+    ]
+    var pace = CompactionPace()
+    let pauses = reviews.map {
+      pace.pause(levelZeroFiles: $0.files, debt: .mebibytes($0.mebibytes)).microseconds
+    }
+    #expect(pauses == reviews.map(\.pause))
   }
 
   enum Compaction: CaseIterable { case background, behind, hurried, requested, unpaced }
