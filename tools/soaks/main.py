@@ -91,13 +91,17 @@ def main(name: str, arguments: list[str]) -> int:
     try:
         RUNS[name].run(nodes, report, options)
     except (Failure, OSError, subprocess.SubprocessError) as error:
+        report.problems.append(str(error))
         if not report.rows:
             raise
-        report.problems.append(str(error))
     finally:
         nodes.stop()
+        report.expect_no_errors()
         if options.keep:
             print(f"tools/soak: data and logs are in {nodes.folder}", file=sys.stderr)
+        elif report.problems and nodes.logs():
+            nodes.erase_all_but_logs()
+            print(f"tools/soak: logs are in {nodes.folder}", file=sys.stderr)
         else:
             shutil.rmtree(nodes.folder)
     report.finish()

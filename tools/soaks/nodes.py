@@ -53,6 +53,15 @@ class Nodes:
         shutil.rmtree(self.folder)
         self.folder.mkdir(mode=0o700)
 
+    def logs(self) -> set[Path]:
+        """The nodes' logs and RocksDB's."""
+        return {*self.folder.rglob("n?.log"), *self.folder.rglob("LOG*")}
+
+    def erase_all_but_logs(self) -> None:
+        for path in set(self.folder.rglob("*")) - self.logs():
+            if not path.is_dir():
+                path.unlink()
+
     def control(self, *arguments: str) -> str:
         command = [str(self.programs / "clusterctl"), *arguments, "--endpoint", self.endpoints]
         return subprocess.check_output([*command, "--timeout", "900s"], text=True)
@@ -77,9 +86,7 @@ class Nodes:
         load = self.launch(name, **options)
         yield from map(json.loads, load.stdout or ())
         if load.wait():
-            raise Failure(
-                f"bench {name} ended with status {load.returncode}; --keep leaves the nodes' logs"
-            )
+            raise Failure(f"bench {name} ended with status {load.returncode}")
 
     def intervals(self, lines: Iterator[dict]) -> Iterator[dict]:
         """The lines of bench paced, each with the CPU seconds that all nodes used meanwhile."""

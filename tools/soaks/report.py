@@ -44,9 +44,11 @@ class Report:
         if not holds:
             self.problems.append(problem)
 
-    def finish(self) -> None:
+    def expect_no_errors(self) -> None:
         errors = sum(row["errors"] for row in self.rows)
         self.expect(errors == 0, f"{errors} calls failed")
+
+    def finish(self) -> None:
         self.say(
             "\n".join(f"FAIL: {problem}" for problem in self.problems) or "all within the limits"
         )
