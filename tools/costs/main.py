@@ -2,6 +2,7 @@
 
 Three real nodes get rounds of 128 calls with payloads of 256 bytes. Their clock moves with the
 rounds, so the counts hardly depend on the machine's load. `cluster` is the leader and two followers.
+`loop` is the event loop's thread, and `other` the remaining threads.
 The kernel, and RocksDB's flushes and compactions, are not counted.
 
 Exit status: 0 measured, 1 over a budget or a call failed, 64 usage, 69 something needed is missing.
