@@ -7,7 +7,7 @@ from urllib.parse import quote
 
 from browser import ConsoleTest, photograph, violations
 from elsewhere import other_site
-from nodes import API, eventually
+from nodes import API, eventually, wait_for_port
 from playwright.sync_api import expect
 
 
@@ -165,6 +165,7 @@ class Access(ConsoleTest):
         self.addCleanup(self.site.roles)
         for name in "n2", "n3":
             self.site.tool("kill", name)
+            self.addCleanup(wait_for_port, self.site.nodes[name].port)
             self.addCleanup(self.site.tool, "restart", name)
         address = self.site.url_of("n1") + "/cluster"
         eventually("n1 misses the others", lambda: self.page.goto(address).status == 503)

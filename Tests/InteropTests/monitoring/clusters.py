@@ -8,7 +8,7 @@ import subprocess
 import threading
 import time
 
-from nodes import API, BIN, PORT, eventually
+from nodes import API, BIN, PORT, eventually, wait_for_port
 from shipped import commands
 
 MIB = 1 << 20
@@ -134,6 +134,8 @@ class Cluster:
         for node in self.nodes:
             node.start()
         self.ctl("member", "list", "--wait-voters", str(self.size), "--timeout", "90s")
+        for node in self.nodes:
+            wait_for_port(node.api.port)
         self.furnish()
 
     def stop(self):

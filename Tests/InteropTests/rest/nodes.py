@@ -6,6 +6,7 @@ import io
 import json
 import os
 import shutil
+import socket
 import subprocess
 import tarfile
 import tempfile
@@ -29,6 +30,16 @@ def eventually(what, probe, seconds=30):
         assert time.monotonic() < deadline, f"not within {seconds} s: {what}"
         time.sleep(0.05)
     return result
+
+
+def wait_for_port(port):
+    """A node opens the ports of console and metrics after its own, and may be a voter before that."""
+
+    def is_open():
+        with socket.socket() as probe:
+            return probe.connect_ex(("127.0.0.1", port)) == 0
+
+    eventually(f"a listener at port {port}", is_open)
 
 
 @dataclass
@@ -89,6 +100,7 @@ class API:
         return answer.json
 
     def wait_for_version(self, version):
+        wait_for_port(self.port)
         eventually(
             f"machine version {version}",
             lambda: int(self.ask("GET", "/cluster").json.get("machineVersion", 0)) >= version,
