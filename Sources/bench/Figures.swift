@@ -4,6 +4,7 @@ struct Figures {
   var work: String
   var clients: Int
   var payloadBytes: Int
+  var hasKeys: Bool
   var operationsPerSecond: Double
   var p50Microseconds: Double
   var p99Microseconds: Double
@@ -68,7 +69,7 @@ struct Figures {
   func json(digits: Int) -> String {
     var fields = [
       "\"system\":\"\(system)\"", "\"work\":\"\(work)\"", "\"clients\":\(clients)",
-      "\"payload_bytes\":\(payloadBytes)",
+      "\"payload_bytes\":\(payloadBytes)", "\"keys\":\(hasKeys)",
       "\"ops_per_s\":\(operationsPerSecond.rounded(to: digits))",
       "\"p50_us\":\(p50Microseconds.rounded(to: digits))",
       "\"p99_us\":\(p99Microseconds.rounded(to: digits))",

@@ -1,4 +1,5 @@
 import ArgumentParser
+import FaultLab
 import GRPC
 import NIOPosix
 
@@ -72,6 +73,10 @@ struct LoadCommand: AsyncParsableCommand {
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let runner = Runner(on: group.next(), disk: disk)
+    var rests: [Target.Kind: RestLevel] = [:]
+    for target in targets {
+      rests[target.kind] = try await RestLevel(ProcessCPU(pids: target.pids).coresInNextSecond)
+    }
     var all: [[Figures]] = []
     for work in works {
       for clients in counts {
@@ -82,7 +87,7 @@ struct LoadCommand: AsyncParsableCommand {
               target: target, work: work, clients: clients, payload: payload, hasKeys: keys,
               isLean: client == .lean && target.kind == .carillon, usesWorkQueue: workQueue)
             let figures = try await measure(
-              setting, beside: targets.first { $0.kind != target.kind }, runner)
+              setting, beside: targets.first { $0.kind != target.kind }, rests, runner)
             repeated[place].append(figures)
             LoadCommand.printProgress(figures, number, of: repeats)
           }
@@ -100,21 +105,30 @@ struct LoadCommand: AsyncParsableCommand {
   }
 
   /// Makes a run and waits for its background work. It is made again if the other system did not rest.
-  private func measure(_ setting: Setting, beside other: Target?, _ runner: Runner) async throws
-    -> Figures
-  {
+  private func measure(
+    _ setting: Setting, beside other: Target?, _ rests: [Target.Kind: RestLevel], _ runner: Runner
+  ) async throws -> Figures {
+    func waitForRest(_ target: Target) async throws -> Double {
+      let wait = try await rests[target.kind, default: .quiet].wait(
+        afterLoadOf: warmUp + seconds, ProcessCPU(pids: target.pids).coresInNextSecond)
+      if !wait.hasRested {
+        BenchCommand.printError("\(target.kind) is still busy \(wait.seconds) s after the load")
+      }
+      return wait.cpuSeconds
+    }
     let others = ProcessCPU(pids: other?.pids ?? [])
     for _ in 0..<4 {
       let (before, start) = (try others.requireSeconds(), ContinuousClock.now)
       var figures = try await runner.run(setting, warmUp: warmUp, seconds: seconds)
       let cores =
         try (others.requireSeconds() - before) / max(1, start.duration(to: .now) / .seconds(1))
-      let later = try await ProcessCPU(pids: setting.target.pids).waitForRest()
+      let later = try await waitForRest(setting.target)
       figures.laterMicrosecondsPerOperation = later * 1e6 / Double(figures.allOperations)
-      if cores <= ProcessCPU.maxRestingCores || figures.errors > 0 { return figures }
+      guard let other, figures.errors == 0, cores > rests[other.kind, default: .quiet].maxCores
+      else { return figures }
       BenchCommand.printError(
         "\(figures.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
-      _ = try await others.waitForRest()
+      _ = try await waitForRest(other)
     }
     throw BenchFailure("the other system was busy during four runs of \(setting.target.kind)")
   }

@@ -5,8 +5,6 @@ struct ProcessCPU {
   /// The unit of `/proc/PID/stat`: USER_HZ, which is 100 for every program on Linux.
   static let ticksPerSecond = 100.0
 
-  static let maxRestingCores = 0.08
-
   let pids: [Int]
 
   /// User and system seconds of all processes together, including ended threads. Nil if a process
@@ -32,18 +30,11 @@ struct ProcessCPU {
     return seconds
   }
 
-  /// Waits until the processes rest for a second, and returns the CPU seconds that they used before it.
-  func waitForRest() async throws -> Double {
-    var used = 0.0
-    for _ in 0..<120 {
-      let before = try requireSeconds()
-      try await Task.sleep(for: .seconds(1))
-      let step = try requireSeconds() - before
-      if step <= Self.maxRestingCores { return used }
-      used += step
-    }
-    BenchCommand.printError("the processes \(pids) are still busy two minutes after the load")
-    return used
+  /// Waits a second, and returns the CPU seconds of it.
+  func coresInNextSecond() async throws -> Double {
+    let before = try requireSeconds()
+    try await Task.sleep(for: .seconds(1))
+    return try requireSeconds() - before
   }
 }
 

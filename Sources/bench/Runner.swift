@@ -86,7 +86,8 @@ actor Runner {
     }
     return Figures(
       system: setting.target.kind.rawValue, work: setting.work.rawValue, clients: setting.clients,
-      payloadBytes: setting.payload, operationsPerSecond: Double(meter.operations) / span,
+      payloadBytes: setting.payload, hasKeys: setting.hasKeys,
+      operationsPerSecond: Double(meter.operations) / span,
       p50Microseconds: meter.percentile(50), p99Microseconds: meter.percentile(99),
       cpuMicrosecondsPerOperation: (cpuAfter - cpuBefore) * 1e6 / Double(meter.operations),
       flushesPerOperation: flushesPerOperation, errors: Int(meter.errors),
