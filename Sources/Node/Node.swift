@@ -61,7 +61,7 @@ public final class Node {
 
   // MARK: The cluster
 
-  var peers = Peers()
+  let peers = Peers()
   var leadership: KnownLeader
   var membership = Membership()
   /// Set before the node listens; nil in plain text.

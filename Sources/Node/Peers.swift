@@ -2,8 +2,9 @@ import GRPC
 import Raft
 import Units
 
-/// The links to the other members, sorted by id.
-struct Peers {
+/// The links to the other members, sorted by id. It is a class because closing a link ends its calls, whose
+/// completions look at the links again: inside a mutating method, that would trap.
+final class Peers {
   private(set) var links: [PeerLink] = []
   /// A stream that another node has opened to this one.
   struct Inbound {
@@ -24,19 +25,18 @@ struct Peers {
 
   func link(_ id: NodeID) -> PeerLink? { links.first { $0.peer == id } }
 
-  mutating func add(_ link: PeerLink) {
+  func add(_ link: PeerLink) {
     remove(link.peer)
     links.append(link)
     links.sort { $0.peer < $1.peer }
   }
 
-  mutating func remove(_ id: NodeID) {
+  func remove(_ id: NodeID) {
     guard let place = links.firstIndex(where: { $0.peer == id }) else { return }
     links.remove(at: place).close()
   }
 
-  mutating func closeAll() {
-    for link in links { link.close() }
-    links = []
+  func closeAll() {
+    for link in exchange(&links, with: []) { link.close() }
   }
 }

@@ -101,9 +101,9 @@ extension ProcessTests {
 
     private func crashLines(_ node: Int, _ cluster: LiveCluster) -> String {
       let lines = cluster.log(node).split(separator: "\n")
-      let words = ["rror", "Fatal", "terminate", "rash", " in "]
-      return lines.filter { line in words.contains { line.contains($0) } }.prefix(60)
-        .joined(separator: "\n")
+      // A crash prints its cause and its frames after the last record, and without a time.
+      let last = lines.lastIndex { $0.contains(" node=") } ?? 0
+      return lines.dropFirst(max(0, last - 5)).prefix(80).joined(separator: "\n")
     }
 
     /// A node that cannot write exits by itself, without a retry. Returns the reason that it
