@@ -21,12 +21,14 @@ def windows(path, then=None, note=Shown):
         "cron": Acts(LEAP_DAY["cron"], {"span": LEAP_DAY["span"]}, then),
         "span": Acts(LEAP_DAY["span"], {"cron": LEAP_DAY["cron"]}, then),
         "zone": Acts("Asia/Tokyo", LEAP_DAY, then),
-        "note": note("why", LEAP_DAY),
+        "note": note("why", LEAP_DAY, then),
     }
     return under(path, cases)
 
 
 def next_window(w, answer):
+    """The leader plans it a moment after the update."""
+
     def planned():
         return w.api("GetQueue", queue=w.name).get("next_window")
 
