@@ -2,8 +2,8 @@ import GRPC
 import Raft
 import Units
 
-/// The links to the other members, sorted by id. It is a class because closing a link ends its calls, whose
-/// completions look at the links again: inside a mutating method, that would trap.
+/// The links to the other members, sorted by id. It is a class because closing a link ends its calls,
+/// whose completions look at the links again: inside a mutating method, that would trap.
 final class Peers {
   private(set) var links: [PeerLink] = []
   /// A stream that another node has opened to this one.
