@@ -5,11 +5,10 @@ import itertools
 import json
 import os
 import re
-import socket
 import subprocess
 import sys
 
-from nodes import API, ROOT, eventually
+from nodes import API, ROOT, wait_for_port
 from notice_case import NoticeCase
 from receivers import REMOTE, HookServer, MailServer, certificate, free_port
 from standardwebhooks import Webhook
@@ -140,12 +139,7 @@ class Webhooks(NoticeCase):
             subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True)
         )
         self.addCleanup(receiver.kill)
-
-        def listens():
-            with socket.socket() as probe:
-                return probe.connect_ex(("127.0.0.1", port)) == 0
-
-        eventually("the receiver listens", listens)
+        wait_for_port(port)
         self.ctl(f"notice channel update pager --url http://127.0.0.1:{port}/")
         self.ctl("notice test pager")
         bodies = [request.body.replace(b"Test", b"Best"), request.body, request.body]
