@@ -61,7 +61,7 @@ struct LoadCommand: AsyncParsableCommand {
   @OptionGroup var clientFlags: ClientFlags
 
   func run() async throws {
-    let targets = try targets()
+    var targets = try targets()
     let works = try Target.list(work, "--work") { Work(rawValue: $0) }
     let counts = try Target.list(clients, "--clients") {
       Int($0).flatMap { (1...4_096).contains($0) ? $0 : nil }
@@ -73,10 +73,7 @@ struct LoadCommand: AsyncParsableCommand {
     }
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let runner = Runner(on: group.next(), disk: disk)
-    var rests: [Target.Kind: RestLevel] = [:]
-    for target in targets {
-      rests[target.kind] = try await RestLevel(ProcessCPU(pids: target.pids).coresInNextSecond)
-    }
+    for place in targets.indices { try await targets[place].measureRest() }
     var all: [[Figures]] = []
     for work in works {
       for clients in counts {
@@ -87,7 +84,7 @@ struct LoadCommand: AsyncParsableCommand {
               target: target, work: work, clients: clients, payload: payload, hasKeys: keys,
               isLean: client == .lean && target.kind == .carillon, usesWorkQueue: workQueue)
             let figures = try await measure(
-              setting, beside: targets.first { $0.kind != target.kind }, rests, runner)
+              setting, beside: targets.first { $0.kind != target.kind }, runner)
             repeated[place].append(figures)
             LoadCommand.printProgress(figures, number, of: repeats)
           }
@@ -106,10 +103,10 @@ struct LoadCommand: AsyncParsableCommand {
 
   /// Makes a run and waits for its background work. It is made again if the other system did not rest.
   private func measure(
-    _ setting: Setting, beside other: Target?, _ rests: [Target.Kind: RestLevel], _ runner: Runner
+    _ setting: Setting, beside other: Target?, _ runner: Runner
   ) async throws -> Figures {
     func waitForRest(_ target: Target) async throws -> Double {
-      let wait = try await rests[target.kind, default: .quiet].wait(
+      let wait = try await target.rest.wait(
         afterLoadOf: warmUp + seconds, ProcessCPU(pids: target.pids).coresInNextSecond)
       if !wait.hasRested {
         BenchCommand.printError("\(target.kind) is still busy \(wait.seconds) s after the load")
@@ -124,8 +121,7 @@ struct LoadCommand: AsyncParsableCommand {
         try (others.requireSeconds() - before) / max(1, start.duration(to: .now) / .seconds(1))
       let later = try await waitForRest(setting.target)
       figures.laterMicrosecondsPerOperation = later * 1e6 / Double(figures.allOperations)
-      guard let other, figures.errors == 0, cores > rests[other.kind, default: .quiet].maxCores
-      else { return figures }
+      guard let other, figures.errors == 0, cores > other.rest.maxCores else { return figures }
       BenchCommand.printError(
         "\(figures.system) runs again: the other system used \(cores.rounded(to: 2)) cores")
       _ = try await waitForRest(other)

@@ -18,6 +18,12 @@ struct Target: Sendable {
   let pids: [Int]
   /// How its clients connect.
   let client: ClientOptions
+  /// How much CPU it uses without load.
+  var rest = RestLevel.quiet
+
+  mutating func measureRest() async throws {
+    rest = try await RestLevel(ProcessCPU(pids: pids).coresInNextSecond)
+  }
 
   /// The method that is used to find the leader of a system that speaks gRPC.
   var statusPath: String { kind == .etcd ? Etcd.status : Methods.ClusterService.getStatus.path }
