@@ -12,7 +12,7 @@ from report import Report, life_figures
 
 OPTIONS = {
     "rate": (None, "lives a second (default: half of what 256 clients with keys reach)"),
-    "seconds": (3600, "the length of the run"),
+    "seconds": (3600, "the length of the run: at least 360, three intervals and three retentions"),
     "interval": (60, "seconds for each row"),
     "retention": (120, "seconds; keys stay at least 120"),
 }
