@@ -108,15 +108,17 @@ struct LifecycleTests {
   @Test(arguments: TestSecurity.allCases)
   func clientReplacesAnEndedConnectionWithoutALostCall(_ security: TestSecurity) async throws {
     var options = ServerOptions()
-    // The age counts from before the handshake, which a busy machine may need some time for.
-    options.maxAge = .milliseconds(security == .tls ? 50 : 1)
+    // The age counts from before the handshake, and a connection that outlives it there takes no call.
+    options.maxAge = .milliseconds(security == .tls ? 1000 : 1)
     try await LoopbackFixture.run(options, security: security) { (fixture) async throws -> Void in
-      for _ in 0..<200 {
+      var connections = 0
+      for call in 1...2000 where call <= 200 || connections <= 2 {
         let status = try await fixture.echoed()
         #expect(status == .ok)
         try await fixture.pause(.milliseconds(5))
+        connections = try await fixture.on { $0.events.count { $0 == .connected } }
       }
-      #expect(try await fixture.on { $0.events.count { $0 == .connected } } > 2)
+      #expect(connections > 2)
     }
   }
 
