@@ -21,7 +21,7 @@ run_schedule() {
   alone target filter unit fuzz swift-library
 
   # The other tests mostly wait, so the simulator's release build takes the processor time that they leave.
-  if is_selected simulator; then
+  if is_selected simulator && [ "${full:?}" = yes ]; then
     in_background chrt --idle 0 tools/build --simulator >"${logs:?}/simulator-build.log" 2>&1
     simulator_build=$!
   fi

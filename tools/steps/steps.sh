@@ -52,8 +52,24 @@ waiting_tests='^(RecoveryTests|SandboxTests)\.|^FaultLabTests\.(Proxy|Ledger|Req
 waiting_tests+='|\.(Console|SharedResults|RuntimeProbe)Tests/'
 latency_tests='\.YieldTests|/manyHandshakesDelayATimerByLittle'
 
-describe unit "unit tests that only compute, and the Raft core with a simulated network"
-step_unit() { tests swift_test --skip "^ProcessTests\.|$io_targets|$waiting_tests"; }
+# The slowest first, so that the thirds take about equally long. The logs of earlier releases always run.
+long_tests=(
+  everyFieldOfAJobIsSetClearedAndShown thousandsOfExecutionsAreCancelledInSteps
+  readyWorkLeavesNothingOutThatCouldStart dueTimesAgree everyFieldIsSetShownAndSpeltAsAFlag
+  randomOperationsLoseNoExecutionAndGrantNoneTwice knownBugIsFoundBySimulation everyFlowEndsAndLeavesNothing
+  writesAreSmallUnlessTheLoadIsHeavy ledgerStaysExactAndARestartedNodeAgrees everyCrashPointIsRecovered
+  seedRunsWithoutViolation noGuaranteeIsBrokenWhileDisksFillUpUnderLoad overlayAndStoreAreReadAsOne
+  damagedBodiesAreFetched dueTimesMatchTheMinuteLoop helpExitsWithSuccess eachEventIsSettledOnceAndInOrder
+)
+
+describe unit "unit tests that only compute, and the Raft core with a simulated network" \
+  "all of the ${#long_tests[@]} longest tests, instead of a third"
+step_unit() {
+  local name skipped="^ProcessTests\.|$io_targets|$waiting_tests" sample=("${long_tests[@]}")
+  [ "$full" = yes ] || [ "$quick" = yes ] || take_a_third sample
+  for name in "${long_tests[@]}"; do is_among "$name" "${sample[@]}" || skipped+="|[./]$name\("; done
+  tests swift_test --skip "$skipped"
+}
 
 describe unit-io "unit tests that wait for timers, sockets and processes"
 step_unit_io() {
@@ -111,11 +127,7 @@ step_commands() { timed --filter "$light_suites"; }
 describe failpoints "faults at 8 failpoints that the commit selects, or CARILLON_SEED" \
   "31 failpoints, and each of the others is reached"
 step_failpoints() {
-  local commit
-  if [ "$full" = no ]; then
-    commit=$(git rev-parse HEAD 2>/dev/null) || commit=1
-    export CARILLON_FAILPOINTS=sample CARILLON_SEED=${CARILLON_SEED:-$((16#${commit:0:7}))}
-  fi
+  [ "$full" = yes ] || export CARILLON_FAILPOINTS=sample CARILLON_SEED=$sample_seed
   timed --filter '\bFailpointTests/'
 }
 
@@ -164,13 +176,16 @@ step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
 describe notices "notices from three nodes to a real SMTP server and to webhooks"
 step_notices() { tests Tests/InteropTests/notices/run --bin $bin; }
 
-describe console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
-  "forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
+describe console "each page in Chromium, and a third of the actions on jobs, events, modules, members and access" \
+  "all actions, forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
-  local cases=(test_access test_cluster test_commands test_events test_jobs test_notices)
-  cases+=(test_proxy test_budget test_overview)
-  cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
-  [ "$full" = no ] || cases=()
+  local cases=()
+  if [ "$full" = no ]; then
+    cases=(test_jobs test_access test_cluster test_proxy test_overview test_events)
+    cases+=(test_notices test_budget test_commands)
+    take_a_third cases
+    cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
+  fi
   tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
 }
 
@@ -226,14 +241,20 @@ step_failover() {
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
-describe simulator "500 seeds of simulated clusters; equal traces in release and debug for 6" "2,000 and 24"
+describe simulator "simulated clusters in the debug build: 20 seeds that the commit selects, or CARILLON_SEED" \
+  "2,000 seeds in a release build, and equal traces in release and debug for 24"
 step_simulator() {
-  local seeds=0..499 compared=0..5
-  [ "$full" = no ] || seeds=0..1999 compared=0..23
-  tests tools/simulate --seeds $seeds
-  tests tools/simulate --determinism --seeds $compared
+  local first=$(($(sample_below 100) * 20))
+  echo "seed $sample_seed selects $first..$((first + 19)) for the debug build"
+  if [ "$full" = yes ]; then
+    tests tools/simulate --seeds 0..1999
+    tests tools/simulate --determinism --seeds 0..23
+  else
+    tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
+  fi
   # With freed memory overwritten, a use of it crashes at once and not by chance.
-  tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 $bin/simulate --seeds 1..3
+  tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
+    tools/simulate --debug --no-build --seeds $first..$((first + 19))
 }
 
 describe cost "nothing" "the budgets of instructions and allocations, on a release build"
