@@ -108,7 +108,7 @@ struct LifecycleTests {
   @Test(arguments: TestSecurity.allCases)
   func clientReplacesAnEndedConnectionWithoutALostCall(_ security: TestSecurity) async throws {
     var options = ServerOptions()
-    // The age counts from before the handshake, and a connection that outlives it there takes no call.
+    // The age includes the TLS handshake. If that takes longer, the server refuses every call.
     options.maxAge = .milliseconds(security == .tls ? 1000 : 1)
     try await LoopbackFixture.run(options, security: security) { (fixture) async throws -> Void in
       var connections = 0
