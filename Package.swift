@@ -11,18 +11,23 @@ let strict: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
+/// The unoptimized build of `tools/build` uses the release configuration, because only that one compiles each
+/// module as a whole. The script sets this variable so that the settings below still treat it as a debug build.
+let isUnoptimized = Context.environment["CARILLON_UNOPTIMIZED"] != nil
+
 /// For a target whose `_read` accessors yield large structs. Without optimization, this pass of Swift 6.3
 /// releases a copy of a yielded field through the accessor's frame, after that frame is freed.
 let yieldsLargeStructs: [SwiftSetting] = [
   .unsafeFlags(
-    ["-Xfrontend", "-disable-large-loadable-types-reg2mem"], .when(configuration: .debug))
+    ["-Xfrontend", "-disable-large-loadable-types-reg2mem"],
+    isUnoptimized ? nil : .when(configuration: .debug))
 ]
 
 /// For the targets that handle each frame, where these checks took a fourteenth of a leader's event loop.
 /// Debug builds keep them, and so the tests do.
-let checksExclusivityInDebugOnly: [SwiftSetting] = [
-  .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))
-]
+let checksExclusivityInDebugOnly: [SwiftSetting] =
+  isUnoptimized
+  ? [] : [.unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release))]
 
 let nio: [Target.Dependency] = [
   .product(name: "NIOCore", package: "swift-nio"),
@@ -400,13 +405,9 @@ let startedBy = [
   "ProcessTests": ["clusterd", "clusterctl", "failover", "library-example", "CSlowDisk"]
 ]
 
-/// Programs that no test runs.
-let handTools: Set = ["grpc-cost", "log-start", "record-log", "flips"]
-
-/// Removes the targets, products and packages that `roots` do not need.
+/// Removes the targets and products that `roots` do not need.
 @MainActor func keepOnly(_ roots: [String]) {
   var targets: Set<String> = []
-  var packages: Set<String> = []
   var pending = roots
   while let name = pending.popLast() {
     guard targets.insert(name).inserted else { continue }
@@ -414,8 +415,7 @@ let handTools: Set = ["grpc-cost", "log-start", "record-log", "flips"]
     for dependency in package.targets.first(where: { $0.name == name })?.dependencies ?? [] {
       switch dependency {
       case .byNameItem(let name, _), .targetItem(let name, _): pending.append(name)
-      case .productItem(_, let package, _, _): packages.insert(package ?? "")
-      @unknown default: break
+      default: break
       }
     }
   }
@@ -423,15 +423,30 @@ let handTools: Set = ["grpc-cost", "log-start", "record-log", "flips"]
   package.products.removeAll {
     !targets.isSuperset(of: ($0 as? Product.Library)?.targets ?? [$0.name])
   }
+}
+
+/// Removes the packages that no remaining target uses, so that they are not even fetched.
+@MainActor func dropUnusedPackages() {
+  let used = package.targets.flatMap(\.dependencies).compactMap { dependency -> String? in
+    guard case .productItem(_, let package, _, _) = dependency else { return nil }
+    return package
+  }
   package.dependencies.removeAll { dependency in
     guard case .sourceControl(_, let url, _) = dependency.kind else { return false }
-    return !packages.contains { url.hasSuffix("/\($0)") || url.hasSuffix("/\($0).git") }
+    return !used.contains { url.hasSuffix("/\($0)") || url.hasSuffix("/\($0).git") }
   }
 }
 
-// `tools/build` sets these variables, for --only and --lean.
+// `tools/build` sets these variables. SwiftPM builds either one product or all of them, so a build of
+// several products removes the others from the package.
 if let target = Context.environment["CARILLON_ONLY_TARGET"] {
   keepOnly([target])
-} else if Context.environment["CARILLON_LEAN"] != nil {
-  package.targets.removeAll { handTools.contains($0.name) }
+  dropUnusedPackages()
+} else if let roots = Context.environment["CARILLON_ROOTS"] {
+  keepOnly(
+    roots.split(separator: " ").flatMap { root in
+      root == "tests"
+        ? package.targets.filter(\.isTest).map(\.name)
+        : (package.products.first { $0.name == root } as? Product.Library)?.targets ?? [String(root)]
+    })
 }

@@ -1,4 +1,13 @@
 /// The version of this build, as `--version`, the status, backups and the log show it.
 public enum Release {
-  public static let version = "0.3.0"
+  public static let version = "0.4.0"
+
+  /// A warning for people who might measure or deploy this build. It is nil if the build is optimized.
+  ///
+  /// Print it on standard error only, because programs read the output of `--version`.
+  public static var unoptimizedWarning: String? {
+    guard _isDebugAssertConfiguration() else { return nil }
+    return "This build is unoptimized and several times slower than a release. "
+      + "For production and benchmarks, use the package or 'tools/quickstart --release'."
+  }
 }
