@@ -9,19 +9,15 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from rest.nodes import BIN, ROOT, eventually
-from test_life import ENDPOINTS, Node, key, name
+from nodes import ROOT, eventually
+from test_life import CLUSTER, ENDPOINTS, Node, key, name
 
 from carillon.v1 import cluster_pb2, consumers_pb2, consumers_pb2_grpc, events_pb2
 
 PAGE = (ROOT / "docs/consumers.md").read_text()
 COMMON, FETCH, STREAM = re.findall(r"^```python\n(.*?)^```$", PAGE, re.M | re.S)
 KEYS = [f"vm-{number}" for number in range(5)]
-
-
-def cluster(*arguments):
-    place = ["--dir", os.environ["CARILLON_CLUSTER_DIR"], "--bin", BIN]
-    subprocess.run([ROOT / "tools/cluster", *arguments, *place], check=True, capture_output=True)
+setUpModule = CLUSTER.start
 
 
 class ConsumerPage(unittest.TestCase):
@@ -97,8 +93,8 @@ class ConsumerPage(unittest.TestCase):
         programs = [self.start(STREAM, self.followers[0]), self.start(STREAM, *leader_first)]
         self.publish({"cores": n} for n in range(150))
         eventually("a delivery", self.output.read_text)
-        cluster("kill", self.leader)
-        self.addCleanup(cluster, "restart", self.leader)
+        CLUSTER.nodes[self.leader].kill()
+        self.addCleanup(CLUSTER.start)
         self.publish({"cores": n} for n in range(150, 160))
         self.assert_handled_in_order(160)
         self.assertEqual([program.poll() for program in programs], [None, None])

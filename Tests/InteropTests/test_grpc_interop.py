@@ -1,7 +1,6 @@
 """gRPC's standard interoperability cases: stock grpcio against the program grpc-interop."""
 
 import importlib
-import os
 import queue
 import select
 import socket
@@ -14,6 +13,7 @@ import unittest
 from pathlib import Path
 
 import grpc
+from nodes import BIN
 
 REQUEST_SIZES = [27182, 8, 1828, 45904]
 RESPONSE_SIZES = [31415, 9, 2653, 58979]
@@ -59,7 +59,7 @@ class Interop(unittest.TestCase):
             cls.pb = importlib.import_module("testing_pb2")
             cls.Stub = importlib.import_module("testing_pb2_grpc").TestServiceStub
             sys.path.remove(out)
-        program = Path(os.environ["CARILLON_BIN"], "grpc-interop")
+        program = BIN / "grpc-interop"
         server = subprocess.Popen([program], stdout=subprocess.PIPE, text=True)
         cls.addClassCleanup(server.communicate)
         cls.addClassCleanup(server.kill)

@@ -1,8 +1,6 @@
 """The life of jobs, executions, schedules and events through every node, by stock grpcio."""
 
 import json
-import os
-import subprocess
 import threading
 import time
 import unittest
@@ -16,6 +14,7 @@ from grpc_reflection.v1alpha.proto_reflection_descriptor_database import (
     ProtoReflectionDescriptorDatabase,
 )
 from grpc_status import rpc_status
+from nodes import LOCAL_CONFIG, Cluster
 
 from carillon.v1 import (
     cluster_pb2,
@@ -33,7 +32,10 @@ from carillon.v1 import (
     workers_pb2_grpc,
 )
 
-ENDPOINTS = os.environ["CARILLON_ENDPOINTS"].split(",")
+# Other modules share this cluster. Each starts it, which also restarts any node that is down.
+CLUSTER = Cluster(3, "--config", LOCAL_CONFIG, "--workers", 0, key=True)
+ENDPOINTS = CLUSTER.addresses
+setUpModule = CLUSTER.start
 STATE = executions_pb2.Execution.State
 
 # The published service config: docs/clients.md.
@@ -540,15 +542,6 @@ class EveryNode(unittest.TestCase):
 class LeaderDies(unittest.TestCase):
     """kill -9 of the leader under a stock client with the published service config."""
 
-    def cluster(self, *arguments):
-        return subprocess.run(
-            ["tools/cluster", *arguments, "--dir", os.environ["CARILLON_CLUSTER_DIR"]]
-            + ["--bin", os.environ["CARILLON_BIN"]],
-            check=True,
-            capture_output=True,
-            text=True,
-        ).stdout
-
     def test_no_error_and_nothing_lost(self):
         node = Node(*ENDPOINTS)
         job = node.jobs.CreateJob(
@@ -561,7 +554,7 @@ class LeaderDies(unittest.TestCase):
         leader = node.cluster.GetStatus(cluster_pb2.GetStatusRequest(), timeout=10).leader
         for number in range(300):
             if number == 100:
-                self.cluster("kill", leader)
+                CLUSTER.nodes[leader].kill()
             try:
                 acknowledged.append(
                     node.executions.Enqueue(
@@ -574,7 +567,7 @@ class LeaderDies(unittest.TestCase):
                 )
             except grpc.RpcError as error:
                 errors.append(f"{number}: {error.code()} {error.details()}")
-        self.cluster("restart", leader)
+        CLUSTER.start()
         self.assertEqual(errors, [])
         self.assertEqual(len(set(acknowledged)), 300)
         listed, token = [], ""
@@ -628,12 +621,12 @@ class LeaderDies(unittest.TestCase):
             for client in clients:
                 client.start()
             time.sleep(0.5)
-            self.cluster("kill", status.leader)
+            CLUSTER.nodes[status.leader].kill()
             time.sleep(1)
             ended.set()
             for client in clients:
                 client.join()
-            self.cluster("restart", status.leader)
+            CLUSTER.start()
             if reasons:
                 break
         # Nobody knows whether the events of calls in progress were stored, and the callers are told

@@ -4,9 +4,11 @@ import unittest
 import uuid
 
 from google.protobuf import duration_pb2
-from test_life import ENDPOINTS, Node, key, name
+from test_life import CLUSTER, ENDPOINTS, Node, key, name
 
 from carillon.v1 import events_pb2, executions_pb2, jobs_pb2, types_pb2, workers_pb2
+
+setUpModule = CLUSTER.start
 
 
 class Sizes(unittest.TestCase):

@@ -3,13 +3,8 @@
 import collections
 import http.server
 import json
-import os
-import pathlib
 import re
-import socket
 import ssl
-import subprocess
-import tempfile
 import threading
 import time
 import unittest
@@ -17,11 +12,10 @@ import urllib.error
 import urllib.request
 import uuid
 
+from nodes import BIN, Cluster, eventually, free_port
 from opentelemetry.proto.collector.trace.v1.trace_service_pb2 import ExportTraceServiceRequest
 from opentelemetry.proto.trace.v1.trace_pb2 import Span, Status
 
-BIN = pathlib.Path(os.environ["CARILLON_BIN"])
-ENVIRONMENT = {key: value for key, value in os.environ.items() if not key.startswith("CARILLON_")}
 CLIENT_SPAN = "b7ad6b7169203331"
 SECRET = "hunter2"
 HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -60,17 +54,7 @@ def attributes(pairs):
 
 
 def wait(what, find):
-    deadline = time.monotonic() + 60
-    while not (found := find()):
-        if time.monotonic() > deadline:
-            raise AssertionError(f"not within a minute: {what}")
-        time.sleep(0.02)
-    return found
-
-
-def free_address():
-    with socket.create_server(("127.0.0.1", 0)) as probe:
-        return f"127.0.0.1:{probe.getsockname()[1]}"
+    return eventually(what, find, 60)
 
 
 class Collector(http.server.ThreadingHTTPServer):
@@ -110,8 +94,9 @@ class Traces(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.dir = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.control("cert", "init", cls.dir / "pki", "--node", "otel=127.0.0.1")
+        cls.cluster = cls.enterClassContext(Cluster(0, console=True))
+        cls.dir, cls.processes = cls.cluster.directory, {}
+        cls.cluster.ctl("cert", "init", cls.dir / "pki", "--node", "otel=127.0.0.1")
         cls.seen = []
         cls.plain, cls.secure = Collector(cls.seen), Collector(cls.seen, cls.dir / "pki/otel")
         cls.addClassCleanup(cls.plain.close)
@@ -120,15 +105,17 @@ class Traces(unittest.TestCase):
         config = cls.dir / "config.json"
         traces = {"endpoint": cls.plain.url, "sample": 1}
         config.write_text(json.dumps({"traces": traces, "log": {"level": "debug"}}))
-        leader, _, _ = cls.node("n1", "--found", "--config", config)
-        _, cls.api, _ = cls.node("n2", "--join", leader, "--config", config)
+        cls.node(cls.cluster, "n1", "--config", config)
+        cls.api = cls.node(cls.cluster, "n2", "--config", config)
+        leader = cls.cluster.addresses[0]
         (cls.dir / "headers").write_text(f"Authorization: Bearer {SECRET}\n")
-        cls.start(
+        cls.processes["w1"] = cls.cluster.spawn(
             "w1",
-            *("worker", "--name", "w1", "--endpoint", leader, "--log-level", "debug"),
+            *(BIN / "clusterd", "worker", "--name", "w1", "--data", "w1", "--log-level", "debug"),
+            *("--endpoint", leader),
             *("--traces-authority", cls.dir / "pki/authority.pem"),
             *("--traces-headers", cls.dir / "headers"),
-            CARILLON_TRACES_ENDPOINT=cls.secure.url,
+            environment={"CARILLON_TRACES_ENDPOINT": cls.secure.url},
         )
 
         module = cls.dir / "module"
@@ -137,41 +124,24 @@ class Traces(unittest.TestCase):
         for name, text in HANDLERS.items():
             (module / name).write_text(f"#!/bin/sh\n{text}\n")
             (module / name).chmod(0o755)
-        cls.control("module", "apply", module, "--enable", "--endpoint", leader)
+        cls.cluster.ctl("module", "apply", module, "--enable", "--endpoint", leader)
         wait("n2 has joined", lambda: cls.call("/jobs/emit")[0] == 200)
 
     @classmethod
-    def control(cls, *arguments):
-        command = [BIN / "clusterctl", *arguments]
-        subprocess.run(command, env=ENVIRONMENT, check=True, stdout=subprocess.DEVNULL)
+    def node(cls, cluster, name, *flags):
+        """Starts one more node, and returns the address of its REST API once that answers."""
+        node = cls.processes[name] = cluster.add_node(name, *flags).start()
+        node.wait_for_ports(60)
+        api = f"127.0.0.1:{node.console_port}"
+        node.wait_until(f"{name} answers", lambda: cls.call("/jobs", api=api)[0] == 200, 60)
+        return api
 
-    @classmethod
-    def start(cls, name, *arguments, **variables):
-        command = [BIN / "clusterd", *arguments, "--data", cls.dir / name]
-        with open(cls.dir / f"{name}.log", "w") as log:
-            process = subprocess.Popen(command, env=ENVIRONMENT | variables, stderr=log)
-        cls.addClassCleanup(process.wait)
-        cls.addClassCleanup(process.kill)
-        return process
-
-    @classmethod
-    def node(cls, name, *arguments):
-        listen, api = free_address(), free_address()
-        process = cls.start(name, "--name", name, "--listen", listen, "--console", api, *arguments)
-
-        def answers():
-            assert process.poll() is None, cls.log(name)
-            try:
-                return cls.call("/jobs", api=api)[0] == 200
-            except urllib.error.URLError:
-                return False
-
-        wait(f"{name} answers", answers)
-        return listen, api, process
+    def other_cluster(self):
+        return self.enterContext(Cluster(0, console=True))
 
     @classmethod
     def log(cls, name):
-        return (cls.dir / f"{name}.log").read_text()
+        return cls.processes[name].output()
 
     @classmethod
     def call(cls, path, body=None, trace=None, api=None):
@@ -281,26 +251,28 @@ class Traces(unittest.TestCase):
         self.assertEqual(call.span.status.code, Status.STATUS_CODE_UNSET)
 
     def test_request_ids_without_traces(self):
-        leader, api, _ = self.node("quiet", "--found")
+        cluster = self.other_cluster()
+        api = self.node(cluster, "quiet")
         self.assertIsNone(self.call("/jobs", api=api)[1])
-        _, api, _ = self.node("loud", "--join", leader, "--log-level", "debug")
+        api = self.node(cluster, "loud", "--log-level", "debug")
         _, request, _ = self.call("/executions", {"job": "unknown"}, api=api)
         self.logged("loud", f"trace_id={request}", "code=NOT_FOUND")
 
     def test_a_stop_sends_the_last_spans(self):
-        _, api, process = self.node("last", "--found", "--traces-endpoint", self.plain.url)
+        api = self.node(self.other_cluster(), "last", "--traces-endpoint", self.plain.url)
         _, trace, _ = self.call("/jobs", api=api)
+        process = self.processes["last"].popen
         process.terminate()
         self.assertEqual(process.wait(60), 0)
         self.assertIn(trace, [seen.span.trace_id.hex() for seen in self.seen])
 
     def test_an_unknown_certificate_gets_nothing(self):
-        self.node("wary", "--found", "--traces-endpoint", self.secure.url)
+        self.node(self.other_cluster(), "wary", "--traces-endpoint", self.secure.url)
         self.logged("wary", "spans do not reach the collector", "CERTIFICATE_VERIFY_FAILED")
         self.assertNotIn("wary", [seen.resource["service.instance.id"] for seen in self.seen])
 
     def test_bad_settings(self):
-        url = ("--traces-endpoint", self.plain.url)
+        url, address = ("--traces-endpoint", self.plain.url), f"127.0.0.1:{free_port()}"
         for flags, sentence in [
             (("--traces-endpoint", "127.0.0.1:4318"), "traces.endpoint: it is no URL"),
             (("--traces-endpoint", f"http://a:{SECRET}@127.0.0.1"), "it has credentials"),
@@ -311,13 +283,11 @@ class Traces(unittest.TestCase):
         ]:
             for form in (("serve", "--listen"), ("worker", "--endpoint")):
                 with self.subTest(form=form, flags=flags):
-                    command = [BIN / "clusterd", *form, free_address(), "--data", self.dir / "no"]
-                    ended = subprocess.run(
-                        [*command, *flags], env=ENVIRONMENT, capture_output=True, timeout=60
-                    )
+                    command = [BIN / "clusterd", *form, address, "--data", self.dir / "no"]
+                    ended = self.cluster.run(*command, *flags, statuses=None, seconds=60)
                     self.assertEqual(ended.returncode, 78, ended.stderr)
-                    self.assertIn(sentence, ended.stderr.decode())
-                    self.assertNotIn(SECRET, ended.stderr.decode())
+                    self.assertIn(sentence, ended.stderr)
+                    self.assertNotIn(SECRET, ended.stderr)
 
 
 if __name__ == "__main__":

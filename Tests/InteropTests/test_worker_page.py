@@ -8,11 +8,12 @@ import sys
 import tempfile
 import unittest
 
-from test_life import ENDPOINTS, Node, key
+from test_life import CLUSTER, ENDPOINTS, Node, key
 
 from carillon.v1 import events_pb2, executions_pb2, jobs_pb2
 
 PAGE = pathlib.Path(__file__).parents[2] / "docs" / "python-worker.md"
+setUpModule = CLUSTER.start
 
 
 class WorkerPage(unittest.TestCase):

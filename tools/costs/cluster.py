@@ -10,6 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from pathlib import Path
 
+from nodes import Cluster, Node
 from wire import Failure
 
 ROLES = ("leader", "follower")
@@ -17,11 +18,18 @@ MAX_WAIT_SECONDS = 300
 DAY = 86_400
 
 
-class Cluster:
-    def __init__(self, programs: Path, folder: Path, port: int) -> None:
-        self.programs, self.folder, self.port = programs, folder, port
-        self.nodes: dict[str, subprocess.Popen] = {}
+class ClockedCluster:
+    def __init__(self, programs: Path, folder: Path, port: int | None) -> None:
+        self.programs, self.folder = programs, folder
         self.environment = {"PATH": os.environ["PATH"], "TMPDIR": str(folder)}
+        self.cluster = Cluster(0, directory=folder, programs=programs, port=port)
+        self.cluster.environment = self.environment | {
+            "LD_PRELOAD": "./clock.so",
+            "COST_CLOCK": "clock",
+            "SWIFT_DETERMINISTIC_HASHING": "1",
+            "CARILLON_DISK_SCRUB_RATE": "0",
+        }
+        self.nodes = self.cluster.nodes
         with open(folder / "clock", "w+b") as file:
             file.truncate(16)
             self.clock = memoryview(mmap.mmap(file.fileno(), 16)).cast("q")
@@ -34,46 +42,24 @@ class Cluster:
         subprocess.run(
             ["clang", "-O2", "-shared", "-fPIC", "-o", self.folder / "clock.so", source], check=True
         )
-        self.start_node("leader", "--found")
-        # Until it listens, the port could be that of another cluster.
-        self.until("the start", lambda: " leading " in (self.folder / "leader.log").read_text(), 20)
+        leader = self.start_node("leader")
+        self.port = leader.port
+        # Cluster.start would wait in vain, because the nodes' clock stands still.
+        self.until("the start", lambda: " leading " in leader.output(), 20)
         for name in ("follower", "third"):
-            self.start_node(name, "--join", f"127.0.0.1:{self.port}")
+            self.start_node(name)
         self.control("member", "list", "--wait-voters", "3")
 
-    def start_node(self, name: str, *flags: str) -> None:
-        command = [
-            str(self.programs / "clusterd"),
-            "--name",
-            name,
-            "--data",
-            f"data/{name}",
-            *flags,
-        ]
-        command += ["--listen", f"127.0.0.1:{self.port + len(self.nodes)}"]
+    def start_node(self, name: str) -> Node:
+        node = self.cluster.add_node(name)
+        node.data = Path("data", name)
         if name in ROLES:
-            tool = ["valgrind", "-q", "--tool=callgrind", "--instr-atstart=no"]
-            command = [
-                *tool,
-                "--separate-threads=yes",
-                f"--callgrind-out-file={name}.out",
-                *command,
-            ]
-        environment = self.environment | {
-            "LD_PRELOAD": "./clock.so",
-            "COST_CLOCK": "clock",
-            "SWIFT_DETERMINISTIC_HASHING": "1",
-            "CARILLON_DISK_SCRUB_RATE": "0",
-        }
-        with open(self.folder / f"{name}.log", "w") as log:
-            self.nodes[name] = subprocess.Popen(
-                command, cwd=self.folder, env=environment, stdout=log, stderr=log
-            )
+            node.prefix = ["valgrind", "-q", "--tool=callgrind", "--instr-atstart=no"]
+            node.prefix += ["--separate-threads=yes", f"--callgrind-out-file={name}.out"]
+        return node.start()
 
     def stop(self) -> None:
-        for node in self.nodes.values():
-            node.kill()
-            node.wait()
+        self.cluster.close()
 
     def control(self, *arguments: str) -> dict:
         command = [str(self.programs / "clusterctl"), *arguments, "-o", "json"]
@@ -94,10 +80,8 @@ class Cluster:
 
     def is_busy(self) -> bool:
         for name, node in self.nodes.items():
-            if node.poll() is not None:
-                raise Failure(
-                    f"the {name} ended:\n{(self.folder / f'{name}.log').read_text()[-1000:]}"
-                )
+            if not node.is_running():
+                raise Failure(f"the {name} ended:\n{node.report()}")
             for thread in os.scandir(f"/proc/{node.pid}/task"):
                 with (
                     suppress(FileNotFoundError, ProcessLookupError),

@@ -12,7 +12,6 @@ import argparse
 import json
 import platform
 import shutil
-import signal
 import subprocess
 import sys
 import tempfile
@@ -20,12 +19,12 @@ from pathlib import Path
 from typing import NoReturn
 
 import profiles
+from nodes import ROOT, ClusterError, Terminated, interrupt_on_signals
 from wire import Failure
 from works import ROUND, WORKS, Driver
 
-from cluster import ROLES, Cluster
+from cluster import ROLES, ClockedCluster
 
-ROOT = Path(__file__).resolve().parents[2]
 BUDGETS = Path(__file__).with_name("budgets.json")
 MEASURES = ("instructions", "allocations")
 ROUNDS = 16
@@ -75,7 +74,7 @@ def parse() -> argparse.Namespace:
         help="where clusterd and clusterctl are (default: .build/release, built first)",
     )
     add("--dir", type=Path, help="where data lives meanwhile (default: $TMPDIR or /tmp)")
-    add("--port", type=int, default=17900, metavar="P", help="ports P to P+2 (default %(default)s)")
+    add("--port", type=int, metavar="P", help="ports P to P+2 (default: free ports)")
     options = parser.parse_args()
     if unknown := set(options.work.split(",")) - set(WORKS):
         parser.error(f"--work takes {', '.join(WORKS)}, not '{min(unknown)}'")
@@ -83,7 +82,7 @@ def parse() -> argparse.Namespace:
     return options
 
 
-def measure(cluster: Cluster, works: list[str]) -> dict[str, dict]:
+def measure(cluster: ClockedCluster, works: list[str]) -> dict[str, dict]:
     cluster.start()
     driver = Driver(cluster)
     before = cluster.control("status")
@@ -175,7 +174,7 @@ def main() -> None:
     if options.dir:
         options.dir.mkdir(parents=True, exist_ok=True)
     folder = Path(tempfile.mkdtemp(prefix="cost.", dir=options.dir)).resolve()
-    cluster = Cluster(programs, folder, options.port)
+    cluster = ClockedCluster(programs, folder, options.port)
     try:
         results = measure(cluster, options.work)
     finally:
@@ -193,9 +192,10 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    for ending in (signal.SIGINT, signal.SIGTERM):
-        signal.signal(ending, lambda number, _: sys.exit(128 + number))
+    interrupt_on_signals()
     try:
         main()
-    except (Failure, OSError, subprocess.SubprocessError) as error:
+    except Terminated as ending:
+        sys.exit(ending.status)
+    except (Failure, ClusterError, OSError, subprocess.SubprocessError) as error:
         fail(str(error), 1)

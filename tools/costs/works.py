@@ -4,7 +4,7 @@ import random
 
 from wire import Connection, Failure, decode, field, fixed64
 
-from cluster import Cluster
+from cluster import ClockedCluster
 
 WORKS = ("enqueue", "keyed", "publish", "life")
 # About what shares a sync, and the time between two syncs, under tools/bench with 256 clients.
@@ -13,7 +13,7 @@ PAYLOAD = b'"' + b"x" * 254 + b'"'
 
 
 class Driver:
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: ClockedCluster) -> None:
         self.cluster = cluster
         self.connection = Connection(cluster.port)
         self.random = random.Random(1)

@@ -7,9 +7,8 @@ the leader changes, or a stall exceeds 2 s.
 import json
 import time
 from argparse import Namespace
-from pathlib import Path
 
-from nodes import GIB, NAMES, Failure, Nodes
+from load import GIB, NAMES, Failure, Nodes
 from report import Report, life_figures
 
 OPTIONS = {
@@ -91,7 +90,7 @@ def restart(nodes: Nodes, *names: str) -> float:
     """Seconds from their start until every node has applied what was committed before the kill."""
     committed = int(nodes.status()["committed"])
     for name in names:
-        nodes.cluster("kill", name)
+        nodes.cluster.nodes[name].kill()
     deadline = time.monotonic() + 900
 
     def pause() -> None:
@@ -99,10 +98,6 @@ def restart(nodes: Nodes, *names: str) -> float:
             raise Failure(f"{', '.join(names)} did not return in 15 minutes")
         time.sleep(0.1)
 
-    # A process holds its data directory until its last thread has freed the memory.
-    for name in names:
-        while Path(f"/proc/{nodes.pids[NAMES.index(name)]}").exists():
-            pause()
     start = time.monotonic()
     nodes.start()
     while not all(

@@ -7,7 +7,7 @@ retained), 30 % (CPU) or 200 % (p99), if their rate is 2 % short, or if the node
 from argparse import Namespace
 from statistics import mean, median
 
-from nodes import GIB, Failure, Nodes
+from load import GIB, Failure, Nodes
 from report import Report, life_figures
 
 OPTIONS = {

@@ -3,7 +3,6 @@
 import argparse
 import os
 import shutil
-import signal
 import subprocess
 import sys
 import tempfile
@@ -13,7 +12,8 @@ from typing import NoReturn
 import backlog
 import level
 import workers
-from nodes import ROOT, Failure, Nodes
+from load import Failure, Nodes
+from nodes import ROOT, ClusterError, Terminated, interrupt_on_signals
 from report import Report
 
 RUNS = {"level": level, "workers": workers, "backlog": backlog}
@@ -58,9 +58,8 @@ def parse(name: str, arguments: list[str]) -> argparse.Namespace:
     add(
         "--port",
         type=positive,
-        default=17800,
         metavar="P",
-        help="P to P+2, and 90 above (default 17800)",
+        help="P to P+2, and 90 above (default: free ports)",
     )
     add("--keep", action="store_true", help="leave data and logs there")
     return parser.parse_args(arguments)
@@ -82,15 +81,20 @@ def main(name: str, arguments: list[str]) -> int:
         raise Failure(
             f"{options.dir} is in memory, where a sync costs nothing: --dir on a disk", 64
         )
-    # The caller's certificates and token are for another cluster.
+    # The caller's certificates, token and ports are for another cluster.
     for variable in list(os.environ):
-        if variable.startswith(("CARILLON_TLS_", "CARILLON_TOKEN")):
+        if variable.startswith(("CARILLON_TLS_", "CARILLON_TOKEN", "CARILLON_CONSOLE")):
             del os.environ[variable]
-    nodes = Nodes(programs, Path(tempfile.mkdtemp(prefix="soak.", dir=options.dir)), options.port)
+    folder = Path(tempfile.mkdtemp(prefix="soak.", dir=options.dir)).resolve()
+    try:
+        nodes = Nodes(programs, folder, options.port)
+    except ClusterError:
+        shutil.rmtree(folder)
+        raise
     report = Report(options.output == "json")
     try:
         RUNS[name].run(nodes, report, options)
-    except (Failure, OSError, subprocess.SubprocessError) as error:
+    except (Failure, ClusterError, OSError, subprocess.SubprocessError) as error:
         report.problems.append(str(error))
         if not report.rows:
             raise
@@ -109,11 +113,11 @@ def main(name: str, arguments: list[str]) -> int:
 
 
 if __name__ == "__main__":
-    for ending in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
-        if signal.getsignal(ending) != signal.SIG_IGN:
-            signal.signal(ending, lambda number, _: sys.exit(128 + number))
+    interrupt_on_signals()
     try:
         sys.exit(main(sys.argv[1], sys.argv[2:]))
-    except (Failure, OSError, subprocess.SubprocessError) as error:
+    except Terminated as ending:
+        sys.exit(ending.status)
+    except (Failure, ClusterError, OSError, subprocess.SubprocessError) as error:
         print(f"tools/soak: {error}", file=sys.stderr)
         sys.exit(error.status if isinstance(error, Failure) else 1)

@@ -5,7 +5,7 @@ do. It fails if a life, idle CPU included, costs over three times as much, or th
 
 from argparse import Namespace
 
-from nodes import Nodes
+from load import Nodes
 from report import Report, life_figures
 
 OPTIONS = {

@@ -86,8 +86,7 @@ class ConsoleTest(unittest.TestCase):
 
     @classmethod
     def setUpClass(cls):
-        cls.site = Datacenter()
-        cls.addClassCleanup(cls.site.stop)
+        cls.site = cls.enterClassContext(Datacenter())
 
     def setUp(self):
         self.said, self.tolerated = [], []

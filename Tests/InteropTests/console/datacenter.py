@@ -3,11 +3,11 @@
 import hashlib
 import json
 import os
-import subprocess
 from datetime import UTC, datetime, timedelta
 from urllib.parse import urlencode
 
-from nodes import API, BIN, PORT, Cluster, eventually, tar
+from nodes import eventually
+from rest_api import API, RestCluster, tar
 
 HANDLERS = {
     "report.sh": r"""#!/bin/sh
@@ -137,59 +137,30 @@ class Site:
         return self.get("/executions", filter=condition).get("executions", [])
 
 
-class Datacenter(Cluster, Site):
+class Datacenter(RestCluster, Site):
     """Handlers run in a worker of its own, so that they outlive any node."""
 
     def __init__(self):
-        self.processes = []
         super().__init__()
-        try:
-            self.endpoints = self.tool("endpoints").strip()
-            # A follower, which forwards writes.
-            self.visit(self.roles()[1])
-            # With a token, it goes on working if a test turns access control on.
-            token = self.directory / "worker.token"
-            token.write_text(self.ctl("access", "grant", "rack-a1", "worker", "-o", "name"))
-            self.start(
-                "worker",
-                *("worker", "--name", "rack-a1", "--endpoint", self.endpoints, "--slots", "12"),
-                *("--queue", "default", "--queue", "backups", "--label", "rack=a1", "--drain", "1"),
-                *("--token-file", token),
-            )
-            self.apply("datacenter", "2.3.0", JOBS, LISTENERS)
-            eventually("the worker", lambda: self.get("/workers").get("workers"))
-        except BaseException:
-            self.stop()
-            raise
+        self.start()
+        # A follower, which forwards writes.
+        self.visit(self.roles()[1])
+        # With a token, it goes on working if a test turns access control on.
+        token = self.directory / "worker.token"
+        token.write_text(self.ctl("access", "grant", "rack-a1", "worker", "-o", "name"))
+        self.add_worker(
+            "rack-a1",
+            *("--slots", "12", "--queue", "default", "--queue", "backups", "--label", "rack=a1"),
+            *("--drain", "1", "--token-file", token),
+        )
+        self.apply("datacenter", "2.3.0", JOBS, LISTENERS)
 
     def visit(self, name):
         """Chooses the node whose console and API the tests use."""
-        self.name, self.api, self.url = name, self.nodes[name], self.url_of(name)
+        self.name, self.api, self.url = name, self.apis[name], self.url_of(name)
 
     def url_of(self, name):
-        return f"http://127.0.0.1:{self.nodes[name].port}"
-
-    def start(self, name, *arguments):
-        """One more clusterd, which ends with the cluster."""
-        with open(self.directory / f"{name}.log", "w") as log:
-            command = [BIN / "clusterd", *arguments, "--data", self.directory / name]
-            self.processes.append(subprocess.Popen(command, stdout=log, stderr=log))
-
-    def stop(self):
-        for process in self.processes:
-            process.terminate()
-        for process in self.processes:
-            try:
-                process.wait(10)
-            except subprocess.TimeoutExpired:
-                process.kill()
-                process.wait()
-        super().stop()
-
-    def ctl(self, *arguments, token=""):
-        environment = os.environ | {"HOME": str(self.directory), "CARILLON_TOKEN": token}
-        command = [BIN / "clusterctl", *arguments, "--endpoint", f"127.0.0.1:{PORT}"]
-        return subprocess.check_output(command, text=True, env=environment)
+        return f"http://127.0.0.1:{self.nodes[name].console_port}"
 
     def apply(self, *description):
         manifest, archive = module(*description)

@@ -5,7 +5,6 @@ import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from browser import FOREIGN_HOST
-from nodes import PORT
 
 
 @contextlib.contextmanager
@@ -23,9 +22,9 @@ def other_site(markup, foreign=False):
         def log_message(self, *_):
             pass
 
-    with ThreadingHTTPServer(("127.0.0.1", PORT + 4), Handler) as server:
+    with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         threading.Thread(target=server.serve_forever, args=[0.02]).start()
         try:
-            yield f"http://{FOREIGN_HOST if foreign else '127.0.0.1'}:{PORT + 4}"
+            yield f"http://{FOREIGN_HOST if foreign else '127.0.0.1'}:{server.server_port}"
         finally:
             server.shutdown()

@@ -13,7 +13,8 @@ from urllib.parse import urlsplit
 
 from browser import ConsoleTest
 from datacenter import Site
-from nodes import API, BIN, PORT, ROOT
+from nodes import BIN, CONSOLE_OFFSET, ROOT, free_port
+from rest_api import API
 from walk import Walk
 
 # What a page of the estate may cost, with an empty cache.
@@ -47,7 +48,8 @@ def shared_estate():
         return Estate(directory)
     directory = tempfile.mkdtemp()
     atexit.register(shutil.rmtree, directory)
-    command = [ROOT / "tools/estate", "--dir", directory, "--bin", BIN, "--port", str(PORT + 7)]
+    port = free_port((0, CONSOLE_OFFSET))
+    command = [ROOT / "tools/estate", "--dir", directory, "--bin", BIN, "--port", str(port)]
     process = subprocess.Popen(command, stdout=subprocess.PIPE)
     atexit.register(process.communicate)
     atexit.register(process.terminate)

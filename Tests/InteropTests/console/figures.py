@@ -14,7 +14,7 @@ import grpc
 from browser import WIDE, chromium, count_lines
 from datacenter import Datacenter
 from estate_case import MAX_KIBIBYTES, MAX_MILLISECONDS, STARTS, shared_estate
-from nodes import PORT, eventually
+from nodes import eventually, interrupt_on_signals
 
 MOST_MILLISECONDS, MOST_KIBIBYTES, MOST_FRAME, MOST_RATIO = 300, 60, 50, 1.2
 LINES, LINES_A_SECOND, PEOPLE, ENQUEUES_A_SECOND, ROUNDS = 100_000, 10_000, 50, 200, 4
@@ -141,7 +141,7 @@ def enqueues_beside_people(site, ids, seconds):
     paths = ["/", "/", "/executions", "/executions?filter=dead_letter%3Dtrue", "/jobs"]
     paths += ["/jobs/report", "/schedules", "/schedules/report/nightly", "/queues", "/workers"]
     paths += ["/cluster", f"/executions/{ids['failed']}", f"/executions/{ids['running']}"]
-    ports = [api.port for api in site.nodes.values()]
+    ports = [api.port for api in site.apis.values()]
     # No worker serves it: starting 200 processes a second would be all that is measured.
     site.post("/jobs", name="steady", handler="none", queue="steady")
     processes = multiprocessing.get_context("spawn")
@@ -150,7 +150,7 @@ def enqueues_beside_people(site, ids, seconds):
     people.start()
     other_end.close()
     alone, beside, statuses = [], [], []
-    leader = f"127.0.0.1:{PORT + int(site.roles()[0][1]) - 1}"
+    leader = site.nodes[site.leader()].address
     with grpc.insecure_channel(leader) as channel, contextlib.ExitStack() as stack:
         stack.callback(people.terminate)
         enqueue = channel.unary_unary("/carillon.v1.ExecutionService/Enqueue")
@@ -192,8 +192,9 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--seconds", type=float, default=10)
     seconds = parser.parse_args().seconds
-    site, within = Datacenter(), []
-    try:
+    interrupt_on_signals()
+    within = []
+    with Datacenter() as site:
         ids = site.fill()
         for name, path in ("the overview", "/"), ("an execution", f"/executions/{ids['failed']}"):
             usable, size = first_view(site.url + path)
@@ -227,8 +228,6 @@ def main():
             f"{len(statuses)} requests {len(failed)} failed",
             *set(failed),
         )
-    finally:
-        site.stop()
     return 0 if estate_is_within_budget() and all(within) else 1
 
 

@@ -4,16 +4,14 @@ import http.client
 import re
 import shutil
 import ssl
-import subprocess
-import tempfile
-from pathlib import Path
 
 from browser import PROXY_HOST
 from datacenter import Site
-from nodes import API, BIN, PORT, ROOT, Node, eventually
+from nodes import ROOT, Cluster, free_port
+from rest_api import API
 
 NAME, BASE = PROXY_HOST, "/carillon"
-NODE_PORT, PROXY_PORT = PORT + 80, PORT + 81
+NODE_PORT, PROXY_PORT = free_port(), free_port()
 
 
 def from_manual(language, replacements):
@@ -34,15 +32,15 @@ class Proxied(Site):
     url = f"https://{NAME}:{PROXY_PORT}{BASE}"
 
     def __init__(self, stack):
-        self.directory = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        self.cluster = stack.enter_context(Cluster(1))
+        self.directory, self.ctl = self.cluster.directory, self.cluster.ctl
         pki = self.directory / "pki"
         self.ctl("cert", "init", pki, "--node", "n1=localhost,127.0.0.1")
         certificate, key = pki / "n1/certificate.pem", pki / "n1/key.pem"
         settings = self.directory / "clusterd.json"
         settings.write_text(from_manual("json", {"0.0.0.0:7680": f"127.0.0.1:{NODE_PORT}"}))
         flags = ["--console-certificate", certificate, "--console-key", key, "--workers", "2"]
-        node = stack.enter_context(Node(self.directory, "--config", settings, *flags))
-        node.wait_for("serving the console")
+        self.cluster.nodes["n1"].start("--config", settings, *flags).wait_for("serving the console")
         places = {
             "listen 443": f"listen 127.0.0.1:{PROXY_PORT}",
             "n1.example.com:7680": f"localhost:{NODE_PORT}",
@@ -50,12 +48,12 @@ class Proxied(Site):
             "/etc/nginx/ops.key": str(key),
             "/etc/nginx/carillon-authority.pem": str(pki / "authority.pem"),
         }
-        self.start_nginx(from_manual("nginx", places), stack)
+        self.start_nginx(from_manual("nginx", places))
         self.tls = ssl.create_default_context(cafile=pki / "authority.pem")
         self.api = ProxiedAPI(PROXY_PORT, self.tls, {"Host": f"{NAME}:{PROXY_PORT}"})
         self.api.wait_for_version(9)
 
-    def start_nginx(self, server, stack):
+    def start_nginx(self, server):
         program = shutil.which("nginx") or shutil.which("/usr/sbin/nginx")
         assert program, "no nginx; get it: tools/setup --tests"
         kinds = "client_body", "proxy", "fastcgi", "uwsgi", "scgi"
@@ -65,13 +63,8 @@ class Proxied(Site):
             f"http {{\naccess_log access.log;\n{temporary}{server}}}\n"
         )
         command = [program, "-p", self.directory, "-c", "nginx.conf", "-e", "stderr"]
-        stack.callback(stack.enter_context(subprocess.Popen(command)).kill)
-        eventually("nginx", (self.directory / "nginx.pid").exists)
+        nginx = self.cluster.spawn("nginx", *command)
+        nginx.wait_until("nginx listens", (self.directory / "nginx.pid").exists)
 
     def connect(self, port=PROXY_PORT):
         return http.client.HTTPSConnection("127.0.0.1", port, timeout=60, context=self.tls)
-
-    def ctl(self, *arguments, token=""):
-        environment = {"HOME": str(self.directory), "CARILLON_TOKEN": token}
-        environment["CARILLON_ENDPOINTS"] = f"127.0.0.1:{PORT}"
-        return subprocess.check_output([BIN / "clusterctl", *arguments], text=True, env=environment)

@@ -5,7 +5,7 @@ from pathlib import Path
 
 from browser import chromium
 from estate_case import shared_estate
-from nodes import ROOT
+from nodes import ROOT, interrupt_on_signals
 
 # The name, the address, the height and the colours.
 PICTURES = [
@@ -23,6 +23,7 @@ def main():
     parser = argparse.ArgumentParser("tools/pictures", description=__doc__)
     parser.add_argument("--out", type=Path, default=ROOT / "docs/images", help="(docs/images)")
     folder = parser.parse_args().out
+    interrupt_on_signals()
     estate = shared_estate()
     failed = estate.executions('dead_letter = true AND error:"disk quota"')[0]["id"]
     with chromium().new_context(timezone_id="Europe/Berlin", locale="en-GB") as context:

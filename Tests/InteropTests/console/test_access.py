@@ -1,14 +1,14 @@
 """Signing in, and what each role sees, on a cluster with access control."""
 
 import re
-import subprocess
 import time
 from urllib.parse import quote
 
 from browser import ConsoleTest, photograph, violations
 from elsewhere import other_site
-from nodes import API, eventually, wait_for_port
+from nodes import eventually
 from playwright.sync_api import expect
+from rest_api import API
 
 
 def token_in(text):
@@ -28,7 +28,7 @@ class Access(ConsoleTest):
         cls.site.publish("rack.moved", 1)
         cls.site.give_up("racks", "no such room")
         cls.admin = token_in(cls.site.ctl("access", "enable"))
-        for api in cls.site.nodes.values():
+        for api in cls.site.apis.values():
             eventually("access control", lambda api=api: api.ask("GET", "/jobs").status == 401)
             api.headers = {"Authorization": f"Bearer {cls.admin}"}
 
@@ -164,15 +164,17 @@ class Access(ConsoleTest):
         self.tolerate(503)
         self.addCleanup(self.site.roles)
         for name in "n2", "n3":
-            self.site.tool("kill", name)
-            self.addCleanup(wait_for_port, self.site.nodes[name].port)
-            self.addCleanup(self.site.tool, "restart", name)
+            node = self.site.nodes[name]
+            node.kill()
+            self.addCleanup(node.wait_for_ports)
+            self.addCleanup(node.start)
         address = self.site.url_of("n1") + "/cluster"
         eventually("n1 misses the others", lambda: self.page.goto(address).status == 503)
         self.sees("no majority", "signing in needs one", "clusterctl status")
-        with self.assertRaises(subprocess.CalledProcessError) as status:
-            self.site.ctl("status", "--timeout", "5s", token=self.viewer)
-        self.assertRegex(status.exception.output, "(?i)n2.*down")
+        status = self.site.ctl(
+            "status", "--timeout", "5s", token=self.viewer, statuses=range(1, 128)
+        )
+        self.assertRegex(status, "(?i)n2.*down")
 
     def test_a_grant_sent_twice_makes_one_token(self):
         self.tolerate(400, 409)

@@ -6,7 +6,7 @@ import shlex
 
 from browser import ConsoleTest
 from datacenter import module
-from nodes import PORT, eventually
+from nodes import BIN, eventually, free_port
 from playwright.sync_api import expect
 
 
@@ -127,12 +127,12 @@ class Cluster(ConsoleTest):
 
         self.open("/cluster")
         self.press("Add a member…")
-        self.fill({"Name": "n4", "Address": f"127.0.0.1:{PORT + 3}"})
+        self.fill({"Name": "n4", "Address": f"127.0.0.1:{free_port()}"})
         self.field("Keep it without a vote until it is promoted").check()
         self.press("Add")
         row = self.member_row("n4")
         shown = row.locator("code", has_text="clusterd").inner_text()
-        self.site.start("n4", *shlex.split(shown.replace("--data DIR", "--workers 0"))[1:])
+        self.site.spawn("n4", BIN / "clusterd", *shlex.split(shown.replace("DIR", "n4"))[1:])
         self.sees("LEARNER", within=row)
         eventually(
             "n4 catches up",

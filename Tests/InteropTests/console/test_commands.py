@@ -1,7 +1,6 @@
 """The clusterctl commands that do the same as the pages about events."""
 
 import json
-import os
 import shlex
 import signal
 import subprocess
@@ -14,12 +13,11 @@ from nodes import BIN, eventually
 class Commands(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.site = Datacenter()
-        cls.addClassCleanup(cls.site.stop)
+        cls.site = cls.enterClassContext(Datacenter())
 
     def start(self, line, out=subprocess.PIPE):
-        command = [BIN / "clusterctl", *shlex.split(line), "--endpoint", self.site.endpoints]
-        environment = os.environ | {"HOME": str(self.site.directory)}
+        command = [BIN / "clusterctl", *shlex.split(line)]
+        environment = self.site.client_environment()
         process = self.enterContext(
             subprocess.Popen(
                 command, stdout=out, stderr=subprocess.PIPE, text=True, env=environment
@@ -85,8 +83,8 @@ class Commands(unittest.TestCase):
         offsets = self.site.publish("door.opened", 40)
         process = self.start("consumer follow doors -o json")
         lines = [process.stdout.readline()]
-        self.addCleanup(self.site.tool, "start")
-        os.kill(int((self.site.directory / f"{leader}.pid").read_text()), signal.SIGKILL)
+        self.addCleanup(self.site.start)
+        self.site.nodes[leader].kill()
         offsets.append(
             json.loads(self.ctl("event publish door.shut -o json"))["items"][0]["offset"]
         )

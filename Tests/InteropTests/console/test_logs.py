@@ -1,6 +1,5 @@
 """The log on an execution's page, and pages while nodes die."""
 
-import os
 import re
 import signal
 
@@ -30,9 +29,9 @@ class Logs(ConsoleTest):
         self.assertEqual((len(numbers), wrong[:5]), (count, []))
 
     def kill(self, *names):
-        self.addCleanup(self.site.tool, "start")
+        self.addCleanup(self.site.start)
         for name in names:
-            self.site.tool("kill", name)
+            self.site.nodes[name].kill()
 
     def test_a_followed_log_outlives_the_leader(self):
         leader, follower, _ = self.site.roles()
@@ -142,11 +141,10 @@ class Logs(ConsoleTest):
     def test_nodes_that_hang_count_as_down(self):
         leader, own, other = self.site.roles()
         self.site.visit(own)
-        self.addCleanup(self.site.tool, "start")
+        self.addCleanup(self.site.start)
         for name in leader, other:
-            pid = int((self.site.directory / f"{name}.pid").read_text())
-            os.kill(pid, signal.SIGSTOP)
-            self.addCleanup(os.kill, pid, signal.SIGCONT)
+            self.site.nodes[name].send_signal(signal.SIGSTOP)
+            self.addCleanup(self.site.nodes[name].send_signal, signal.SIGCONT)
         self.open("/cluster")
         self.sees("1 of 3 up", "reaches no majority", within=self.page.get_by_role("banner"))
 

@@ -10,8 +10,9 @@ from http.server import HTTPServer
 from browser import ConsoleTest
 from datacenter import module
 from nginx import BASE, NAME, NODE_PORT, Proxied
-from nodes import API, BIN, eventually
+from nodes import BIN, eventually
 from playwright.sync_api import expect
+from rest_api import API
 from test_notices import Receiver
 from walk import CONSOLE, Walk
 

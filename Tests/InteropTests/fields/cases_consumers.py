@@ -3,7 +3,7 @@
 import datetime
 import time
 
-from rest.nodes import eventually
+from nodes import eventually
 
 from .api import Refused, encoded
 from .cases import (

@@ -2,7 +2,7 @@
 
 import datetime
 
-from rest.nodes import eventually
+from nodes import eventually
 
 from .api import METHODS, encoded, leaves
 from .attempts import JOB_ATTEMPTS

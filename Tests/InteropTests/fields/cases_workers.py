@@ -2,7 +2,7 @@
 
 import dataclasses
 
-from rest.nodes import eventually
+from nodes import eventually
 
 from carillon.v1 import executions_pb2, workers_pb2
 

@@ -11,7 +11,7 @@ import unittest
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from rest.nodes import BIN, eventually
+from nodes import BIN, eventually
 
 from . import (  # noqa: F401, they add their cases
     cases_calendars,

@@ -1,6 +1,6 @@
 """The cases of windows and calendars in the requests of schedules, calendars and queues."""
 
-from rest.nodes import eventually
+from nodes import eventually
 
 from .cases import Acts, Shown, under
 

@@ -8,7 +8,7 @@ import tarfile
 import time
 from functools import cached_property
 
-from rest.nodes import eventually
+from nodes import eventually
 
 from .api import Refused, encoded
 

@@ -4,7 +4,6 @@ import atexit
 import json
 import os
 import shutil
-import socket
 import subprocess
 import sys
 import tempfile
@@ -12,7 +11,8 @@ import textwrap
 import unittest
 from pathlib import Path
 
-from nodes import API, BIN, eventually
+from nodes import BIN, Cluster
+from rest_api import API
 
 
 def runtimes(folder, *names):
@@ -63,12 +63,6 @@ def manifest(jobs, listeners=(), **more):
     return json.dumps({"capabilities": {"jobs": {"handlers": handlers}, "events": events}})
 
 
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
-
-
 class Case(unittest.TestCase):
     def setUp(self):
         self.folder = Path(tempfile.mkdtemp())
@@ -92,37 +86,19 @@ class Case(unittest.TestCase):
 
 
 class NodeCase(Case):
-    """A node without worker slots."""
+    """A cluster without worker slots, whose files are in `folder`."""
+
+    size = 1
 
     def setUp(self):
         super().setUp()
-        self.endpoint, console = f"127.0.0.1:{free_port()}", free_port()
-        flags = ["--found", "--listen", self.endpoint, "--console", f"127.0.0.1:{console}"]
-        self.node = self.start(BIN / "clusterd", "--data", self.folder / "node", *flags)
-        self.api = API(console)
+        self.cluster = self.enterContext(Cluster(self.size, console=True, directory=self.folder))
+        self.cluster.start()
+        self.endpoint, self.node = self.cluster.endpoints, self.cluster.nodes["n1"]
+        self.api = API(self.node.console_port)
 
-        def is_ready():
-            try:
-                return int(self.api.ask("GET", "/cluster").json.get("machineVersion", 0)) >= 9
-            except OSError:
-                return False
-
-        eventually("the node leads at the newest machine version", is_ready)
-
-    def start(self, *command):
-        with open(self.folder / "log", "a") as log:
-            process = subprocess.Popen(command, stdout=log, stderr=log)
-        self.addCleanup(process.wait)
-        self.addCleanup(process.kill)
-        return process
-
-    def worker(self, name, *flags, program=BIN / "clusterd"):
-        data = self.folder / name
-        process = self.start(
-            program, "worker", "--name", name, "--endpoint", self.endpoint, "--data", data, *flags
-        )
-        eventually(name, lambda: name in self.ctl("worker", "list", "-o", "name").stdout.split())
-        return process
+    def worker(self, name, *flags, **options):
+        return self.cluster.add_worker(name, *flags, **options)
 
     def ctl(self, *arguments, **keys):
         return ctl(*arguments, CARILLON_ENDPOINTS=self.endpoint, **keys)

@@ -86,8 +86,7 @@ class WorkerTests(NodeCase):
         executions = [self.execute("a", number) for number in range(8)]
         worker = self.worker("w", *flags)
         self.assertEqual([self.ended(one)["result"] for one in executions], list(range(8)))
-        worker.terminate()
-        worker.wait()
+        worker.stop()
         self.worker("w", *flags)
         self.assertEqual(self.ended(self.execute("a", 8))["result"], 8)
         self.assertEqual(calls.read_text(), "\n")

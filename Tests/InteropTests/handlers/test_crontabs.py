@@ -89,7 +89,7 @@ class CrontabTests(NodeCase):
                 (out / name).unlink()
             return found
 
-        self.start(*cron)
+        self.cluster.spawn("cron", *cron)
         expected = records()
         self.worker("db1", "--label", "host=db1", "--worker-users", "root,daemon")
         for kind, text in tabs.items():

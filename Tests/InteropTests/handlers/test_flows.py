@@ -4,7 +4,7 @@ import json
 import re
 import subprocess
 
-from modules import PATH, Case, NodeCase, free_port, write
+from modules import PATH, NodeCase, write
 from nodes import BIN, ROOT, eventually
 
 # Finds its host in the name of its worker's folder. It waits while HOST.hold exists.
@@ -96,20 +96,7 @@ class Flows(FlowCase):
 
 
 class Fleet(FlowCase):
-    def setUp(self):
-        Case.setUp(self)
-        addresses = {f"n{number}": f"127.0.0.1:{free_port()}" for number in (1, 2, 3)}
-        self.endpoint, self.nodes = ",".join(addresses.values()), {}
-        for name, address in addresses.items():
-            flags = ["--name", name, "--listen", address, "--join", self.endpoint]
-            flags += ["--data", self.folder / name] + ["--found"] * (name == "n1")
-            self.nodes[name] = self.start(BIN / "clusterd", *flags)
-
-        def is_ready():
-            status = json.loads(self.ctl("status", "-o", "json", status=None).stdout or "{}")
-            return status.get("votersUp") == 3 and int(status.get("machineVersion", 0)) >= 9
-
-        eventually("three voters at the newest machine version", is_ready)
+    size = 3
 
     def follow(self, *arguments):
         command = [
@@ -148,7 +135,7 @@ class Fleet(FlowCase):
         self.approve(lines=0)
         middle = {"begin hv3 openssl", "end hv4 openssl"}
         eventually("the middle of the second wave", lambda: middle <= set(self.journal()))
-        self.nodes[self.json("status")[0]["leader"]].kill()
+        self.cluster.nodes[self.json("status")[0]["leader"]].kill()
         # The new leader answers, and knows that the wave has not ended.
         self.assertRegex(
             self.ctl("execution", "flow", "rollout").stdout,

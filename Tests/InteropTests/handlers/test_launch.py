@@ -1,15 +1,13 @@
 """How a worker starts commands and handlers, and what its rules refuse."""
 
-import base64
 import json
 import os
 import pwd
 import subprocess
 import unittest
-from unittest import mock
 
-from modules import PATH, Case, NodeCase, ctl, free_port, manifest, write
-from nodes import BIN, eventually
+from modules import PATH, Case, NodeCase, ctl, manifest, write
+from nodes import BIN, Cluster, eventually
 
 ME = pwd.getpwuid(os.geteuid())
 
@@ -45,8 +43,7 @@ class Commands(NodeCase):
 
     def test_a_command_starts_as_under_cron(self):
         own = {"https_proxy": "http://127.0.0.1:9", "NAMED": "yes", "OTHER": "no"}
-        with mock.patch.dict(os.environ, own):
-            self.worker("w", "--worker-environment", "proxy,NAMED")
+        self.worker("w", "--worker-environment", "proxy,NAMED", environment=own)
         found = dict(line.split("=", 1) for line in self.printed("env", environment={"A": "$B"}))
         expected = own | {"OTHER": None, "TZ": None, "TMPDIR": None, "A": "$B", "SHELL": "/bin/sh"}
         expected |= {"HOME": ME.pw_dir, "PWD": ME.pw_dir, "USER": ME.pw_name, "LOGNAME": ME.pw_name}
@@ -146,24 +143,13 @@ class WithoutANode(Case):
 class Join(Case):
     """A node with TLS, access control and a key for secrets."""
 
-    start = NodeCase.start
-
     def setUp(self):
         super().setUp()
-        pki, key = self.folder / "pki", self.folder / "secret.key"
-        endpoint = f"127.0.0.1:{free_port()}"
-        ctl("cert", "init", pki, "--node", "n1=127.0.0.1")
-        key.touch(0o600)
-        key.write_bytes(base64.b64encode(os.urandom(32)))
-        flags = ["--listen", endpoint, "--tls-directory", pki / "n1", "--key-file", key]
-        self.start(BIN / "clusterd", "--found", "--data", self.folder / "node", *flags)
-        self.variables = {"CARILLON_ENDPOINTS": endpoint, "HOME": str(self.folder)}
-        self.variables["CARILLON_TLS_AUTHORITY"] = str(pki / "authority.pem")
-
-        def store():
-            return self.ctl("secret", "set", "db/key", stdin="abcdefgh", status=None)
-
-        eventually("it takes secrets", lambda: store().returncode == 0)
+        self.cluster = self.enterContext(Cluster(1, key=True, tls=True, directory=self.folder))
+        self.cluster.start()
+        self.variables = {"CARILLON_ENDPOINTS": self.cluster.endpoints, "HOME": str(self.folder)}
+        self.variables["CARILLON_TLS_AUTHORITY"] = str(self.cluster.authority)
+        self.ctl("secret", "set", "db/key", stdin="abcdefgh")
         self.variables["CARILLON_TOKEN"] = self.ctl("access", "enable", "-o", "name").stdout.strip()
 
     def ctl(self, *arguments, **keys):
@@ -175,7 +161,7 @@ class Join(Case):
         token = line.splitlines()[1]
         write(self.folder, {"pasted": f"exec {line}"})
         host = ["env", "-i", f"HOME={self.folder}", f"PATH={BIN}:{PATH}"]
-        worker = self.start(*host, "sh", self.folder / "pasted")
+        worker = self.cluster.spawn("db1", *host, "sh", self.folder / "pasted")
 
         secrets = [{"name": "db/key"} | way for way in ({"environment": "A"}, {"descriptor": 7})]
         secrets += [{"name": "db/key", "file": "B"}, {"name": "db/key"}]

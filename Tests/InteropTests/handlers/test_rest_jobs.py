@@ -4,7 +4,7 @@ import hashlib
 import json
 
 from modules import NodeCase
-from nodes import tar
+from rest_api import tar
 
 
 class JobTests(NodeCase):

@@ -1,6 +1,7 @@
 """Empty jobs a second through one Python worker and three nodes, and the CPU time of each job.
 
-usage: PYTHONPATH=proto/python .venv/bin/python Tests/InteropTests/library/bench.py [JOBS [CONCURRENCY…]]
+usage: PYTHONPATH=proto/python:Tests/InteropTests .venv/bin/python \\
+         Tests/InteropTests/library/bench.py [JOBS [CONCURRENCY…]]
 
 CARILLON_BIN names the programs (default .build/release). The jobs are queued before the worker starts, and the
 time ends when the cluster has confirmed the last of them.
@@ -12,14 +13,14 @@ import sys
 import time
 from pathlib import Path
 
+from library_case import LibraryCluster
+from nodes import ROOT, interrupt_on_signals
+
 import carillon
-from cluster import shared
 
 
 def clocks(cluster):
-    stats = [
-        Path(f"/proc/{cluster.pid(node)}/stat").read_text().split() for node in ("n1", "n2", "n3")
-    ]
+    stats = [Path(f"/proc/{node.pid}/stat").read_text().split() for node in cluster.nodes.values()]
     ticks = sum(int(stat[13]) + int(stat[14]) for stat in stats)
     return time.monotonic(), time.process_time(), ticks / os.sysconf("SC_CLK_TCK")
 
@@ -45,7 +46,10 @@ if __name__ == "__main__":
     if not all(word.isdigit() and int(word) for word in sys.argv[1:]):
         sys.exit(__doc__)
     jobs, *widths = map(int, sys.argv[1:] or [20_000])
-    with carillon.Client(shared().addresses) as client:
+    interrupt_on_signals()
+    programs = Path(os.environ.get("CARILLON_BIN", ROOT / ".build/release")).resolve()
+    cluster = LibraryCluster(programs=programs).start()
+    with carillon.Client(cluster.addresses) as client:
         client.ensure_job("empty")
         for width in widths or [8, 64, 256]:
-            measure(shared(), client, jobs, width)
+            measure(cluster, client, jobs, width)

@@ -1,9 +1,11 @@
 import asyncio
 import pickle
 
+from library_case import Case
+from nodes import free_port
+
 import carillon
 from carillon import api
-from cluster import PORT, Case
 
 
 class Calls(Case):
@@ -32,7 +34,7 @@ class Calls(Case):
             "HOST:PORT": lambda: carillon.Client("http://127.0.0.1:1"),
             "only with TLS": lambda: carillon.Client("node.invalid:7600", token="cl_x"),
             "'tokn'": lambda: carillon.Client(self.cluster.addresses, tokn="x"),
-            "UNAVAILABLE": lambda: carillon.Client(f"127.0.0.1:{PORT + 9}", timeout=0.5).enqueue(
+            "UNAVAILABLE": lambda: carillon.Client(f"127.0.0.1:{free_port()}", timeout=0.5).enqueue(
                 "idle"
             ),
             "no handler": worker.run,

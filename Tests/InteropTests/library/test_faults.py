@@ -1,4 +1,3 @@
-import os
 import signal
 import subprocess
 import sys
@@ -6,10 +5,12 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from unittest import mock
 
+from library_case import Case, LibraryCluster, run
+from nodes import eventually
+
 import carillon
 from carillon import api
 from carillon._work.streams import DirectStream, PublicStream
-from cluster import PORT, Case, Cluster, eventually, run
 
 SLEEPER = """
 import asyncio, carillon
@@ -31,7 +32,7 @@ class FaultCase(Case):
     def freeze(self, *nodes):
         def send(number=signal.SIGCONT):
             for node in nodes:
-                os.kill(self.cluster.pid(node), number)
+                self.cluster.nodes[node].send_signal(number)
 
         self.addCleanup(send)
         send(signal.SIGSTOP)
@@ -72,12 +73,12 @@ class Faults(FaultCase):
     @mock.patch.object(PublicStream, "read", None)
     def test_the_leader_dies(self):
         self.addCleanup(self.cluster.start)
-        self.outlast("killed", lambda node: os.kill(self.cluster.pid(node), signal.SIGKILL))
+        self.outlast("killed", lambda node: self.cluster.nodes[node].kill())
 
     def test_the_leader_dies_under_public_streams(self):
         self.addCleanup(self.cluster.start)
         with mock.patch.object(DirectStream, "_open", side_effect=AttributeError) as opening:
-            self.outlast("public", lambda node: os.kill(self.cluster.pid(node), signal.SIGKILL))
+            self.outlast("public", lambda node: self.cluster.nodes[node].kill())
         opening.assert_called_once()
 
     def test_leases_end_without_contact(self):
@@ -111,14 +112,9 @@ class Faults(FaultCase):
         self.assertEqual(run(sys.executable, "-c", FORKER), "15\n")
 
     def test_an_absent_cluster_with_tls_and_tokens(self):
-        cluster = self.cluster = Cluster(PORT + 3, tls=True)
-        self.addCleanup(cluster.tool, "stop")
-        pki, file, tls = (
-            cluster.folder / "nodes/pki",
-            self.folder / "token",
-            {"authority": cluster.authority},
-        )
-        pki.parent.mkdir()
+        cluster = self.cluster = self.enterContext(LibraryCluster(tls=True))
+        pki, file = cluster.directory / "pki", self.folder / "token"
+        tls = {"authority": cluster.authority}
         cluster.ctl(
             "cert", "init", pki, *(f"--node=n{n}=127.0.0.1" for n in "123"), "--client", "ci"
         )
@@ -128,7 +124,7 @@ class Faults(FaultCase):
             eventually("a warning", lambda: "waiting for the cluster" in str(logs.output))
             cluster.start()
             eventually("contact", lambda: "is connected" in str(logs.output))
-        cluster.ctl("secret", "set", "s", input="value")
+        cluster.ctl("secret", "set", "s", stdin="value")
         file.write_text(cluster.ctl("access", "grant", "w", "worker", "-o", "name"))
         cluster.ctl("access", "grant", "ci", "admin", "--certificate", pki / "ci")
         cluster.ctl("access", "enable")

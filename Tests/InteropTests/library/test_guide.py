@@ -4,8 +4,10 @@ import re
 import shutil
 import sys
 
+from library_case import GUIDE, Case, run
+from nodes import ROOT
+
 import carillon
-from cluster import GUIDE, ROOT, Case, run
 
 PIP = sys.executable, "-m", "pip"
 OFFLINE = "--no-deps", "--no-index", "--no-build-isolation", "--no-cache-dir"
@@ -24,7 +26,7 @@ class Guide(Case):
         self.assertTrue(
             (site / "carillon/py.typed").exists() and (site / "carillon/api/__init__.pyi").exists()
         )
-        return {**self.cluster.env, "PYTHONPATH": str(site)}
+        return {**self.cluster.client_environment(), "PYTHONPATH": str(site)}
 
     def test_the_programs_from_a_wheel(self):
         run(*PIP, "wheel", *OFFLINE, ROOT / "proto/python", cwd=self.folder)
@@ -52,7 +54,7 @@ class Guide(Case):
             "add .",
             "-c user.name=test -c user.email=test@localhost commit -m all",
         ):
-            run("git", *words.split(), cwd=repository, env=self.cluster.env)
+            run("git", *words.split(), cwd=repository, env=self.cluster.client_environment())
         env = self.install(f"git+file://{repository}#subdirectory=proto/python")
         protoc = sys.executable, "-m", "grpc_tools.protoc", "--python_out=.", "--grpc_python_out=."
         run(*protoc, f"-I{ROOT}/proto", *ROOT.glob("proto/carillon/v1/*.proto"), cwd=self.folder)

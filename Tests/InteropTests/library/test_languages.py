@@ -1,9 +1,7 @@
 """Builds the examples in Go and Java with the guide's commands, and kills the leader under each."""
 
-import os
-import signal
-
-from cluster import GUIDE, ROOT, Case, run
+from library_case import GUIDE, Case, run
+from nodes import ROOT
 
 
 class Languages(Case):
@@ -13,20 +11,20 @@ class Languages(Case):
         def open_ticket(context):
             seen.append(context.payload["n"])
             if len(seen) == 30:
-                os.kill(self.cluster.pid(self.cluster.leader()), signal.SIGKILL)
+                self.cluster.nodes[self.cluster.leader()].kill()
             return seen[-1]
 
         self.addCleanup(self.cluster.start)
         self.client.ensure_job("open-ticket")
         self.work({"open-ticket": open_ticket})
-        env = self.cluster.env | {
+        env = self.cluster.client_environment() | {
             "CARILLON": str(ROOT),
             "CARILLON_ENDPOINTS": ",".join(self.cluster.leader_first()),
         }
         printed = run("bash", "-ec", GUIDE[language], cwd=self.folder, env=env)
         self.assertEqual(seen, list(range(1, 101)))
         self.assertEqual(printed.splitlines(), [f"COMPLETED {n}" for n in seen])
-        self.assertIn("down", self.cluster.tool("status"))
+        self.assertFalse(all(node.is_running() for node in self.cluster.nodes.values()))
 
     def test_go(self):
         self.example("Go")

@@ -6,9 +6,10 @@ import time
 import unittest
 from urllib.parse import quote_plus
 
+from nodes import ROOT
+
 from carillon import api
 from carillon._masking import Masker, rules
-from cluster import ROOT
 
 
 def masker(*secrets, **policy):

@@ -5,8 +5,10 @@ import sys
 import tempfile
 import tomllib
 import unittest
+from pathlib import Path
 
-from cluster import PORT, ROOT, run
+from library_case import run
+from nodes import ROOT
 
 PROJECT = tomllib.loads((ROOT / "proto/python/pyproject.toml").read_text())["project"]
 
@@ -16,10 +18,9 @@ class Versions(unittest.TestCase):
         with tempfile.TemporaryDirectory() as folder:
             run(sys.executable, "-m", "venv", folder)
             run(f"{folder}/bin/pip", "install", ROOT / "proto/python", *pins)
-            env = os.environ | {
-                "PYTHONPATH": os.path.dirname(__file__),
-                "CARILLON_INTEROP_PORT": str(PORT + 10),
-            }
+            # Without proto/python, so that the tests import the installed library.
+            here = Path(__file__).resolve().parent
+            env = os.environ | {"PYTHONPATH": f"{here}:{here.parent}"}
             run(
                 f"{folder}/bin/python",
                 "-m",

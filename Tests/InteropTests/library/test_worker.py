@@ -4,9 +4,11 @@ import runpy
 import sys
 import threading
 
+from library_case import Case
+from nodes import eventually
+
 import carillon
 from carillon import api
-from cluster import Case, eventually
 
 BOTH_WAYS = """
 import inspect
@@ -104,7 +106,7 @@ class Handlers(Case):
             context.emit("leak.seen", [value], key=value)
             return throw(ValueError(value)) if context.payload else [value, len(value)]
 
-        self.cluster.ctl("secret", "set", "db", input="hunter-two")
+        self.cluster.ctl("secret", "set", "db", stdin="hunter-two")
         self.client.ensure_consumer("leaks", "leak.*")
         self.work({"leak": leak})
         ended = self.ended(

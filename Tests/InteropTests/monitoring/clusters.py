@@ -1,52 +1,36 @@
 """Real nodes with metrics, and what a test does to them."""
 
 import glob
-import itertools
 import json
 import os
 import subprocess
 import threading
 import time
 
-from nodes import API, BIN, PORT, eventually, wait_for_port
+from nodes import BIN, Cluster, eventually
+from rest_api import API
 from shipped import commands
 
 MIB = 1 << 20
-PORTS = itertools.count(PORT + 1)
 # Marks that any machine's temporary directory stays above, and files that fit a small tmpfs.
 DISK = {"segment": 9 * MIB, "low": 64 * MIB, "critical": 8 * MIB, "reserve": MIB}
-ENVIRONMENT = {key: value for key, value in os.environ.items() if not key.startswith("CARILLON_")}
 OWN_MOUNTS = ["unshare", "--mount"] + (["--map-root-user"] if os.geteuid() else [])
 
 
-class Node:
-    def __init__(self, cluster, name):
-        self.cluster, self.name = cluster, name
-        port = next(PORTS)
-        self.address, self.instance = f"127.0.0.1:{port}", f"127.0.0.1:{port + 40}"
-        self.api = API(port + 80)
-        self.data = cluster.directory / name
-        self.prefix, self.program, self.flags = [], BIN / "clusterd", []
-        self.process = None
+class Target:
+    """A node that Prometheus scrapes, and the faults that it can be given."""
 
-    def start(self):
-        first = self.cluster.nodes[0]
-        command = [*self.prefix, self.program, "--config", "clusterd.json", "--name", self.name]
-        command += ["--listen", self.address, "--metrics", self.instance]
-        command += ["--data", self.data, *self.flags]
-        command += ["--found"] if self is first else ["--join", first.address]
-        self.process = self.cluster.spawn(self.name, command)
-
-    def kill(self):
-        self.process.kill()
-        self.process.wait()
+    def __init__(self, node):
+        self.node, self.name, self.directory = node, node.name, node.cluster.directory
+        self.instance, self.api = f"127.0.0.1:{node.metrics_port}", API(node.console_port)
+        self.start, self.kill = node.start, node.kill
 
     def preload(self, library, first_setting, variable, *more):
         """Returns the file from which the library reads its setting."""
-        file = self.cluster.directory / f"{self.name}.setting"
+        file = self.directory / f"{self.name}.setting"
         file.write_text(first_setting)
         # libfaketime hides the arguments of the first program that loads it, hence the second `env`.
-        self.prefix = ["env", f"LD_PRELOAD={library}", f"{variable}={file}", *more, "env"]
+        self.node.prefix = ["env", f"LD_PRELOAD={library}", f"{variable}={file}", *more, "env"]
         return file
 
     def use_slow_disk(self):
@@ -60,18 +44,18 @@ class Node:
 
     def use_small_disk(self, size):
         """Puts the data on a tmpfs that ends with the node. Returns whether this user may mount."""
-        disk = self.cluster.directory / "disk"
+        disk = self.directory / "disk"
         disk.mkdir()
         mount = f'mount -t tmpfs -o size={size} carillon "$0" && exec "$@"'
         prefix = [*OWN_MOUNTS, "sh", "-c", mount, disk]
         if subprocess.run([*prefix, "true"], capture_output=True).returncode != 0:
             return False
-        self.prefix, self.data = prefix, disk / self.name
+        self.node.prefix, self.node.data = prefix, disk / self.name
         return True
 
     def leave_free(self, free):
         """Fills the small disk, or empties it, as another program would."""
-        disk = f"/proc/{self.process.pid}/root{self.data.parent}"
+        disk = f"/proc/{self.node.pid}/root{self.node.data.parent}"
         with open(f"{disk}/filler", "ab") as filler:
             space = os.statvfs(disk)
             size = filler.tell() + space.f_bavail * space.f_frsize - free
@@ -81,17 +65,19 @@ class Node:
 
     def use_other_release(self):
         """No other release with metrics is at hand, so this is a copy with another number."""
-        version = subprocess.check_output([self.program, "--version"]).strip()
+        version = subprocess.check_output([self.node.program, "--version"]).strip()
         other = (b"8" if version.startswith(b"9") else b"9") + version[1:]
-        copy = self.cluster.directory / "other" / "clusterd"
+        copy = self.directory / "other" / "clusterd"
         copy.parent.mkdir()
-        copy.write_bytes(self.program.read_bytes().replace(b"\0%s\0" % version, b"\0%s\0" % other))
+        copy.write_bytes(
+            self.node.program.read_bytes().replace(b"\0%s\0" % version, b"\0%s\0" % other)
+        )
         copy.chmod(0o755)
-        self.program = copy
+        self.node.program = copy
 
 
-class Cluster:
-    """A job of Prometheus. Subclasses prepare its nodes, and tell its story."""
+class Story:
+    """A cluster that is one job of Prometheus. Subclasses prepare its nodes, and cause faults."""
 
     size = 3
     # The alarms that the story causes.
@@ -103,13 +89,15 @@ class Cluster:
         self.job = f"carillon-{type(self).__name__.lower()}"
         self.directory = directory / self.job
         self.directory.mkdir()
-        self.nodes = [Node(self, f"n{place + 1}") for place in range(self.size)]
-        self.environment = ENVIRONMENT | {
-            "CARILLON_ENDPOINTS": ",".join(node.address for node in self.nodes),
-            "PATH": f"{BIN}:{os.environ['PATH']}",
-            "XDG_CONFIG_HOME": str(self.directory),
-        }
-        self.processes = []
+        self.cluster = Cluster(
+            self.size,
+            *("--config", "clusterd.json"),
+            console=True,
+            metrics=True,
+            directory=self.directory,
+        )
+        self.cluster.environment["PATH"] = f"{BIN}:{os.environ['PATH']}"
+        self.nodes = [Target(node) for node in self.cluster.nodes.values()]
         self.stopped = threading.Event()
         self.prometheus = None
         # The labels of the alarms that have fired as they should, and the names of those that ended.
@@ -128,67 +116,27 @@ class Cluster:
         """Runs again and again while the story waits."""
 
     def start(self):
-        settings = {"console": True, "disk": DISK}
-        (self.directory / "clusterd.json").write_text(json.dumps(settings))
+        (self.directory / "clusterd.json").write_text(json.dumps({"disk": DISK}))
         self.prepare()
-        for node in self.nodes:
-            node.start()
-        self.ctl("member", "list", "--wait-voters", str(self.size), "--timeout", "90s")
-        for node in self.nodes:
-            wait_for_port(node.api.port)
+        self.cluster.start()
         self.furnish()
 
     def stop(self):
         self.stopped.set()
-        for process in self.processes:
-            process.kill()
-        for process in self.processes:
-            process.wait()
+        self.cluster.close()
 
     def spawn(self, name, command):
-        assert not self.stopped.is_set()
-        with open(self.directory / f"{name}.log", "a") as log:
-            process = subprocess.Popen(
-                command, cwd=self.directory, env=self.environment, stdout=log, stderr=log
-            )
-        self.processes.append(process)
-        return process
+        self.cluster.spawn(name, *command, environment=self.cluster.client_environment())
 
     def run(self, command, statuses=(0,)):
-        done = subprocess.run(
-            command,
-            cwd=self.directory,
-            env=self.environment,
-            stdin=subprocess.DEVNULL,
-            capture_output=True,
-            text=True,
-            timeout=120,
-        )
-        said = done.stdout + done.stderr
-        assert done.returncode in statuses, f"{command}: {done.returncode}\n{said}{self.logs()}"
+        self.cluster.run(*command, statuses=statuses)
 
     def ctl(self, *arguments):
-        self.run(["clusterctl", *arguments])
+        self.cluster.ctl(*arguments)
 
     def use_certificates(self, days):
-        nodes = [f"--node={node.name}=127.0.0.1" for node in self.nodes]
         # They are valid for a year, of which these days are left.
-        self.run(
-            [
-                "faketime",
-                "-f",
-                f"-{365 - days}d",
-                "env",
-                "clusterctl",
-                "cert",
-                "init",
-                "pki",
-                *nodes,
-            ]
-        )
-        self.environment["CARILLON_TLS_AUTHORITY"] = str(self.directory / "pki/authority.pem")
-        for node in self.nodes:
-            node.flags += ["--tls-directory", self.directory / "pki" / node.name]
+        self.cluster.use_tls(prefix=["faketime", "-f", f"-{365 - days}d", "env"])
 
     def apply_module(self, **scripts):
         """One job without retries for each script."""
@@ -218,15 +166,9 @@ class Cluster:
         while not (result := probe()):
             if time.monotonic() > deadline or self.stopped.wait(0.5):
                 alerts = [(one["state"], one["labels"]) for one in self.prometheus.alerts(self.job)]
-                raise AssertionError(f"not within 90 s: {what}\n{alerts}\n{self.logs()}")
+                raise AssertionError(f"not within 90 s: {what}\n{alerts}\n{self.cluster.report()}")
             self.meanwhile()
         return result
-
-    def logs(self):
-        lines = [f"exit statuses: {[process.poll() for process in self.processes]}"]
-        for log in sorted(self.directory.glob("*.log")):
-            lines += [f"{log.name}: {line}" for line in log.read_text().splitlines()[-12:]]
-        return "\n".join(lines)
 
     def alert(self, alarm, labels):
         wanted = labels | {"alertname": alarm}

@@ -1,12 +1,13 @@
 """A real Prometheus with the shipped rules."""
 
+import atexit
 import json
 import subprocess
 import urllib.error
 import urllib.parse
 import urllib.request
 
-from nodes import PORT, eventually
+from nodes import eventually, free_port
 from shipped import shortened_rules
 
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -23,10 +24,9 @@ def promtool(*arguments, text=None):
 
 
 class Prometheus:
-    address = f"127.0.0.1:{PORT}"
-
     def __init__(self, directory, clusters):
         directory.mkdir()
+        self.address = f"127.0.0.1:{free_port()}"
         jobs = [
             {
                 "job_name": cluster.job,
@@ -46,6 +46,8 @@ class Prometheus:
             command = ["prometheus", "--config.file", "prometheus.yml"]
             command += ["--storage.tsdb.path", "data", "--web.listen-address", self.address]
             self.process = subprocess.Popen(command, cwd=directory, stdout=log, stderr=log)
+        # The cleanup of a class does not run if its setup is interrupted.
+        atexit.register(self.stop)
 
     def wait_for(self, targets):
         def is_ready():

@@ -1,15 +1,15 @@
 """One healthy cluster, and five with real faults. They run at the same time."""
 
-from clusters import MIB, Cluster
+from clusters import MIB, Story
 from nodes import BIN
 
 
-class Healthy(Cluster):
+class Healthy(Story):
     """Work, and all that operators and clients do on purpose."""
 
     def prepare(self):
         self.use_certificates(days=365)
-        self.nodes[0].flags += ["--workers", "2"]
+        self.nodes[0].node.arguments += ["--workers", "2"]
 
     def furnish(self):
         self.apply_module(report="true", disabled="true")
@@ -39,7 +39,7 @@ class Healthy(Cluster):
         assert self.nodes[0].api.ask("GET", "/jobs/misspelt").status in (404, 503)
 
 
-class Quorum(Cluster):
+class Quorum(Story):
     """The leader changes too often, then one node is lost, and then another."""
 
     alarms = (
@@ -80,7 +80,7 @@ class Quorum(Cluster):
             self.nodes[0].api.ask("GET", "/jobs", headers={"Carillon-Timeout": "1s"})
 
 
-class Members(Cluster):
+class Members(Story):
     """n2 has a wrong clock and another release, and n3 a disk that takes seconds for a sync."""
 
     alarms = (
@@ -109,7 +109,7 @@ class Members(Cluster):
 
         self.fires("CarillonMixedVersions")
         n2.kill()
-        n2.prefix, n2.program = [], BIN / "clusterd"
+        n2.node.prefix, n2.node.program = [], BIN / "clusterd"
         n2.start()
         self.ends(*self.alarms)
 
@@ -118,7 +118,7 @@ class Members(Cluster):
         self.nodes[0].api.ask("POST", "/events", event, {"Carillon-Timeout": "2s"})
 
 
-class Disk(Cluster):
+class Disk(Story):
     """Another program fills the disk, and due times wait."""
 
     size = 1
@@ -145,7 +145,7 @@ class Disk(Cluster):
         self.ends(*self.alarms)
 
 
-class Work(Cluster):
+class Work(Story):
     """A job fails, one occupies the only slot, a queue has no worker, the certificate ends, and the
     table of idempotency keys is full."""
 
@@ -161,7 +161,7 @@ class Work(Cluster):
 
     def prepare(self):
         self.use_certificates(days=13)
-        self.nodes[0].flags += ["--workers", "1", "--worker-queues", "default"]
+        self.nodes[0].node.arguments += ["--workers", "1", "--worker-queues", "default"]
 
     def furnish(self):
         self.apply_module(report="exit 1", long="sleep 200", short="true")
@@ -191,7 +191,7 @@ class Work(Cluster):
         self.ends(*self.alarms)
 
 
-class Consumers(Cluster):
+class Consumers(Story):
     """One consumer's program rejects an event and dies. Another is paused beyond its retention.
 
     A notice has no mail server."""
@@ -206,9 +206,7 @@ class Consumers(Cluster):
     )
 
     def furnish(self):
-        # A new cluster raises its machine version a moment after its start.
-        create = "clusterctl consumer create cmdb --events 'vm.*'"
-        self.run(["sh", "-c", f"until {create}; do sleep 0.2; done"])
+        self.ctl("consumer", "create", "cmdb", "--events", "vm.*")
         for _ in range(2):
             self.ctl("event", "publish", "vm.created")
         reject = "clusterctl consumer reject cmdb --final"

@@ -1,34 +1,25 @@
 """One cluster for all tests of this folder, and a fresh mail server for each."""
 
-import atexit
 import functools
-import os
 import shlex
-import subprocess
 import unittest
-from unittest import mock
 
-from nodes import BIN, Cluster, eventually
+from nodes import BIN, eventually
 from receivers import HookServer, MailServer
+from rest_api import RestCluster
 
 
-class Site(Cluster):
+class Site(RestCluster):
     """Three nodes whose environment names a proxy, and a worker on the host db1."""
 
     def __init__(self):
         self.unwanted_proxy = HookServer(502)
         proxy = f"http://127.0.0.1:{self.unwanted_proxy.port}"
-        with mock.patch.dict(os.environ, all_proxy=proxy, http_proxy=proxy, no_proxy=""):
-            super().__init__()
-        atexit.register(self.stop)
-        self.endpoints = self.tool("endpoints").strip()
-        self.nodes["n1"].wait_for_version(9)
-        command = [BIN / "clusterd", "worker", "--endpoint", self.endpoints, "--slots", "16"]
-        command += ["--data", self.directory / "worker", "--worker-labels", "host=db1"]
-        with open(self.directory / "worker.log", "w") as log:
-            worker = subprocess.Popen(command, stdout=log, stderr=log)
-        atexit.register(worker.wait)
-        atexit.register(worker.kill)
+        super().__init__()
+        for node in self.nodes.values():
+            node.environment = {"all_proxy": proxy, "http_proxy": proxy, "no_proxy": ""}
+        self.start()
+        self.add_worker("worker", "--slots", 16, "--worker-labels", "host=db1")
 
 
 site = functools.cache(Site)
@@ -37,7 +28,7 @@ site = functools.cache(Site)
 class NoticeCase(unittest.TestCase):
     def setUp(self):
         self.site = site()
-        self.api = self.site.nodes[self.site.roles()[1]]
+        self.api = self.site.apis[self.site.roles()[1]]
         self.mail = self.serve(MailServer())
         settings = {"smtpUrl": f"smtp://127.0.0.1:{self.mail.port}", "digestWindow": "1s"}
         settings |= {"sender": "carillon@example.org", "allowedHosts": ["127.0.0.1"]}
@@ -48,14 +39,7 @@ class NoticeCase(unittest.TestCase):
         return server
 
     def ctl(self, line, says="", status=0, given=""):
-        done = subprocess.run(
-            [BIN / "clusterctl", *shlex.split(line), "--endpoint", self.site.endpoints],
-            input=given,
-            capture_output=True,
-            text=True,
-            env=os.environ | {"HOME": str(self.site.directory)},
-            timeout=90,
-        )
+        done = self.site.run(BIN / "clusterctl", *shlex.split(line), stdin=given, statuses=None)
         said = done.stdout + done.stderr
         self.assertEqual(done.returncode, status, said)
         self.assertIn(says, said)

@@ -5,7 +5,6 @@ import email
 import email.policy
 import json
 import logging
-import socket
 import ssl
 import subprocess
 import threading
@@ -15,6 +14,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+from nodes import free_port
 
 # libcurl resolves this name to loopback by itself, yet a node applies the rules for other hosts to it.
 REMOTE = "remote.localhost"
@@ -22,12 +22,6 @@ REMOTE = "remote.localhost"
 # Both log each handshake that a test breaks on purpose.
 for name in ["mail.log", "asyncio"]:
     logging.getLogger(name).setLevel(logging.CRITICAL)
-
-
-def free_port():
-    with socket.socket() as probe:
-        probe.bind(("127.0.0.1", 0))
-        return probe.getsockname()[1]
 
 
 def certificate(folder):

@@ -1,6 +1,5 @@
 """From a job's trouble to its readers, also when receivers and leaders fail."""
 
-import os
 import re
 import signal
 import tempfile
@@ -123,10 +122,10 @@ class Delivery(NoticeCase):
         eventually("a transfer hangs", lambda: server.requests)
         server.status = 200
         leader, follower, _ = self.site.roles()
-        self.api = self.site.nodes[follower]
-        self.addCleanup(self.site.tool, "start")
-        os.kill(int((self.site.directory / f"{leader}.pid").read_text()), stop)
-        eventually("the leader ends", lambda: "down" in self.site.tool("status"), 15)
+        self.api = self.site.apis[follower]
+        self.addCleanup(self.site.start)
+        self.site.nodes[leader].send_signal(stop)
+        self.site.nodes[leader].wait(15)
         self.delivered(f"job={name}", 2)
         self.assertEqual((len(server.taken()), len(self.mail.mails)), (1, 1))
         self.assertEqual(len({(one.headers["webhook-id"], one.body) for one in server.requests}), 1)

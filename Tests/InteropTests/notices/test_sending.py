@@ -8,9 +8,10 @@ import re
 import subprocess
 import sys
 
-from nodes import API, ROOT, wait_for_port
+from nodes import ROOT, free_port, wait_for_port
 from notice_case import NoticeCase
-from receivers import REMOTE, HookServer, MailServer, certificate, free_port
+from receivers import REMOTE, HookServer, MailServer, certificate
+from rest_api import API
 from standardwebhooks import Webhook
 
 PASSWORD = "correct-horse-7"

@@ -10,7 +10,8 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import grpc
-from nodes import PORT, Cluster
+from nodes import CONSOLE_OFFSET, interrupt_on_signals
+from rest_api import RestCluster
 
 MOST_RATIO, MOST_MEBIBYTES, STREAMS, CALLERS = 3, 100, 1000, 8
 PAYLOAD = b'{"text":"' + b"x" * 100 + b'"}'
@@ -43,7 +44,7 @@ def over_grpc(port, name):
 
 
 def over_rest(port, name):
-    connection = http.client.HTTPConnection("127.0.0.1", port + 80, timeout=30)
+    connection = http.client.HTTPConnection("127.0.0.1", port + CONSOLE_OFFSET, timeout=30)
 
     def call():
         connection.request(*CALLS[name][2], {"Content-Type": "application/json"})
@@ -91,11 +92,10 @@ def main():
     parser.add_argument("--seconds", type=float, default=10)
     seconds = parser.parse_args().seconds
     resource.setrlimit(resource.RLIMIT_NOFILE, (resource.getrlimit(resource.RLIMIT_NOFILE)[1],) * 2)
-    cluster = Cluster()
-    try:
-        leader = cluster.roles()[0]
-        api, pid = cluster.nodes[leader], int((cluster.directory / f"{leader}.pid").read_text())
-        port = PORT + int(leader[1]) - 1
+    interrupt_on_signals()
+    with RestCluster() as cluster:
+        leader = cluster.nodes[cluster.start().leader()]
+        api, pid, port = cluster.apis[leader.name], leader.pid, leader.port
         api.ok("POST", "/jobs", {"name": "cost", "handler": "none"})
         grown = stream_mebibytes(api, pid)
         print(f"{STREAMS} open event streams: {grown:.1f} MiB (at most {MOST_MEBIBYTES})")
@@ -113,8 +113,6 @@ def main():
                 f"over REST, {ratios[-1]:.2f} times (at most {MOST_RATIO})"
             )
         return 0 if grown <= MOST_MEBIBYTES and max(ratios) <= MOST_RATIO else 1
-    finally:
-        cluster.stop()
 
 
 if __name__ == "__main__":

@@ -2,21 +2,20 @@
 
 import base64
 import hashlib
-import os
 import re
-import subprocess
 import unittest
 
-from nodes import API, BIN, PORT, Cluster, eventually
+from nodes import eventually
+from rest_api import API, RestCluster
 
 
 class Access(unittest.TestCase):
-    options = ["--tls"]
+    tls = True
 
     @classmethod
     def setUpClass(cls):
-        cls.cluster = Cluster(*cls.options)
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(RestCluster(tls=cls.tls)).start()
+        cls.port = cls.cluster.nodes["n2"].console_port
         cls.viewer = cls.ctl("access", "grant", "alice", "viewer")
         cls.limited = cls.ctl("access", "grant", "bob", "viewer", "--calls", "1")
         cls.revoked = cls.ctl("access", "grant", "carol", "viewer")
@@ -25,15 +24,10 @@ class Access(unittest.TestCase):
     @classmethod
     def ctl(cls, *arguments):
         """The token that a command prints."""
-        command = [BIN / "clusterctl", *arguments, "--endpoint", f"127.0.0.1:{PORT}"]
-        if cls.options:
-            command += ["--tls-authority", cls.cluster.directory / "pki/authority.pem"]
-        home = os.environ | {"HOME": str(cls.cluster.directory)}
-        printed = subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True, env=home)
-        return re.search(r"cl_\w+", printed.stdout)[0]
+        return re.search(r"cl_\w+", cls.cluster.ctl(*arguments))[0]
 
     def with_token(self, token):
-        return API(PORT + 81, headers={"Authorization": f"Bearer {token}"})
+        return API(self.port, headers={"Authorization": f"Bearer {token}"})
 
     def test_without_a_token_every_node_refuses(self):
         claims = {
@@ -50,7 +44,7 @@ class Access(unittest.TestCase):
             ("PUT", f"/bundles/{hashlib.sha256(b'x').hexdigest()}", b"x"),
             ("GET", f"/bundles/{'0' * 64}:download", None),
         ]
-        for name, api in self.cluster.nodes.items():
+        for name, api in self.cluster.apis.items():
             eventually("access control", lambda api=api: api.ask("GET", "/jobs").status == 401)
             for headers in {}, claims, {"Authorization": "Bearer cl_none"}:
                 for request in requests:
@@ -64,7 +58,7 @@ class Access(unittest.TestCase):
         self.assertEqual(viewer.ok("GET", "/access:whoAmI")["principal"], "alice")
         self.assertEqual(admin.ok("POST", "/jobs", job)["creator"], "admin")
         self.assertEqual(viewer.ask("DELETE", "/jobs/mine").status, 403)
-        self.assertEqual(API(PORT + 81).ask("GET", "/jobs/mine").status, 401)
+        self.assertEqual(API(self.port).ask("GET", "/jobs/mine").status, 401)
 
     def test_quota_is_a_429_with_its_time(self):
         answers = [self.with_token(self.limited).ask("GET", "/jobs") for _ in range(20)]
@@ -81,4 +75,4 @@ class Access(unittest.TestCase):
 class AccessInPlainText(Access):
     """On loopback, a connection with checksums would pass for the node's own worker."""
 
-    options = []
+    tls = False

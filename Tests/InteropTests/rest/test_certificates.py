@@ -5,14 +5,13 @@ import os
 import socket
 import ssl
 import subprocess
-import tempfile
 import time
 import unittest
 import urllib.error
 import urllib.request
-from pathlib import Path
 
-from nodes import API, BIN, PORT, ROOT, Node, eventually
+from nodes import BIN, ROOT, Cluster, eventually
+from rest_api import API
 
 DAY = 86_400
 AUTHORITY = "basicConstraints=critical,CA:true"
@@ -22,7 +21,8 @@ PSS = "-sigopt rsa_padding_mode:pss -sigopt rsa_pss_saltlen:"
 
 class Certificates(unittest.TestCase):
     def setUp(self):
-        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        cluster = self.enterContext(Cluster(1))
+        self.directory, self.node = cluster.directory, cluster.nodes["n1"]
         self.pki = self.directory / "pki"
         self.pki.mkdir()
 
@@ -64,7 +64,7 @@ class Certificates(unittest.TestCase):
         ]
 
     def start(self, *flags):
-        node = self.enterContext(Node(self.directory, "--metrics", *flags))
+        node = self.node.start("--metrics", *flags)
         # The port of the probes opens after that of the REST API.
         node.wait_for("serving metrics")
         eventually("it is ready", lambda: self.probe("readyz")[0] == 200)
@@ -72,14 +72,14 @@ class Certificates(unittest.TestCase):
 
     def ctl(self, *words, trusted="trusted"):
         """The exit status, and both outputs."""
-        command = [BIN / "clusterctl", *words, "--endpoint", f"127.0.0.1:{PORT}", "--timeout", "5s"]
+        command = [BIN / "clusterctl", *words, "--endpoint", self.node.address, "--timeout", "5s"]
         command += ["--tls-authority", self.pki / trusted]
         done = subprocess.run(command, capture_output=True, text=True)
         return done.returncode, done.stdout + done.stderr
 
     def probe(self, path):
         try:
-            answer = urllib.request.urlopen(f"http://127.0.0.1:{PORT + 90}/{path}")
+            answer = urllib.request.urlopen(f"http://127.0.0.1:{self.node.metrics_port}/{path}")
         except urllib.error.HTTPError as refusal:
             answer = refusal
         with answer:
@@ -96,7 +96,7 @@ class Certificates(unittest.TestCase):
         context = ssl.create_default_context(cafile=self.pki / f"{trusted}.pem")
         context.verify_flags &= ~ssl.VERIFY_X509_STRICT
         context.maximum_version = newest
-        return API(PORT + 80, context)
+        return API(self.node.console_port, context)
 
     def test_every_certificate_of_both_paths_is_watched(self):
         self.issue("root", AUTHORITY, left=20 * DAY)
@@ -113,7 +113,7 @@ class Certificates(unittest.TestCase):
         )
         status, (verdict, doctor) = self.ctl("status")[1], self.ctl("doctor")
         self.assertEqual(verdict, 1)
-        for text in status, doctor, node.log.read_text():
+        for text in status, doctor, node.output():
             for name in "root", "between", "public", "web":
                 self.assertRegex(text, f"certificate 'CN={name}' (of n1 )?end")
         self.assertIn("first to end: the console's certificate 'CN=web'", status)
@@ -132,7 +132,7 @@ class Certificates(unittest.TestCase):
         self.join("web-chain", "web", "public")
         node.wait_for("web-chain ended on")
         self.https("root").ok("GET", "/jobs")
-        self.assertEqual(node.log.read_text().count("'CN=between' of n1 ends"), 1)
+        self.assertEqual(node.output().count("'CN=between' of n1 ends"), 1)
 
     def test_an_intermediate_ends_while_the_node_runs(self):
         self.issue("root", AUTHORITY)
@@ -160,7 +160,7 @@ class Certificates(unittest.TestCase):
         self.issue("n1", NODE, "cluster")
         self.start("--console", *self.tls(["n1", "cluster", "company"], ["cluster"]))
         self.assertEqual(self.ctl("status")[0], 0)
-        API(PORT + 80).ok("GET", "/jobs")
+        API(self.node.console_port).ok("GET", "/jobs")
 
         def is_accepted(issuer):
             self.issue("client", NODE, issuer)
@@ -169,7 +169,7 @@ class Certificates(unittest.TestCase):
             context.set_alpn_protocols(["h2"])
             chain = self.join("client-chain", "client", issuer, "company")
             context.load_cert_chain(chain, self.pki / "client.key")
-            with socket.create_connection(("127.0.0.1", PORT), timeout=10) as plain:
+            with socket.create_connection(("127.0.0.1", self.node.port), timeout=10) as plain:
                 try:
                     with context.wrap_socket(plain, server_hostname="127.0.0.1") as secure:
                         secure.sendall(b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n\0\0\0\4\0\0\0\0\0")
@@ -188,8 +188,7 @@ class Certificates(unittest.TestCase):
     def test_signatures_with_rsassa_pss(self):
         self.issue("root", AUTHORITY, options=PSS + "digest", rsa=True)
         self.issue("n1", NODE, "root", options=PSS + "max")
-        with Node(self.directory, *self.tls(["n1"], ["root"])) as node:
-            status, log = node.end()
+        status, log = self.node.start(*self.tls(["n1"], ["root"])).wait()
         self.assertEqual((status, "is signed with RSASSA-PSS" in log), (78, True), log)
         self.issue("n1", NODE, "root", options=PSS + "32", rsa=True)
         self.issue("web", NODE, "root", options=PSS + "max", rsa=True)
@@ -207,18 +206,18 @@ class Certificates(unittest.TestCase):
                 self.assertRaises((ssl.SSLError, ConnectionError), old.ask, "GET", "/jobs")
             node.wait_for("--console-tls-minimum 1.2")
             self.https("root").ok("GET", "/jobs")
-            self.assertEqual(node.log.read_text().count("refused a handshake"), 1)
-        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            self.assertEqual(node.output().count("refused a handshake"), 1)
+        self.node.data = self.directory / "second"
         with self.start(*self.console("web"), "--tls-minimum", "1.2"):
             old.ok("GET", "/jobs")
-        self.directory = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.node.data = self.directory / "third"
         own = ["--console-tls-minimum", "1.2"]
         with self.start(*self.console("web"), *self.tls(["n1"], ["root"]), *own) as node:
             old.ok("GET", "/jobs")
-            self.assertRaises((ssl.SSLError, ConnectionError), API(PORT, old.tls).ask, "GET", "/")
+            own_port = API(self.node.port, old.tls)
+            self.assertRaises((ssl.SSLError, ConnectionError), own_port.ask, "GET", "/")
             node.wait_for("no version of TLS in common")
-        with Node(self.directory, "--console", *own) as node:
-            status, log = node.end()
+        status, log = self.node.start("--console", *own).wait()
         self.assertEqual((status, "speaks plain text" in log), (78, True), log)
 
     def test_the_script_for_kubernetes_adds_the_names_that_are_missing(self):

@@ -1,11 +1,11 @@
 """What the OpenAPI document and the manual say about a node, compared with one."""
 
 import re
-import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 
-from nodes import API, PORT, Node, eventually
+from nodes import Cluster
+from rest_api import API
 
 MERGE = {"Content-Type": "application/merge-patch+json"}
 # With an empty request these would stream without end, or change the node under the other tests.
@@ -15,11 +15,8 @@ NOT_CALLED = {"Subscribe", "SaveSnapshot", "EnableAccess", "Freeze"}
 class Document(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        directory = cls.enterClassContext(tempfile.TemporaryDirectory())
-        node = cls.enterClassContext(Node(directory, "--console"))
-        node.wait_for("serving the REST API")
-        cls.api = API(PORT + 80)
-        eventually("a leader", lambda: cls.api.ask("GET", "/jobs").status == 200)
+        cluster = cls.enterClassContext(Cluster(1, console=True)).start()
+        cls.api = API(cluster.nodes["n1"].console_port)
         cls.document = cls.api.ok("GET", "/openapi.json")
 
     def ask_empty(self, method, path, has_body):

@@ -5,17 +5,17 @@ import os
 import re
 import unittest
 
-from nodes import Cluster, eventually, tar
+from nodes import eventually
+from rest_api import RestCluster, tar
 
 
 class Endpoints(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = Cluster(workers=1)
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(RestCluster(workers=1)).start()
         # A follower, which forwards writes.
         cls.name = cls.cluster.roles()[1]
-        cls.api = cls.cluster.nodes[cls.name]
+        cls.api = cls.cluster.apis[cls.name]
         cls.api.add_module("m")
 
     def job(self, name):
@@ -110,7 +110,7 @@ class Endpoints(unittest.TestCase):
         bodies = [{"job": "once", "delay": "3600s"}, {"delay": "3600.0s", "jobId": "once"}]
         made = {
             api.ok("POST", "/executions", body, key)["execution"]
-            for api in self.cluster.nodes.values()
+            for api in self.cluster.apis.values()
             for body in bodies
         }
         self.assertEqual(len(made), 1)
@@ -120,7 +120,7 @@ class Endpoints(unittest.TestCase):
     def test_reads_stay_at_their_node(self):
         made = self.api.ask("POST", "/jobs", {"name": "fresh", "handler": "none"})
         fresh = {"Carillon-Read": "at-least", "Carillon-Min-Index": made.headers["Carillon-Index"]}
-        for name, api in self.cluster.nodes.items():
+        for name, api in self.cluster.apis.items():
             answer = api.ask("GET", "/jobs/fresh", headers=fresh)
             self.assertEqual((answer.status, answer.headers["Carillon-Node"]), (200, name))
         head = self.api.ask("HEAD", "/jobs/fresh")

@@ -1,19 +1,17 @@
 """Event types, delayed events, consumers and replay over REST."""
 
-import tempfile
 import unittest
 from datetime import UTC, datetime, timedelta
 
-from nodes import API, PORT, Node, eventually
+from nodes import Cluster, eventually
+from rest_api import API
 
 
 class Events(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        directory = cls.enterClassContext(tempfile.TemporaryDirectory())
-        cls.enterClassContext(Node(directory, "--console")).wait_for("serving the REST API")
-        cls.api = API(PORT + 80)
-        cls.api.wait_for_version(9)
+        cluster = cls.enterClassContext(Cluster(1, console=True)).start()
+        cls.api = API(cluster.nodes["n1"].console_port)
 
     def publish(self, name, **fields):
         return self.api.ok("POST", "/events", {"name": name} | fields)["items"][0]

@@ -3,13 +3,12 @@
 import contextlib
 import os
 import re
-import subprocess
 import sys
-import tempfile
 import unittest
 from pathlib import Path
 
-from nodes import API, BIN, PORT, ROOT, Node, eventually
+from nodes import BIN, ROOT, Cluster, eventually, free_port
+from rest_api import API
 
 HOOK = "/modules/oncall/hooks/alerts"
 PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/hooks.md").read_text(), re.DOTALL))
@@ -18,16 +17,11 @@ PAGE = dict(re.findall(r"```(\w+)\n(.*?)```", (ROOT / "docs/hooks.md").read_text
 class Hooks(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        cls.environment = {
-            "PATH": f"{BIN}:{Path(sys.executable).resolve().parent}:{os.environ['PATH']}",
-            "HOME": str(cls.folder),
-            "CARILLON_ENDPOINTS": f"127.0.0.1:{PORT}",
-        }
-        path = {"PATH": cls.environment["PATH"]}
-        node = Node(cls.folder, "--console", "--workers", "2", environment=path)
-        cls.enterClassContext(node).wait_for("serving the REST API")
-        API(PORT + 80).wait_for_version(9)
+        cls.cluster = cls.enterClassContext(Cluster(1, "--workers", 2, console=True))
+        path = f"{BIN}:{Path(sys.executable).resolve().parent}:{os.environ['PATH']}"
+        cls.cluster.environment["PATH"] = path
+        cls.cluster.start()
+        cls.folder, cls.port = cls.cluster.directory, cls.cluster.nodes["n1"].console_port
         (cls.folder / "oncall").mkdir()
         (cls.folder / "oncall/module.json").write_text(PAGE["json"])
         (cls.folder / "oncall/repair.py").write_text(PAGE["python"])
@@ -37,30 +31,27 @@ class Hooks(unittest.TestCase):
 
     @classmethod
     def shell(cls, script):
-        command = ["sh", "-ec", script]
-        return subprocess.check_output(
-            command, cwd=cls.folder, env=os.environ | cls.environment, text=True
-        )
+        return cls.cluster.run("sh", "-ec", script).stdout
 
-    @staticmethod
-    def with_token(text):
-        return API(PORT + 80, headers={"Authorization": "Bearer " + re.search(r"cl_\w+", text)[0]})
+    @classmethod
+    def with_token(cls, text):
+        return API(cls.port, headers={"Authorization": "Bearer " + re.search(r"cl_\w+", text)[0]})
 
     def events(self):
         return self.admin.ok("GET", "/events?source=oncall").get("events", [])
 
     def test_alertmanager_starts_a_job(self):
-        (self.folder / "alertmanager.yml").write_text(PAGE["yaml"].replace("7681", str(PORT + 80)))
+        (self.folder / "alertmanager.yml").write_text(PAGE["yaml"].replace("7681", str(self.port)))
+        port = free_port()
         command = ["prometheus-alertmanager", "--config.file=alertmanager.yml"]
         command += ["--storage.path=alerts", "--log.level=warn", "--cluster.listen-address="]
-        command += [f"--web.listen-address=127.0.0.1:{PORT + 1}"]
-        process = self.enterContext(subprocess.Popen(command, cwd=self.folder))
-        self.addCleanup(process.kill)
+        command += [f"--web.listen-address=127.0.0.1:{port}"]
+        self.enterContext(self.cluster.spawn("alertmanager", *command))
 
         def fire():
             alert = {"labels": {"alertname": "DiskFull", "instance": "db-1"}}
             with contextlib.suppress(ConnectionError):
-                return API(PORT + 1).ask("POST", "/api/v2/alerts", [alert]).status == 200
+                return API(port).ask("POST", "/api/v2/alerts", [alert]).status == 200
 
         eventually("Alertmanager takes the alert", fire)
         (run,) = eventually(

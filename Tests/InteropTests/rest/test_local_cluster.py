@@ -1,4 +1,4 @@
-"""When `tools/cluster start` returns, with stand-ins for nodes that open their ports late."""
+"""When `tools/cluster start` returns, with real nodes and with ones that open their ports late."""
 
 import os
 import signal
@@ -9,8 +9,11 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from nodes import PORT, ROOT, wait_for_port
+from nodes import BIN, ROOT, free_port, wait_for_port
+from rest_api import API
 
+# tools/cluster puts its three nodes on consecutive ports.
+PORT = free_port(offset + index for offset in (0, 80, 90) for index in range(3))
 # It opens the ports of console and metrics at SIGUSR1.
 NODE = f"""#!{sys.executable}
 import signal, socket, sys
@@ -64,3 +67,18 @@ class LocalCluster(unittest.TestCase):
         for flags in [], ["--console"]:
             done = self.tool("start", *flags)
             self.assertEqual(done.returncode, 0, done.stderr)
+
+
+class RealNodes(unittest.TestCase):
+    def test_start_with_tls_makes_certificates_and_founds_a_cluster(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        tool, place = ROOT / "tools/cluster", ["--dir", folder, "--bin", BIN]
+        self.addCleanup(subprocess.run, [tool, "stop", *place])
+        flags = ["--tls", "--console", "--port", str(PORT), "--wait", "90"]
+        subprocess.check_output([tool, "start", *flags, *place])
+        self.assertEqual(API(PORT + 80).ok("GET", "/cluster")["voters"], 3)
+        status = [BIN / "clusterctl", "status", "--endpoint", f"127.0.0.1:{PORT}"]
+        trust = ["--tls-authority", folder / "pki/authority.pem"]
+        self.assertEqual(subprocess.run([*status, *trust], capture_output=True).returncode, 0)
+        plain = subprocess.run([*status, "--timeout", "1s"], capture_output=True)
+        self.assertNotEqual(plain.returncode, 0)

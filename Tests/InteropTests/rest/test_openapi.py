@@ -3,22 +3,20 @@
 import os
 import subprocess
 import sys
-import tempfile
 import unittest
 from pathlib import Path
 
-from nodes import API, PORT, Node, eventually
+from nodes import Cluster
+from rest_api import API
 
 HERE = Path(__file__).resolve().parent
 
 
 class OpenAPI(unittest.TestCase):
     def test_schemathesis_finds_no_fault(self):
-        directory = self.enterContext(tempfile.TemporaryDirectory())
-        node = self.enterContext(Node(directory, "--console"))
-        node.wait_for("serving the REST API")
-        api = API(PORT + 80)
-        eventually("a leader", lambda: api.ask("GET", "/jobs").status == 200)
+        cluster = self.enterContext(Cluster(1, console=True)).start()
+        node = cluster.nodes["n1"]
+        api = API(node.console_port)
         # Under the names that generators try first, so that requests get past NOT_FOUND.
         api.add_module("0")
         for name in "0", "a":
@@ -44,6 +42,6 @@ class OpenAPI(unittest.TestCase):
         command += ["run", f"http://127.0.0.1:{api.port}/api/v1/openapi.json", *extent]
         command += ["--seed", os.environ.get("CARILLON_SEED", "1")]
         hooks = {"SCHEMATHESIS_HOOKS": "hooks", "PYTHONPATH": str(HERE)}
-        run = subprocess.run(command, cwd=directory, env=os.environ | hooks)
-        self.assertIsNone(node.process.poll(), node.log.read_text()[-3000:])
+        run = subprocess.run(command, cwd=cluster.directory, env=os.environ | hooks)
+        self.assertTrue(node.is_running(), node.report())
         self.assertEqual(run.returncode, 0)

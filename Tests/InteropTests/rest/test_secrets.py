@@ -6,16 +6,15 @@ import hmac
 import json
 import os
 import subprocess
-import tempfile
 import threading
 import unittest
 from concurrent.futures import ThreadPoolExecutor
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
-from pathlib import Path
 from urllib.parse import quote
 
 import stores
-from nodes import API, BIN, PORT, eventually
+from nodes import BIN, Cluster, eventually
+from rest_api import API
 
 NODES = ("n1", "n2", "n3")
 # The hash shows that the handler got the value, and that a search would find what it writes.
@@ -59,50 +58,37 @@ class Collector(BaseHTTPRequestHandler):
 
 class Secrets(unittest.TestCase):
     def setUp(self):
-        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        self.addresses = {name: f"127.0.0.1:{PORT + place}" for place, name in enumerate(NODES)}
-        self.environment = os.environ | {
-            "HOME": str(self.folder),
+        flags = "--workers", 1, "--log-level", "trace"
+        self.cluster = self.enterContext(Cluster(3, *flags, console=True))
+        self.folder, self.nodes = self.cluster.directory, self.cluster.nodes
+        self.cluster.environment |= {
             # Less empty space to search.
             "CARILLON_DISK_SEGMENT": str(9 << 20),
             "CARILLON_DISK_RESERVE": "0",
             "CARILLON_DISK_FLUSH_MILLISECONDS": "1000",
-            "CARILLON_ENDPOINTS": ",".join(self.addresses.values()),
         }
-        self.printed, self.processes = [], {}
+        self.printed = []
         self.collector = self.enterContext(ThreadingHTTPServer(("127.0.0.1", 0), Collector))
         self.collector.spans = []
         threading.Thread(target=self.collector.serve_forever, args=[0.02]).start()
         self.addCleanup(self.collector.shutdown)
         self.key = self.new_key(*NODES)
-        for name in NODES:
-            self.start(name, "--join", self.addresses["n1"], *["--found"] * (name == "n1"))
-        self.ctl("member list --wait-voters 3 --timeout 60s")
-        self.api = API(PORT + 81)
-        self.api.wait_for_version(9)
+        traces = f"http://127.0.0.1:{self.collector.server_port}"
+        for name, node in self.nodes.items():
+            node.arguments += ["--key-file", f"keys/{name}", "--traces-endpoint", traces]
+        self.cluster.start()
+        self.api = API(self.nodes["n2"].console_port)
         (self.folder / "m").mkdir()
         (self.folder / "m/use.sh").write_text(HANDLER)
         parts = {"jobs": {"handlers": [JOB]}, "routes": ROUTES}
         (self.folder / "m/module.json").write_text(json.dumps({"name": "m", "capabilities": parts}))
         self.assertRegex(self.ctl("module apply m"), "'use': its attempts will fail.*db/password")
 
-    def start(self, name, *flags, data=None):
-        command = [BIN / "clusterd", "--name", name, "--listen", self.addresses[name], *flags]
-        command += ["--data", data or name, "--key-file", f"keys/{name}", "--workers", "1"]
-        command += ["--console", "--log-level", "trace"]
-        command += ["--traces-endpoint", f"http://127.0.0.1:{self.collector.server_port}"]
-        with open(self.folder / f"{name}.log", "a") as log:
-            self.processes[name] = subprocess.Popen(
-                command, cwd=self.folder, env=self.environment, stdout=log, stderr=log
-            )
-        self.addCleanup(self.processes[name].wait)
-        self.addCleanup(self.processes[name].kill)
-
     def ctl(self, line, given=b"", fails=False):
         done = subprocess.run(
             [BIN / "clusterctl", *line.split()],
             cwd=self.folder,
-            env=self.environment,
+            env=self.cluster.client_environment(),
             input=given,
             capture_output=True,
             timeout=90,
@@ -151,9 +137,7 @@ class Secrets(unittest.TestCase):
         self.assertEqual(self.ctl("audit --method ResolveSecrets -o json").count("job=use"), 2)
         for path in ("/secrets", "/secrets/db/password", "/secrets/db%2Fpassword", "/events"):
             self.printed.append(json.dumps(self.api.ok("GET", path)).encode())
-        restore = (
-            f"snapshot restore backup --data new --name n2 --address {self.addresses['n2']} --run"
-        )
+        restore = f"snapshot restore backup --data new --name n2 --address {self.nodes['n2'].address} --run"
         for line in ("snapshot save backup", "snapshot inspect backup", restore):
             self.assertIn(f"need the key {self.key}", self.ctl(line))
         # A stop leaves the newest changes in the log alone, and the search must see them as records.
@@ -162,10 +146,7 @@ class Secrets(unittest.TestCase):
             "everything is in the stores",
             lambda: all(stores.has_flushed(self.folder / name, b"last-write") for name in NODES),
         )
-        for process in self.processes.values():
-            process.terminate()
-        for process in self.processes.values():
-            process.wait(60)
+        self.cluster.stop(60)
 
         places = {name: stores.records(self.folder / name) for name in (*NODES, "new")}
         self.assertEqual([one for one in places if digest(value).encode() not in places[one]], [])
@@ -182,7 +163,8 @@ class Secrets(unittest.TestCase):
             content = places[place] if place in places else place.read_bytes().strip(b"\0")
             self.assertEqual([form for form in forms if form in content], [], place)
 
-        self.start("n2", data="new")
+        self.nodes["n2"].data = self.folder / "new"
+        self.nodes["n2"].start().wait_for_ports()
         self.ctl("member list --wait-voters 1 --timeout 60s")
         self.assertIn(digest(value), self.run_job())
 
@@ -233,13 +215,13 @@ class Secrets(unittest.TestCase):
         self.assertIn("n3 lacks the key", self.ctl("secret key rotate", fails=True))
         self.give_keys(["n3"])
         with ThreadPoolExecutor() as pool:
-            pool.submit(API(PORT + 80).ask, "POST", "/secretKeys:rotate", {})
+            pool.submit(API(self.nodes["n1"].console_port).ask, "POST", "/secretKeys:rotate", {})
             for number in range(1_000):
                 value = b"value %d" % number
                 body = {"value": encoded(value)}
                 if self.api.ask_patiently("PUT", "/secrets/db/password", body).json["key"] == key:
                     break
-            self.processes["n1"].kill()
+            self.nodes["n1"].kill()
         self.assertIn(digest(value), self.run_job())
         self.assertIn("n1 does not answer", self.ctl("secret key rotate --force"))
         self.assertEqual(create(b"first").json, first)

@@ -4,14 +4,14 @@ import json
 import unittest
 from itertools import islice
 
-from nodes import Cluster, eventually
+from nodes import eventually
+from rest_api import RestCluster
 
 
 class Streams(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.cluster = Cluster(workers=1)
-        cls.addClassCleanup(cls.cluster.stop)
+        cls.cluster = cls.enterClassContext(RestCluster(workers=1)).start()
 
     def publish(self, api, name, numbers):
         for number in numbers:
@@ -26,17 +26,18 @@ class Streams(unittest.TestCase):
 
     def test_events_outlast_the_leader_and_continue_at_another_node(self):
         leader, first, second = self.cluster.roles()
-        path, nodes = "/events:subscribe?filter.names=tick", self.cluster.nodes
+        path, nodes = "/events:subscribe?filter.names=tick", self.cluster.apis
         events = nodes[first].events(path)
         self.assertTrue(next(events)["data"]["mark"]["live"])
         self.publish(nodes[second], "tick", range(10))
-        self.cluster.tool("kill", leader)
+        self.cluster.nodes[leader].kill()
         self.publish(nodes[second], "tick", range(10, 20))
         seen, position = self.payloads(events, 20)
         self.assertEqual(seen, list(range(20)))
 
-        self.cluster.tool("start")
-        self.cluster.tool("restart", first)
+        self.cluster.start()
+        self.cluster.nodes[first].stop()
+        self.cluster.nodes[first].start()
         (last,) = events
         self.assertEqual((last["event"], last["data"]["error"]["code"]), ("failure", 503))
         self.publish(nodes[second], "tick", range(20, 25))
@@ -47,10 +48,10 @@ class Streams(unittest.TestCase):
         self.assertEqual(lines.headers["Content-Type"], "application/x-ndjson")
         found = [json.loads(line) for line in lines.body.splitlines()]
         self.assertEqual([line["event"]["payload"] for line in found], list(range(20, 25)))
-        self.cluster.tool("start")
+        self.cluster.start()
 
     def test_log_outlasts_a_change_of_leader_and_continues_at_another_node(self):
-        leader, first, second = (self.cluster.nodes[name] for name in self.cluster.roles())
+        leader, first, second = (self.cluster.apis[name] for name in self.cluster.roles())
         first.add_module("m")
         execution = first.ok("POST", "/jobs/m-talk/execute", {"payload": 150})["id"]
         path = f"/executions/{execution}:follow"
@@ -69,6 +70,6 @@ class Streams(unittest.TestCase):
         )
 
     def test_refusal_at_the_start_has_its_status(self):
-        api = self.cluster.nodes["n1"]
+        api = self.cluster.apis["n1"]
         self.assertEqual(api.ask("GET", "/executions/0000000000001:follow").status, 404)
         self.assertEqual(api.ask("GET", "/events:subscribe?position=x").status, 400)

@@ -13,9 +13,9 @@ scripted and run nothing: a job that you add completes after a second.
 
 import argparse
 import base64
+import contextlib
 import json
 import re
-import signal
 import sys
 import threading
 import time
@@ -23,7 +23,7 @@ from concurrent.futures import ThreadPoolExecutor, as_completed
 from pathlib import Path
 from typing import Any
 
-from nodes import BIN
+from nodes import BIN, Cluster, ClusterError, interrupt_on_signals
 
 from .catalog import MODULES
 from .history import History
@@ -82,8 +82,6 @@ def serve(node: Node) -> None:
         node.token = facts["tokens"]["admin"]
         node.start()
         workers = list(connect(node, Plan(facts["end"])).values())
-    elif any(node.directory.iterdir()):
-        raise EstateError(f"{node.directory} has files but no finished estate; name an empty one")
     else:
         facts, workers = make(node)
     facts["url"] = f"http://127.0.0.1:{node.connection.port}"
@@ -108,17 +106,23 @@ def main() -> None:
     parser.add_argument("--bin", type=Path, default=BIN, help="the programs (default .build/debug)")
     parser.add_argument("--port", type=int, default=7611, help="the console's is 80 above (7611)")
     options = parser.parse_args()
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
-    node = Node(options.dir.resolve(), options.bin.resolve(), options.port)
+    interrupt_on_signals()
+    directory, programs = options.dir.resolve(), options.bin.resolve()
     try:
-        node.directory.mkdir(parents=True, exist_ok=True)
-        serve(node)
-    except (EstateError, OSError) as error:
+        directory.mkdir(parents=True, exist_ok=True)
+        if any(directory.iterdir()) and not (directory / "estate.json").exists():
+            raise EstateError(f"{directory} has files but no finished estate; name an empty one")
+        cluster = Cluster(
+            1, console=True, key=True, directory=directory, programs=programs, port=options.port
+        )
+        with contextlib.ExitStack() as stack:
+            node = Node(stack.enter_context(cluster))
+            stack.callback(node.stop)
+            serve(node)
+    except (EstateError, ClusterError, OSError) as error:
         sys.exit(f"tools/estate: {error}")
     except KeyboardInterrupt:
         sys.exit(130)
-    finally:
-        node.stop()
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@ import hashlib
 import json
 from collections import Counter, defaultdict
 
-from nodes import tar
+from rest_api import tar
 
 from .catalog import MODULES, Module
 from .node import EstateError, Node

@@ -2,13 +2,11 @@
 
 import http.client
 import json
-import os
-import subprocess
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from nodes import eventually
+from nodes import MACHINE_VERSION, Cluster
 
 
 class EstateError(Exception):
@@ -16,26 +14,31 @@ class EstateError(Exception):
 
 
 class Node:
-    def __init__(self, directory: Path, programs: Path, port: int) -> None:
-        self.directory, self.programs, self.port = directory, programs, port
-        self.process: subprocess.Popen[bytes] | None = None
-        self.connection = http.client.HTTPConnection("127.0.0.1", port + 80, timeout=120)
+    def __init__(self, cluster: Cluster) -> None:
+        self.cluster, self.directory, self.process = cluster, cluster.directory, cluster.nodes["n1"]
+        self.process.data, self.process.log = self.directory / "data", self.directory / "node.log"
+        # Swift does not find the arguments of the first program that libfaketime is loaded into.
+        self.process.prefix = ["env"]
+        # The workers must still be able to close their sessions after Ctrl-C.
+        self.process.has_own_group = True
+        port = self.process.console_port
+        self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=120)
         self.token = ""
 
     def with_own_connection(self) -> "Node":
-        other = Node(self.directory, self.programs, self.port)
+        other = Node(self.cluster)
         other.token = self.token
         return other
 
     def start(self, at: float | None = None) -> None:
         """With `at`, the wall clock stands still at that time until `set_clock`."""
-        environment = dict(os.environ)
+        self.process.environment = {}
         if at:
             library = next(Path("/usr/lib").glob("*/faketime/libfaketimeMT.so.1"), None)
             if not library:
                 raise EstateError("there is no libfaketime; get it: tools/setup --tests")
             self.set_clock(at)
-            environment |= {
+            self.process.environment = {
                 "LD_PRELOAD": str(library),
                 "FAKETIME_TIMESTAMP_FILE": str(self.directory / "clock"),
                 "FAKETIME_NO_CACHE": "1",
@@ -44,38 +47,16 @@ class Node:
                 "FAKETIME_FORCE_MONOTONIC_FIX": "0",
                 "TZ": "UTC",
             }
-        key = self.directory / "keys/secret.key"
-        if not key.exists():
-            key.parent.mkdir(mode=0o700, exist_ok=True)
-            self.ctl("secret", "key", "new", str(key))
-        # Swift does not find the arguments of the first program that libfaketime is loaded into.
-        command = ["env", str(self.programs / "clusterd"), "--found", "--console"]
-        command += ["--data", str(self.directory / "data"), "--key-file", str(key)]
-        command += ["--listen", f"127.0.0.1:{self.port}"]
-        with open(self.directory / "node.log", "w") as log:
-            # In a group of its own, so that the workers can still take leave after Ctrl-C.
-            self.process = subprocess.Popen(
-                command, stdout=log, stderr=log, env=environment, process_group=0
-            )
-        eventually("the estate's node", self.is_ready, 120)
+        # Cluster.start would ask without the token that a finished estate requires.
+        self.process.start().wait_for_ports(120)
+        self.process.wait_until("the machine version", self.is_ready, 120)
 
     def is_ready(self) -> bool:
-        log = (self.directory / "node.log").read_text()
-        if not self.process or self.process.poll() is not None:
-            raise EstateError(f"the node has ended: {log[-600:]}")
-        if "serving the console" not in log:
-            return False
-        return int(self.call("GET", "/cluster").get("machineVersion", 0)) >= 9
+        return int(self.call("GET", "/cluster").get("machineVersion", 0)) >= MACHINE_VERSION
 
     def stop(self) -> None:
         self.connection.close()
-        if self.process:
-            self.process.terminate()
-            try:
-                self.process.wait(30)
-            except subprocess.TimeoutExpired:
-                self.process.kill()
-                self.process.wait()
+        self.process.stop()
 
     def set_clock(self, time: float) -> None:
         draft = self.directory / "clock.new"
@@ -100,9 +81,4 @@ class Node:
 
     def ctl(self, *arguments: str) -> str:
         self.connection.close()
-        environment = {"HOME": str(self.directory), "CARILLON_ENDPOINTS": f"127.0.0.1:{self.port}"}
-        command = [str(self.programs / "clusterctl"), *arguments]
-        done = subprocess.run(command, text=True, env=environment, capture_output=True, check=False)
-        if done.returncode:
-            raise EstateError(f"clusterctl {' '.join(arguments)}: {done.stderr}")
-        return done.stdout
+        return self.cluster.ctl(*arguments)

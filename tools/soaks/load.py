@@ -1,4 +1,4 @@
-"""Three nodes of tools/cluster, what they use, and the load on them."""
+"""Three nodes, what they use, and the load on them."""
 
 import json
 import os
@@ -9,7 +9,8 @@ from contextlib import suppress
 from http.client import HTTPConnection
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[2]
+from nodes import LOCAL_CONFIG, Cluster
+
 NAMES = ("n1", "n2", "n3")
 MIB, GIB = 1 << 20, 1 << 30
 
@@ -25,23 +26,30 @@ def kernel_bytes(path: str, name: str) -> int:
 
 
 class Nodes:
-    def __init__(self, programs: Path, folder: Path, port: int) -> None:
-        self.programs, self.folder, self.port = programs, folder, port
-        self.endpoints = ",".join(f"127.0.0.1:{port + n}" for n in range(3))
+    def __init__(self, programs: Path, folder: Path, port: int | None) -> None:
+        self.programs, self.folder = programs, folder
+        self.cluster = Cluster(
+            len(NAMES),
+            *("--config", LOCAL_CONFIG, "--workers", "0"),
+            metrics=True,
+            key=True,
+            directory=folder,
+            programs=programs,
+            port=port,
+        )
+        # The caller may try other settings through variables.
+        self.cluster.environment = dict(os.environ)
+        self.endpoints = self.cluster.endpoints
         self.pids: list[str] = []
         self.loads: list[subprocess.Popen] = []
 
-    def cluster(self, *arguments: object) -> str:
-        command = [ROOT / "tools/cluster", *arguments, "--dir", self.folder, "--bin", self.programs]
-        return subprocess.check_output(list(map(str, command)), text=True).strip()
-
     def start(self) -> None:
-        self.cluster("start", "--port", self.port, "--workers", 0, "--metrics", "--wait", 900)
-        self.pids = self.cluster("pids").split(",")
+        self.cluster.start(seconds=900)
+        self.pids = [str(node.pid) for node in self.cluster.nodes.values()]
 
     def stop(self) -> None:
         self.stop_loads()
-        self.cluster("stop")
+        self.cluster.stop(seconds=15)
 
     def stop_loads(self) -> None:
         for load in self.loads:
@@ -50,8 +58,9 @@ class Nodes:
 
     def erase(self) -> None:
         self.stop()
-        shutil.rmtree(self.folder)
-        self.folder.mkdir(mode=0o700)
+        for node in self.cluster.nodes.values():
+            shutil.rmtree(node.data)
+            node.log.unlink()
 
     def logs(self) -> set[Path]:
         """The nodes' logs and RocksDB's."""
@@ -115,7 +124,9 @@ class Nodes:
         return [size // MIB for size in sizes.values()]
 
     def retained(self, leader: str) -> int:
-        connection = HTTPConnection("127.0.0.1", self.port + 90 + NAMES.index(leader), timeout=30)
+        connection = HTTPConnection(
+            "127.0.0.1", self.cluster.nodes[leader].metrics_port, timeout=30
+        )
         connection.request("GET", "/metrics")
         lines = connection.getresponse().read().decode().splitlines()
         connection.close()

@@ -1,45 +1,18 @@
-"""Real nodes with their REST API, for the tests of this folder."""
+"""A client of the REST API, and a cluster that serves it."""
 
 import hashlib
 import http.client
 import io
 import json
-import os
-import shutil
-import socket
-import subprocess
 import tarfile
-import tempfile
-import time
 from dataclasses import dataclass
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[3]
-BIN = Path(os.environ.get("CARILLON_BIN", ROOT / ".build/debug"))
-PORT = int(os.environ.get("CARILLON_INTEROP_PORT", 7651))
+from nodes import LOCAL_CONFIG, Cluster, eventually, wait_for_port
+
 TALKER = b"""#!/bin/sh
 for line in $(seq 1 "$(cat)"); do echo "line $line"; sleep 0.02; done
 echo '{"said":"all"}' >&3
 """
-
-
-def eventually(what, probe, seconds=30):
-    """The first true result of `probe`."""
-    deadline = time.monotonic() + seconds
-    while not (result := probe()):
-        assert time.monotonic() < deadline, f"not within {seconds} s: {what}"
-        time.sleep(0.05)
-    return result
-
-
-def wait_for_port(port):
-    """A node opens the ports of console and metrics after its own, and may be a voter before that."""
-
-    def is_open():
-        with socket.socket() as probe:
-            return probe.connect_ex(("127.0.0.1", port)) == 0
-
-    eventually(f"a listener at port {port}", is_open)
 
 
 @dataclass
@@ -152,59 +125,15 @@ def tar(files):
     return packed.getvalue()
 
 
-class Cluster:
-    """Three nodes from tools/cluster."""
+class RestCluster(Cluster):
+    """Three nodes with the settings of tools/cluster. `apis` has the REST API of each, by name."""
 
-    def __init__(self, *options, workers=0):
-        self.directory = Path(tempfile.mkdtemp())
-        self.workers = workers
-        self.nodes = {f"n{place + 1}": API(PORT + 80 + place) for place in range(3)}
-        try:
-            self.tool("start", "--console", "--port", str(PORT), *options)
-        except BaseException:
-            self.stop()
-            raise
+    def __init__(self, workers=0, tls=False):
+        flags = "--config", LOCAL_CONFIG, "--workers", workers
+        super().__init__(3, *flags, console=True, key=True, tls=tls)
+        self.apis = {name: API(node.console_port) for name, node in self.nodes.items()}
 
-    def tool(self, *arguments):
-        command = [ROOT / "tools/cluster", *arguments, "--dir", self.directory, "--bin", BIN]
-        command += ["--workers", str(self.workers)]
-        return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
-
-    def roles(self):
-        """The names of the nodes, the leader's first."""
-        leader = eventually(
-            "a leader", lambda: self.nodes["n1"].ok("GET", "/cluster").get("leader")
-        )
-        return sorted(self.nodes, key=lambda name: name != leader)
-
-    def stop(self):
-        self.tool("stop")
-        shutil.rmtree(self.directory)
-
-
-class Node:
-    """One node that founds a cluster, as a context."""
-
-    def __init__(self, directory, *flags, environment=None):
-        self.log = Path(directory) / "node.log"
-        command = [BIN / "clusterd", "--data", Path(directory) / "data", "--found"]
-        command += ["--listen", f"127.0.0.1:{PORT}", *flags]
-        with open(self.log, "w") as log:
-            self.process = subprocess.Popen(
-                command, stdout=log, stderr=log, env=os.environ | (environment or {})
-            )
-
-    def __enter__(self):
-        return self
-
-    def __exit__(self, *_):
-        self.process.kill()
-        self.process.wait()
-
-    def wait_for(self, text):
-        eventually(text, lambda: text in self.log.read_text() or self.process.poll() is not None)
-        assert text in self.log.read_text(), self.log.read_text()
-
-    def end(self):
-        """The exit status and the log."""
-        return self.process.wait(30), self.log.read_text()
+    def leader(self):
+        """Asks over REST, which is faster than clusterctl and carries the token of `apis`."""
+        api = next(self.apis[name] for name, node in self.nodes.items() if node.is_running())
+        return eventually("a leader", lambda: api.ask("GET", "/cluster").json.get("leader"))
