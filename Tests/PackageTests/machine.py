@@ -150,11 +150,7 @@ class Machine:
 @functools.cache
 def downloaded() -> tuple[list[Path], float]:
     """A bare root with the package in /srv and what it needs in apt's cache, and the seconds for that."""
-    machine = Machine("downloaded", [BARE_ROOT])
-    shutil.copy(DEB, machine.root / "srv")
-    shutil.copy("/etc/resolv.conf", machine.root / "etc")
-    # The lists of a cached root may name versions that the mirror has dropped.
-    machine.sh("apt-get update")
+    machine = with_package_file(Machine("downloaded", [BARE_ROOT]))
     began = time.monotonic()
     machine.sh("apt install --download-only ./carillon_*.deb")
     return machine.as_layers(), time.monotonic() - began
@@ -166,6 +162,22 @@ def installed() -> list[Path]:
     machine = Machine("installed", downloaded()[0])
     machine.sh("apt install ./carillon_*.deb")
     return machine.as_layers()
+
+
+def debian_13() -> Machine:
+    """A bare Debian 13 with the package in /srv."""
+    root = Path(f"{BARE_ROOT}-trixie")
+    run(Path(__file__).with_name("bare-root"), "--suite", "trixie", root, "systemd")
+    return with_package_file(Machine("trixie", [root]))
+
+
+def with_package_file(machine: Machine) -> Machine:
+    """Puts the package into /srv, and prepares apt to fetch what it depends on."""
+    shutil.copy(DEB, machine.root / "srv")
+    shutil.copy("/etc/resolv.conf", machine.root / "etc")
+    # The lists of a cached root may name versions that the mirror has dropped.
+    machine.sh("apt-get update")
+    return machine
 
 
 @functools.cache

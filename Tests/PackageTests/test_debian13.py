@@ -1,11 +1,9 @@
 """The package, which is built on Debian 12, in a bare Debian 13."""
 
 import json
-import shutil
 import unittest
-from pathlib import Path
 
-from machine import BARE_ROOT, DEB, Machine, run
+from machine import debian_13
 
 JOB = {"name": "greet", "handler": "greet.sh"}
 MODULE = {"name": "hello", "version": "1.0.0", "capabilities": {"jobs": {"handlers": [JOB]}}}
@@ -13,15 +11,11 @@ MODULE = {"name": "hello", "version": "1.0.0", "capabilities": {"jobs": {"handle
 
 class Debian13(unittest.TestCase):
     def test_the_package_installs_and_its_node_runs_a_handler(self):
-        root = Path(f"{BARE_ROOT}-trixie")
-        run(Path(__file__).with_name("bare-root"), "--suite", "trixie", root, "systemd")
-        machine = Machine("trixie", [root])
+        machine = debian_13()
         self.addCleanup(machine.discard)
         self.assertRegex(machine.sh("cat /etc/debian_version"), r"^13\.")
-        shutil.copy(DEB, machine.root / "srv")
-        shutil.copy("/etc/resolv.conf", machine.root / "etc")
         # Only what the package depends on is installed, but what it recommends has to exist.
-        machine.sh("apt-get update; apt install --no-install-recommends ./carillon_*.deb")
+        machine.sh("apt install --no-install-recommends ./carillon_*.deb")
         machine.sh('apt satisfy --simulate "$(dpkg-deb --field carillon_*.deb Recommends)"')
 
         machine.write("/srv/hello/module.json", json.dumps(MODULE))
