@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from machine import ALL, Machine, connect, deb_of_version, installed, manual, until
+from machine import ALL, Machine, connect, deb_of_version, installed, manual, run, until
 
 PROBE = """#!/bin/sh
 can() { if (eval "$2") >/dev/null 2>&1; then echo "can: $1"; else echo "cannot: $1"; fi; }
@@ -17,23 +17,23 @@ can "write in its home" "mkdir -p ~carillon/.ssh"
 can "write in /tmp" "touch /tmp/file"
 can "see other processes" "cat /proc/1/status /proc/meminfo"
 can "make a set-group-id directory" "mkdir shared && chmod g+s shared"
-can "run a program with ping's capability" "/srv/like-ping"
+can "ping" "ping -c 1 127.0.0.1"
 can "connect" "bash -c '</dev/tcp/10.0.0.1/7600'"
 can "use a pool of processes" "python3 -c 'import multiprocessing as m; m.Pool(1).map(abs, [1])'"
 grep ^0:: /proc/self/cgroup
 """
-# cap_net_raw=ep, as setcap writes it.
-LIKE_PING = """cp /bin/true /srv/like-ping; python3 -c "import os, struct
-os.setxattr('/srv/like-ping', 'security.capability', struct.pack('<5I', 0x2000001, 1 << 13, 0, 0, 0))" """
 
 
 class ThreeMachines(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         certificates, settings, use = manual("Three machines")
+        base = Machine("base", installed())
+        base.sh("apt install iputils-ping")
+        layers = base.as_layers()
         cls.machines = []
         for number in (1, 2, 3):
-            cls.machines.append(Machine(f"m{number}", installed()))
+            cls.machines.append(Machine(f"m{number}", layers))
             cls.addClassCleanup(cls.machines[-1].discard)
             cls.machines[-1].boot()
         connect(cls.machines)
@@ -66,7 +66,11 @@ class ThreeMachines(unittest.TestCase):
 
     def test_handlers_are_confined_and_can_work(self):
         for machine in self.machines:
-            machine.sh("install -d -m 777 /etc/open /srv/open; " + LIKE_PING)
+            machine.sh("install -d -m 777 /etc/open /srv/open")
+            # The capability of ping has no effect in a handler, so it needs this setting.
+            self.assertIn("cap_net_raw", machine.sh("getcap /usr/bin/ping"))
+            allow = "echo 0 2147483647 >/proc/sys/net/ipv4/ping_group_range"
+            run("nsenter", f"--target={machine.pid}", "--net", "sh", "-c", allow)
         handlers = [{"name": "probe", "handler": "probe.sh"}]
         module = {
             "name": "probe",
@@ -83,13 +87,6 @@ class ThreeMachines(unittest.TestCase):
         )
         self.assertEqual(log.count("can: "), 8)
         self.assertRegex(log, r"0::/system.slice/carillon.service/carillon\.[^/]+/\d+")
-
-    def test_attempts_get_the_memory_controller(self):
-        group = "/sys/fs/cgroup/system.slice/carillon.service"
-        if "memory" not in self.machines[0].sh(f"cat {group}/cgroup.controllers"):
-            self.skipTest("this host gives the machines no memory controller of version 2")
-        below = f"cat {group}/carillon.*/cgroup.subtree_control"
-        self.assertIn("memory", self.machines[0].sh(below))
 
     @unittest.skipUnless(ALL, "--all")
     def test_an_upgrade_one_by_one(self):

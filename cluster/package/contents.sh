@@ -11,11 +11,11 @@ filled() {
   printf '%s\n' "$text"
 }
 
-# The path of every library that the programs load.
+# libraries DIRECTORY: the path of every library that the programs in the directory load.
 libraries() {
   local found
-  found=$(ldd "${programs[@]/#/$bin/}")
-  ! grep 'not found' <<<"$found" >&2 || fail "the programs in $bin need these libraries"
+  found=$(ldd -r "${programs[@]/#/$1/}" 2>&1)
+  ! grep -E 'not found|undefined symbol' <<<"$found" >&2 || fail "the programs in $1 lack the above"
   sed -nE 's/.* => (.*) \(0x[0-9a-f]+\)$/\1/p' <<<"$found" | sort -u
 }
 
@@ -36,11 +36,38 @@ carry() {
     install -D -m 644 "/usr/share/doc/$owner/copyright" "$2/share/doc/carillon/libraries/$owner"
 }
 
+# carry_from_conda_forge PACKAGES PREFIX: copies each package's main library, with its license.
+carry_from_conda_forge() {
+  local package library terms=$2/share/doc/carillon/libraries
+  for library in libgcc_s.so.1 libstdc++.so.6 libarchive.so.13 libxml2.so.16 libiconv.so.2; do
+    strip --strip-unneeded -o "$2/lib/carillon/$library" "$1"/*/lib/$library
+    chmod 644 "$2/lib/carillon/$library"
+  done
+  for package in "$1"/*; do
+    {
+      grep "^${package##*/} " $from/tar-libraries.txt | awk '{ print $1, $2, "(" $3 "), from conda-forge\n" }'
+      find "$package" -type f -path '*/licenses/*' -print0 | sort -z | xargs -0 cat
+    } >"$terms/conda-forge-${package##*/}"
+  done
+  # GCC's packages have only the exception to this license.
+  install -m 644 /usr/share/common-licenses/GPL-3 "$terms"
+}
+
+# carry_the_rest PREFIX: copies what the programs in PREFIX still load from this machine, except glibc.
+carry_the_rest() {
+  local library all
+  all=$(libraries "$1/bin")
+  while read -r library; do
+    [[ $library =~ /(ld-linux[^/]*|lib(c|m|dl|rt|pthread|util|resolv)\.so\.[0-9]+)$ ]] ||
+      [ -e "$1/lib/carillon/${library##*/}" ] || carry "$library" "$1"
+  done <<<"$all"
+}
+
 # stage_programs PREFIX
 stage_programs() {
   local program library all runtime
   mkdir -p "$1/bin" "$1/lib/carillon"
-  all=$(libraries)
+  all=$(libraries "$bin")
   runtime=$(grep -E '/swift/linux/[^/]*$' <<<"$all" || true)
   [ -z "$runtime" ] || while read -r library; do
     strip --strip-unneeded --remove-section=.comment -o "$1/lib/carillon/${library##*/}" "$library"
@@ -112,5 +139,5 @@ stage_service() {
   for unit in "$from"/systemd/*.service; do
     filled "$unit" "HARDENING=$(<$from/systemd/hardening)" >"$1/${unit##*/}"
   done
-  cp $from/{clusterd.json,worker.env,service.sh,carillon-start,carillon-join} "$1"
+  cp $from/{clusterd.json,worker.env,service.sh,apparmor-profile,carillon-start,carillon-join} "$1"
 }

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
-# What carillon-start and the package's postinst both need to know about the service.
+# What the installers, carillon-start and carillon-join share about the services.
 
 config=/etc/carillon/clusterd.json
+apparmor_profile=/etc/apparmor.d/carillon
 
 has_systemd() { [ -d /run/systemd/system ]; }
 
@@ -25,6 +26,26 @@ check_node() (
 # last_words UNIT SINCE: the end of what the unit's program has logged since this second of the epoch.
 last_words() {
   journalctl --sync 2>/dev/null || true
-  journalctl --unit "$1" --identifier "$(systemctl show --property=SyslogIdentifier --value "$1")" \
-    --since "@$2" --lines 3 --output cat --quiet --no-pager | sed 's/^/  /'
+  # The journal cannot tell the unit of a message whose process has ended before the message is read.
+  journalctl --identifier "$(systemctl show --property=SyslogIdentifier --value "$1")" \
+    --since "@$2" --lines 3 --output cat --quiet --no-pager \
+    "_SYSTEMD_UNIT=$1" + "_PID=$(systemctl show --property=ExecMainPID --value "$1")" | sed 's/^/  /'
+}
+
+# install_apparmor_profile FILE: a parser before AppArmor 4 does not know the rule 'userns'. With the
+# profile in its directory, apparmor.service would fail at every boot.
+install_apparmor_profile() {
+  if ! apparmor_parser --skip-kernel-load --skip-cache --quiet "$1" >/dev/null 2>&1; then
+    remove_apparmor_profile
+    return
+  fi
+  install -m 644 "$1" $apparmor_profile
+  ! aa-enabled --quiet 2>/dev/null || apparmor_parser --replace --skip-read-cache $apparmor_profile ||
+    echo "carillon: AppArmor did not load $apparmor_profile, so workers may lack user namespaces" >&2
+}
+
+remove_apparmor_profile() {
+  [ -e $apparmor_profile ] || return 0
+  ! aa-enabled --quiet 2>/dev/null || apparmor_parser --remove $apparmor_profile 2>/dev/null || true
+  rm -f $apparmor_profile
 }
