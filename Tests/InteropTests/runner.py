@@ -46,7 +46,7 @@ class Result(unittest.TextTestResult):
 
 class Runner(unittest.TextTestRunner):
     def __init__(self, **options: Any) -> None:
-        super().__init__(resultclass=Result, **options)
+        super().__init__(**options | {"resultclass": Result})
 
 
 def generate_stubs(folder: str) -> None:
