@@ -45,8 +45,8 @@ class Result(unittest.TextTestResult):
 
 
 class Runner(unittest.TextTestRunner):
-    def __init__(self, **options: Any) -> None:
-        super().__init__(**options | {"resultclass": Result})
+    # The stubs of unittest describe this attribute with a private type of stream.
+    resultclass: Any = Result
 
 
 def generate_stubs(folder: str) -> None:
