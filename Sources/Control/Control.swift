@@ -57,6 +57,7 @@ public enum Control {
       let code = Clusterctl.exitCode(for: error)
       if code.isSuccess {
         Terminal.print(text)
+        if text == version { warnIfUnoptimized() }
       } else if let problem = unknownCommand(arguments) {
         Terminal.printError(problem.text)
         return problem.status.rawValue
@@ -65,6 +66,10 @@ public enum Control {
       }
       return code.rawValue
     }
+  }
+
+  static func warnIfUnoptimized() {
+    if let warning = Release.unoptimizedWarning { Terminal.printError(warning) }
   }
 
   /// Lets global options stand before and between the words of a command: `clusterctl --endpoint A
@@ -135,7 +140,10 @@ struct VersionCommand: AsyncParsableCommand {
         clusterctl --version
       """)
 
-  func run() async throws { Terminal.print("clusterctl \(Control.version)") }
+  func run() async throws {
+    Terminal.print("clusterctl \(Control.version)")
+    Control.warnIfUnoptimized()
+  }
 }
 
 struct CompletionCommand: AsyncParsableCommand {

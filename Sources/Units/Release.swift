@@ -6,8 +6,11 @@ public enum Release {
   ///
   /// Print it on standard error only, because programs read the output of `--version`.
   public static var unoptimizedWarning: String? {
-    guard _isDebugAssertConfiguration() else { return nil }
+    guard isUnoptimized() else { return nil }
     return "This build is unoptimized and several times slower than a release. "
       + "For production and benchmarks, use the package or 'tools/quickstart --release'."
   }
+
+  /// A function of its own, because the compiler warns of a condition that it sees to be constant.
+  private static func isUnoptimized() -> Bool { _isDebugAssertConfiguration() }
 }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Glibc
 import Sandbox
+import Units
 
 /// The daemon: a node of a cluster, a worker by itself, or a single node to develop against.
 struct Clusterd: AsyncParsableCommand {
@@ -30,6 +31,11 @@ if let status = SupervisorMain.run(CommandLine.arguments) { exit(status) }
 
 // Where a thread may not raise its priority, libdispatch says so in the middle of the log.
 unsafe setenv("LIBDISPATCH_LOG", "NO", 0)
+
+if CommandLine.arguments.contains("--version"), let warning = Release.unoptimizedWarning {
+  let line = warning + "\n"
+  _ = unsafe write(STDERR_FILENO, line, line.utf8.count)
+}
 
 /// Inside an async function this call means the async `main`.
 func start() async { await Clusterd.main() }
