@@ -28,6 +28,9 @@ int carillon_run_step(
 int carillon_sandbox_rules(void);
 int carillon_allow_writes(int rules, int file);
 
+// Takes the supplementary groups of the handler's user, if the user changes.
+int carillon_take_groups(const struct carillon_confinement *confinement);
+
 // Applies the rules, changes the user, and gives up what `confinement` says.
 int carillon_drop_rights(const struct carillon_confinement *confinement, int rules);
 

@@ -23,19 +23,19 @@
 #include <time.h>
 #include <unistd.h>
 
-// Why the child could not start the program; if execve succeeds, it writes nothing. Below a keeper
-// it first writes one with stage 0, in which `error` is its pid.
-struct failure {
-  int32_t stage;
-  int32_t error;
-};
+static void send_record(int channel, int32_t stage, int32_t value) {
+  struct carillon_start_record record = {stage, value};
+  if (write(channel, &record, sizeof record) != sizeof record) _exit(127);
+}
 
-static void fail(int channel, int32_t stage) {
-  struct failure failure = {stage, errno};
-  ssize_t ignored = write(channel, &failure, sizeof failure);
+static void fail_with_text(int channel, int32_t stage, const char *text) {
+  send_record(channel, stage, errno);
+  ssize_t ignored = write(channel, text, strlen(text));
   (void)ignored;
   _exit(127);
 }
+
+static void fail(int channel, int32_t stage) { fail_with_text(channel, stage, ""); }
 
 int carillon_write_text(const char *path, const char *text) {
   int descriptor = open(path, O_WRONLY | O_CLOEXEC);
@@ -77,39 +77,23 @@ static void confine(const struct carillon_confinement *confinement, int channel)
   mode_t mask = umask(0);
   for (int i = 0; i < confinement->step_count; i++) {
     const struct carillon_step *step = confinement->steps + i;
-    if (carillon_run_step(confinement, step, slots, rules) >= 0 || step->may_fail) continue;
+    int result = carillon_run_step(confinement, step, slots, rules);
+    if (result < 0 && errno == EACCES && confinement->changes_user) {
+      carillon_access_files_as(confinement->user, confinement->group);
+      result = carillon_run_step(confinement, step, slots, rules);
+      carillon_access_files_as(0, 0);
+    }
+    if (result >= 0 || step->may_fail) continue;
     if (step->may_be_absent && errno == ENOENT) continue;
-    fail(channel, CARILLON_STAGE_FIRST_STEP + i);
+    fail_with_text(channel, CARILLON_STAGE_MOUNT, step->path);
   }
   umask(mask);
   if (carillon_drop_rights(confinement, rules) != 0) fail(channel, CARILLON_STAGE_RIGHTS);
 }
 
-// Between fork and execve: only calls that are safe in a signal handler.
-static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t parent) {
-  struct sigaction defaults;
-  memset(&defaults, 0, sizeof defaults);
-  defaults.sa_handler = SIG_DFL;
-  for (int number = 1; number < NSIG; number++) sigaction(number, &defaults, NULL);
-  sigset_t none;
-  sigemptyset(&none);
-  sigprocmask(SIG_SETMASK, &none, NULL);
-
-  setsid();
-  if (spawn->report >= 0) {
-    struct failure notice = {0, outer_pid(spawn)};
-    if (write(channel, &notice, sizeof notice) != sizeof notice) _exit(127);
-  }
-  if (spawn->dies_with_parent) die_with(parent);
-  for (char *const *group = spawn->groups; group && *group; group++) {
-    if (carillon_write_text(*group, "0") != 0) fail(channel, CARILLON_STAGE_GROUP);
-  }
-  if (spawn->adjusts_oom) carillon_write_text("/proc/self/oom_score_adj", "500");
-  confine(&spawn->confinement, channel);
-  // A change of rights clears the signal for the parent's end.
-  if (spawn->dies_with_parent) die_with(parent);
-  if (spawn->resets_umask) umask(022);
-
+// Gives the process its descriptors 0 to 9, and closes all others but the channel. Returns the
+// channel's new number.
+static int arrange_descriptors(const carillon_spawn_t *spawn, int channel) {
   // Moves all sources out of the way first, so that none is overwritten before it is copied.
   int sources[CARILLON_DESCRIPTORS];
   for (int i = 0; i < CARILLON_DESCRIPTORS; i++) {
@@ -130,9 +114,57 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
   if (dup3(channel, CARILLON_DESCRIPTORS, O_CLOEXEC) < 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
   channel = CARILLON_DESCRIPTORS;
   if (carillon_close_from(channel + 1) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
+  return channel;
+}
+
+// Closes the mounts that `confine` has held. A path through /proc/self/fd would lead behind the covers.
+static void close_own_descriptors(const carillon_spawn_t *spawn, int channel) {
+  for (int i = 0; i < CARILLON_DESCRIPTORS; i++) {
+    if (spawn->descriptors[i] < 0) close(i);
+  }
+  if (carillon_close_from(channel + 1) != 0) fail(channel, CARILLON_STAGE_DESCRIPTORS);
+}
+
+static void enter_directory(const carillon_spawn_t *spawn, int channel) {
+  errno = 0;
+  if (!spawn->directory || (!spawn->directory_is_hidden && chdir(spawn->directory) == 0)) return;
+  if (!spawn->directory_is_optional) fail(channel, CARILLON_STAGE_DIRECTORY);
+  send_record(channel, CARILLON_STAGE_OPTIONAL_DIRECTORY, errno);
+  if (chdir("/") != 0) fail(channel, CARILLON_STAGE_DIRECTORY);
+}
+
+// Between fork and execve: only calls that are safe in a signal handler, apart from `plan`.
+static void exec_program(const carillon_spawn_t *request, int channel, pid_t parent) {
+  carillon_spawn_t own = *request, *spawn = &own;
+  struct sigaction defaults;
+  memset(&defaults, 0, sizeof defaults);
+  defaults.sa_handler = SIG_DFL;
+  for (int number = 1; number < NSIG; number++) sigaction(number, &defaults, NULL);
+  sigset_t none;
+  sigemptyset(&none);
+  sigprocmask(SIG_SETMASK, &none, NULL);
+
+  setsid();
+  send_record(channel, CARILLON_STAGE_PID, outer_pid(spawn));
+  if (spawn->dies_with_parent) die_with(parent);
+  // This comes before anything that may hang: the readers of the caller's pipes wait for every copy.
+  channel = arrange_descriptors(spawn, channel);
+  if (carillon_take_groups(&spawn->confinement) != 0) fail(channel, CARILLON_STAGE_RIGHTS);
+  const char *problem = spawn->plan ? spawn->plan(spawn) : NULL;
+  if (problem) fail_with_text(channel, CARILLON_STAGE_PLAN, problem);
+  for (char *const *group = spawn->groups; group && *group; group++) {
+    if (carillon_write_text(*group, "0") != 0) fail(channel, CARILLON_STAGE_GROUP);
+  }
+  if (spawn->adjusts_oom) carillon_write_text("/proc/self/oom_score_adj", "500");
+  confine(&spawn->confinement, channel);
+  // A change of rights clears the signal for the parent's end.
+  if (spawn->dies_with_parent) die_with(parent);
+  if (spawn->resets_umask) umask(022);
+  close_own_descriptors(spawn, channel);
 
   // This comes after hiding: from a directory that was entered before, `..` leads behind the cover.
-  if (spawn->directory && chdir(spawn->directory) != 0) fail(channel, CARILLON_STAGE_DIRECTORY);
+  // It also comes after the change of user, who may reach directories that root cannot.
+  enter_directory(spawn, channel);
   for (int i = 0; i < spawn->limit_count; i++) {
     struct rlimit limit = {spawn->limits[i].soft, spawn->limits[i].hard};
     if (setrlimit((__rlimit_resource_t)spawn->limits[i].resource, &limit) != 0) {
@@ -141,7 +173,8 @@ static void exec_program(const carillon_spawn_t *spawn, int channel, pid_t paren
   }
   if (!spawn->path) _exit(0);
   execve(spawn->path, spawn->arguments, spawn->environment);
-  fail(channel, CARILLON_STAGE_EXEC);
+  bool lacks_interpreter = errno == ENOENT && access(spawn->path, F_OK) == 0;
+  fail(channel, lacks_interpreter ? CARILLON_STAGE_INTERPRETER : CARILLON_STAGE_EXEC);
 }
 
 static pid_t supervisor_pid;
@@ -196,17 +229,22 @@ static void watch_supervisor(pid_t supervisor) {
 
 // Forks the keeper of a sandbox as the first process of a PID namespace. No process in there can
 // kill it, and when it ends the kernel kills them all.
-static pid_t fork_sandbox(const int channel[2]) {
+static pid_t fork_sandbox(int channel) {
   uint32_t user = geteuid(), group = getegid();
+  // The parent has no pid in the new namespace, so only this tells whether it is still alive.
+  int parent = (int)syscall(SYS_pidfd_open, getpid(), 0);
   long flags = SIGCHLD | CLONE_NEWPID | (user == 0 ? 0 : CLONE_NEWUSER);
   pid_t child = (pid_t)syscall(SYS_clone, flags, NULL, NULL, NULL, NULL);
-  if (child != 0) return child;
-  close(channel[0]);
-  if (user != 0 && carillon_map_user(user, group) != 0) fail(channel[1], CARILLON_STAGE_NAMESPACE);
+  if (child != 0) {
+    int saved = errno;
+    close(parent);
+    errno = saved;
+    return child;
+  }
+  if (user != 0 && carillon_map_user(user, group) != 0) fail(channel, CARILLON_STAGE_NAMESPACE);
   prctl(PR_SET_PDEATHSIG, SIGKILL, 0, 0, 0);
-  // The parent has no pid here. If it has died already, the pipe has no reader.
-  struct pollfd reader = {channel[1], 0, 0};
-  if (poll(&reader, 1, 0) != 0) _exit(127);
+  struct pollfd ended = {parent, POLLIN, 0};
+  if (poll(&ended, 1, 0) != 0) _exit(127);
   return 0;
 }
 
@@ -261,54 +299,13 @@ static void run_keeper(const carillon_spawn_t *spawn, int channel, pid_t supervi
   while (1) pause();
 }
 
-pid_t carillon_spawn(const carillon_spawn_t *spawn, pid_t *keeper, int32_t *stage, int32_t *error) {
-  int ends[2];
-  *stage = CARILLON_STAGE_FORK;
-  if (pipe2(ends, O_CLOEXEC) != 0) {
-    *error = errno;
-    return -1;
-  }
+pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress) {
   pid_t parent = getpid();
-  bool is_sandbox = spawn->confinement.is_sandbox;
-  pid_t child = is_sandbox ? fork_sandbox(ends) : fork();
-  if (child == 0) {
-    if (!is_sandbox) close(ends[0]);
-    if (spawn->report >= 0) run_keeper(spawn, ends[1], parent);
-    exec_program(spawn, ends[1], parent);
-  }
-  close(ends[1]);
-  if (child < 0) {
-    if (is_sandbox) *stage = CARILLON_STAGE_NAMESPACE;
-    *error = errno;
-    close(ends[0]);
-    return -1;
-  }
-  pid_t pid = spawn->report >= 0 ? -1 : child;
-  int failed = 0;
-  while (1) {
-    struct failure message;
-    ssize_t count = read(ends[0], &message, sizeof message);
-    if (count < 0 && errno == EINTR) continue;
-    if (count == 0) break;
-    if (count == sizeof message && message.stage == 0) {
-      pid = message.error;
-      continue;
-    }
-    *stage = count == sizeof message ? message.stage : CARILLON_STAGE_FORK;
-    *error = count == sizeof message ? message.error : EIO;
-    failed = 1;
-    break;
-  }
-  close(ends[0]);
-  if (!failed && pid > 0) {
-    *keeper = child;
-    return pid;
-  }
-  if (!failed) *error = EIO;
-  if (spawn->report >= 0) kill(child, SIGKILL);
-  while (waitpid(child, NULL, 0) < 0 && errno == EINTR) {
-  }
-  return -1;
+  pid_t child = spawn->confinement.is_sandbox ? fork_sandbox(progress) : fork();
+  if (child != 0) return child;
+  if (spawn->report >= 0) run_keeper(spawn, progress, parent);
+  exec_program(spawn, progress, parent);
+  _exit(127);
 }
 
 int32_t carillon_read_end(int32_t report, struct carillon_end *end) {

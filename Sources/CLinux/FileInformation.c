@@ -1,4 +1,5 @@
 #include <sys/stat.h>
+#include <sys/xattr.h>
 
 #include "CLinux.h"
 
@@ -21,4 +22,8 @@ int32_t carillon_file(const char *path, bool follows, carillon_file_t *file) {
 int32_t carillon_opened_file(int32_t descriptor, carillon_file_t *file) {
   struct stat found;
   return copy(fstat(descriptor, &found), &found, file);
+}
+
+bool carillon_has_attribute(const char *path, const char *name) {
+  return getxattr(path, name, 0, 0) >= 0;
 }

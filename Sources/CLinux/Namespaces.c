@@ -99,10 +99,13 @@ static int take(const struct carillon_step *step, unsigned flags) {
 }
 
 static int put(const struct carillon_step *step, int tree, unsigned flags) {
-  struct stat status;
-  if (fstat(tree, &status) != 0) return -1;
-  if (step->creates && S_ISDIR(status.st_mode)) mkdir(step->path, 0111);
-  if (step->creates && !S_ISDIR(status.st_mode)) mknod(step->path, S_IFREG, 0);
+  if (step->creates) {
+    // Only the type is needed, which the kernel knows without asking a file server.
+    struct statx status;
+    if (statx(tree, "", AT_EMPTY_PATH | AT_STATX_DONT_SYNC, STATX_TYPE, &status) != 0) return -1;
+    if (S_ISDIR(status.stx_mode)) mkdir(step->path, 0111);
+    if (!S_ISDIR(status.stx_mode)) mknod(step->path, S_IFREG, 0);
+  }
   int place = open_path(step);
   if (place < 0) return -1;
   flags |= FROM_DESCRIPTOR | TO_DESCRIPTOR;
@@ -127,7 +130,8 @@ int carillon_run_step(
   if (step->creates) make_parents(step->path);
   switch (step->action) {
     case CARILLON_ISOLATE:
-      // Automounted directories need the host's mounts, but a sandbox would get them writable.
+      // Automounted directories need the host's later mounts, but a sandbox would get them
+      // writable. Its plan has therefore triggered those that the job names.
       return mount(NULL, "/", NULL, MS_REC | (confinement->is_sandbox ? MS_PRIVATE : MS_SLAVE), NULL);
     case CARILLON_TAKE: return *slot = take(step, AT_RECURSIVE);
     case CARILLON_PUT: return *slot < 0 ? 0 : put(step, *slot, 0);
@@ -141,6 +145,7 @@ int carillon_run_step(
       if (step->creates) mkdir(step->path, 0111);
       if (mount("carillon", step->path, step->type, MS_NOSUID | MS_NOEXEC, step->data) != 0) return -1;
       return *slot = open_path(step);
+    case CARILLON_UNMOUNT: return umount2(step->path, MNT_DETACH);
     case CARILLON_COVER_FILE:
       if (mount("/dev/null", step->path, NULL, MS_BIND, NULL) != 0) return -1;
       return restrict_mount(AT_FDCWD, step->path, 0, READ_ONLY | NO_DEVICES);

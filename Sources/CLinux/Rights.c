@@ -61,9 +61,18 @@ static int hide_processes(void) {
   return rules < 0 ? -1 : (int)syscall(SYS_landlock_restrict_self, rules, 0);
 }
 
-// The C library's functions are not safe after a fork.
+// Here and below, the C library's functions would not be safe after a fork.
+int carillon_take_groups(const struct carillon_confinement *to) {
+  return to->changes_user ? (int)syscall(SYS_setgroups, to->group_count, to->groups) : 0;
+}
+
+void carillon_access_files_as(uint32_t user, uint32_t group) {
+  // These calls report no errors, and so leave errno as it is.
+  syscall(SYS_setfsgid, group);
+  syscall(SYS_setfsuid, user);
+}
+
 static int change_user(const struct carillon_confinement *to) {
-  if (syscall(SYS_setgroups, to->group_count, to->groups) != 0) return -1;
   if (syscall(SYS_setresgid, to->group, to->group, to->group) != 0) return -1;
   return (int)syscall(SYS_setresuid, to->user, to->user, to->user);
 }

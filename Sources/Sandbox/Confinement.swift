@@ -16,7 +16,15 @@ struct Confinement {
     var mayFail = false
   }
 
-  var steps: [Step] = []
+  /// The result of `plan`.
+  struct Plan {
+    var steps: [Step]
+    var hidesDirectory = false
+  }
+
+  /// Plans the mounts. It runs in the new process, because it looks at paths that the job names, and
+  /// a file system that hangs must delay no other attempt. Nil leaves the process the host's mounts.
+  var plan: (() throws(Kernel.Failure) -> Plan)?
   var sandbox: SandboxPolicy?
   var user: HostUser?
   var hidesProcesses = false

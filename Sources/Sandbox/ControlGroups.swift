@@ -21,6 +21,8 @@ struct ControlGroups {
   }
 
   private(set) var hierarchies: [Hierarchy] = []
+  /// Why a hierarchy of this host is not used, or limits nothing.
+  private(set) var problem: String?
   /// Groups that could not be removed yet, because the kernel releases dead processes a little
   /// later.
   private var pendingRemoval: [String] = []
@@ -31,21 +33,25 @@ struct ControlGroups {
   var kills: Bool { hierarchies.contains { $0.kills } }
 
   static let prefix = "carillon."
-  private static let controllers = ["memory", "pids", "cpu"]
+  static let controllers = ["memory", "pids", "cpu"]
 
   /// Creates the supervisor's groups where it has permission to, and none if they are not wanted.
   init(supervisor: SupervisorID, wanted: Bool) {
     for parent in wanted ? ControlGroups.parents() : [] {
       let path = parent.path + "/" + supervisor.groupName
-      guard Kernel.makeDirectory(path) == 0 else { continue }
+      let made = Kernel.makeDirectory(path)
+      guard made == 0 else {
+        problem = problem ?? "cannot make a group in \(parent.path): \(Kernel.describe(made))"
+        continue
+      }
       var own = Hierarchy(
         path: path, isVersion2: parent.isVersion2, limitsMemory: false, limitsProcesses: false,
         kills: false)
       if parent.isVersion2 {
-        ControlGroups.vacate(parent.path)
-        // The kernel refuses controllers if the parent still holds processes. Then this group can
-        // only kill.
-        ControlGroups.enableControllers(in: [parent.path, path])
+        // Without controllers, this group can still kill.
+        let obstacle = ControlGroups.delegateControllers(of: parent.path)
+        problem = problem ?? obstacle
+        ControlGroups.enableControllers(in: path)
         let controllers = ControlGroups.words(path + "/cgroup.subtree_control")
         own.limitsMemory = controllers.contains("memory")
         own.limitsProcesses = controllers.contains("pids")
@@ -56,7 +62,7 @@ struct ControlGroups {
         own.limitsProcesses = Kernel.isWritable(path + "/pids.max")
         own.limitsCPU = Kernel.isWritable(path + "/cpu.cfs_quota_us")
       }
-      if own.servesEveryAttempt || own.limitsCPU {
+      if own.servesEveryAttempt || own.limitsCPU, isUsable(own) {
         hierarchies.append(own)
       } else {
         _ = Kernel.removeDirectory(path)
@@ -64,13 +70,21 @@ struct ControlGroups {
     }
   }
 
-  /// Enables each controller by itself, because the kernel takes all of one write or nothing, and a
-  /// host may lack one of them.
-  static func enableControllers(
-    in groups: [String], put: (_ text: String, _ path: String) -> Int32 = Kernel.put
-  ) {
-    for group in groups {
-      for name in controllers { _ = put("+" + name, group + "/cgroup.subtree_control") }
+  /// Tries whether a process can enter a group with limits, as each attempt will.
+  private mutating func isUsable(_ hierarchy: Hierarchy) -> Bool {
+    var trial = self
+    trial.hierarchies = [hierarchy]
+    defer { _ = Kernel.removeDirectory("\(hierarchy.path)/0") }
+    var limits = HandlerLimits()
+    (limits.memory, limits.cpuPermille) = (.mebibytes(256), 1_000)
+    do {
+      var spawn = Kernel.Spawn(arguments: [], environment: [], descriptors: [])
+      spawn.groups = try trial.make(0, limits)
+      _ = Kernel.wait(try Kernel.spawn(spawn))
+      return true
+    } catch {
+      problem = "a trial below \(hierarchy.path.parentPath) failed: \(error)"
+      return false
     }
   }
 

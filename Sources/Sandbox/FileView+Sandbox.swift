@@ -16,37 +16,74 @@ extension FileView {
   private static let installed = ["lib", "lib64", "libexec", "share", "ssl", "pyvenv.cfg"]
   /// With these, a handler that has the network could log in to the cluster or the host.
   private static let logins = ["/.config/carillon", "/.ssh"]
-  private static let ownHome = HostUser.current?.home
+  /// The supervisor reads this before its first fork, since the lookup may ask a directory service.
+  static let ownHome = HostUser.current?.home
 
-  mutating func addSandbox(_ policy: SandboxPolicy, temporary: String?) throws(Kernel.Failure) {
+  mutating func addSandbox(writing writablePaths: [String], temporary: String?) {
     // The keeper is not shown: its arguments name what is hidden.
     mount("proc", at: "/proc", "hidepid=ptraceable")
     addDevices()
     if let temporary {
       for place in FileView.temporaryDirectories { show(temporary, at: place, isWritable: true) }
     }
-    for path in programPaths() where !policy.writablePaths.contains(where: path.isWithin) {
+    for path in programPaths() where !writablePaths.contains(where: path.isWithin) {
       show(path, isWritable: false)
     }
-    for path in policy.writablePaths {
-      if let problem = problem(writing: path) {
-        throw Kernel.Failure(what: "the writable path \(path) \(problem)")
-      }
-      show(path, isWritable: true, refusesLinks: true)
-    }
+    for path in writablePaths { show(path, isWritable: true, refusesLinks: true) }
     let home = start.user?.home ?? FileView.ownHome
     let logins = home.map { home in FileView.logins.map { home + $0 } } ?? []
     for path in logins + (Kernel.isRoot ? ["/etc/shadow", "/etc/shadow-"] : [])
-    where !policy.writablePaths.contains(path) {
-      hide(path.withoutLinks)
+    where !writablePaths.contains(path) {
+      hide(resolved(path) ?? path)
     }
   }
 
-  private func problem(writing path: String) -> String? {
-    if Kernel.kind(path) == 0 { return "does not exist on this host: create it" }
-    if !path.utf8.elementsEqual(path.withoutLinks.utf8) {
-      return "leads to \(path.withoutLinks): name that instead"
+  /// Has the automounter mount the paths that the job names. A sandbox receives no mounts from the
+  /// host after its start, since they would be writable.
+  func triggerAutomounts(_ automounts: [String]) {
+    if automounts.isEmpty { return }
+    // A command that begins with `#!` is a file in the attempt's directory.
+    let script =
+      start.isCommand
+      ? start.arguments.last.flatMap {
+        $0.isWithin(start.scratchDirectory) ? Kernel.contents($0) : nil
+      } : nil
+    let texts =
+      start.arguments + start.environment + [String(decoding: script ?? [], as: UTF8.self)]
+    let words = texts.flatMap { text in
+      text.split { $0.isWhitespace || "\"'`=:;,|&<>()".contains($0) }.filter { $0.hasPrefix("/") }
     }
+    let paths =
+      [start.directory] + (start.sandbox?.writablePaths ?? []) + words.prefix(256).map(String.init)
+    for path in Set(paths) where path.leads(toOneOf: automounts) {
+      // Only a lookup that goes on into a directory mounts it.
+      _ = Kernel.reaching(as: start.user) { Kernel.status(path + "/.") }
+    }
+  }
+
+  /// The writable paths without their links. The mounts refuse links, so none can be put in later.
+  func writablePaths(of policy: SandboxPolicy) throws(Kernel.Failure) -> [String] {
+    var paths: [String] = []
+    for name in policy.writablePaths {
+      guard name.hasPrefix("/"), let path = resolved(name) else {
+        throw Kernel.Failure(
+          what: "the writable path \(name) does not exist on \(Kernel.hostName): create it")
+      }
+      guard policy.writableRoots.contains(where: path.isWithin) else {
+        let roots = policy.writableRoots
+        throw Kernel.Failure(
+          what: "this worker does not let jobs write \(name): its --worker-writable allows "
+            + (roots.isEmpty ? "nothing" : roots.joined(separator: ", ")))
+      }
+      if let problem = problem(writing: path) {
+        throw Kernel.Failure(what: "the writable path \(name) \(problem)")
+      }
+      paths.append(path)
+    }
+    return paths
+  }
+
+  private func problem(writing path: String) -> String? {
     if hidden.contains(where: path.isWithin) {
       return "belongs to a node or worker: choose a directory outside of theirs"
     }

@@ -10,17 +10,13 @@ import Units
 struct FileView {
   typealias Step = Confinement.Step
 
-  /// In a user namespace root's files seem to belong to nobody. ssh ignores that in its main file,
-  /// but refuses to run if there is one in this directory, so the handler gets its own copies.
-  private static let sshSettings = "/etc/ssh/ssh_config.d"
-
   let start: HandlerStart
   let hidden: Set<String>
   /// The steps while the host's files are still in view.
   var first = [Step(action: CARILLON_ISOLATE)]
   var layers: [Step] = []
   /// The steps after the layers, while those can still be written.
-  private var additions: [Step] = []
+  var additions: [Step] = []
   var last: [Step] = []
   /// The directories whose contents are replaced.
   private(set) var covered: [String] = []
@@ -28,36 +24,51 @@ struct FileView {
   private var slots: Int32 = 0
 
   /// - Parameter temporary: the directory that a sandbox sees as `/tmp`.
-  static func steps(
+  static func plan(
     for start: HandlerStart, hiding hidden: HiddenPaths, temporary: String?
-  ) throws(Kernel.Failure) -> [Step] {
+  ) throws(Kernel.Failure) -> Confinement.Plan {
     var view = FileView(start: start, hidden: hidden.paths)
     let scratch = start.scratchDirectory.withoutLinks
     let own = [start.scratchDirectory] + start.readable
     view.shown = own.map(\.withoutLinks)
-    if let sandbox = start.sandbox { try view.addSandbox(sandbox, temporary: temporary) }
+    var writablePaths: [String] = []
+    if let sandbox = start.sandbox {
+      view.triggerAutomounts(hidden.automounts)
+      writablePaths = try view.writablePaths(of: sandbox)
+      view.addSandbox(writing: writablePaths, temporary: temporary)
+    }
     view.coverClosedDirectories()
     for path in view.hidden.sorted() { view.hide(path) }
     for path in start.readable { view.show(path.withoutLinks, isWritable: false) }
     view.show(scratch, isWritable: true)
     view.add(start.secretFiles, at: HandlerStart.secretsDirectory(in: scratch))
-    if !Kernel.isRoot { view.copySSHSettings() }
+    if !Kernel.isRoot { view.copySSHSettings(avoiding: hidden.foreignMounts, staging: scratch) }
     for path in own where path != path.withoutLinks { view.repeatMount(at: path) }
-    if let sandbox = start.sandbox {
-      let movable = hidden.movable.filter { sandbox.writablePaths.contains(where: $0.isWithin) }
+    if start.sandbox != nil {
+      let movable = HiddenPaths.movable(above: view.hidden)
+        .filter { writablePaths.contains(where: $0.isWithin) }
       view.pin(movable, behind: hidden.worker)
       view.first.append(Step(action: CARILLON_SEAL_ALL))
     } else if Kernel.isRoot {
       view.share(hidden.sharedMounts)
     } else {
-      view.pin(hidden.movable, behind: hidden.worker)
+      view.pin(HiddenPaths.movable(above: view.hidden), behind: hidden.worker)
     }
     guard view.slots < CARILLON_MAX_SLOTS else {
       throw Kernel.Failure(what: "the handler needs more than \(CARILLON_MAX_SLOTS) mounts")
     }
     // The sort is stable, so of two layers at one path the later is on top.
-    return view.first + view.layers.sorted { $0.path.utf8.count < $1.path.utf8.count }
-      + view.additions + view.last
+    let layers = view.layers.sorted { $0.path.utf8.count < $1.path.utf8.count }
+    let directory = view.resolved(start.directory) ?? "/"
+    return Confinement.Plan(
+      steps: view.first + layers + view.additions + view.last,
+      hidesDirectory: view.hidden.contains(where: directory.isWithin)
+        && !view.shown.contains(where: directory.isWithin))
+  }
+
+  /// The path without links, if the worker or the handler's user can reach it.
+  func resolved(_ path: String) -> String? {
+    Kernel.reaching(as: start.user) { HostFiles.resolved(path) }.map { $0.isEmpty ? "/" : $0 }
   }
 
   mutating func newSlot() -> Int32 {
@@ -106,8 +117,9 @@ struct FileView {
     {
       return
     }
-    switch Kernel.kind(path) {
-    case 0: break
+    let kind = Kernel.reaching(as: start.user) { [Kernel.kind(path)].first { $0 != 0 } }
+    switch kind {
+    case nil: break
     case S_IFDIR:
       // Without the right to read it, listing it fails instead of showing an empty directory.
       mount(at: path, "size=64k,mode=0111", creates: shown.contains { $0.isWithin(path) })
@@ -135,14 +147,6 @@ struct FileView {
     layers += files.map {
       Step(action: CARILLON_WRITE, path: "\(directory)/\($0.key)", data: $0.value, creates: true)
     }
-  }
-
-  private mutating func copySSHSettings() {
-    let folder = FileView.sshSettings
-    if hidden.contains(where: folder.isWithin) { return }
-    var files: [String: Bytes] = [:]
-    for name in Kernel.names(in: folder) { files[name] = Kernel.contents("\(folder)/\(name)") }
-    add(files, at: folder)
   }
 
   /// The handler is told a path with a link in it, and that link may be hidden.

@@ -8,8 +8,14 @@ public struct HandlerStart: Hashable, Sendable {
   public var arguments: [String]
   /// `NAME=value`; nothing is inherited.
   public var environment: [String]
-  /// An existing directory to run in.
+  /// What error messages call the program, such as "shell". Empty names only its path.
+  public var programRole = ""
+  /// The directory to run in. The handler enters it as its own user.
   public var directory: String
+  /// Whether `directory` is only the home directory of a command. If that cannot be entered, the
+  /// command starts in `/` with a warning. In the attempt's directory, a backup with a relative path
+  /// would be written and then deleted.
+  public var directoryIsHome = false
   /// The part of the worker's directory that it may change; nil if that is `directory`.
   public var scratch: String?
   /// What the handler reads on its standard input.
@@ -34,7 +40,7 @@ public struct HandlerStart: Hashable, Sendable {
   /// Whether the attempt lasts until its last process has ended. The exit code stays the handler's.
   public var waitsForBackground = false
   /// A command gets cron's umask. Outside a sandbox it may run setuid programs where the supervisor
-  /// can still kill them, and as root it may look into other processes.
+  /// can still kill them, and under a root worker it may inspect the other processes of its user.
   public var isCommand = false
 
   /// Why no supervisor of this user can start it.
@@ -76,8 +82,10 @@ public struct HandlerStart: Hashable, Sendable {
 
 /// What a handler in a sandbox has of its host, beside the right to read.
 public struct SandboxPolicy: Hashable, Sendable {
-  /// Absolute paths without links: a link could change after the worker has checked where it leads.
+  /// Absolute paths. Links in them are followed once, before they are checked.
   public var writablePaths: [String]
+  /// The directories in which writable paths may lie, without links.
+  public var writableRoots = ["/"]
   public var hasNetwork: Bool
 
   public init(writablePaths: [String] = [], hasNetwork: Bool = false) {

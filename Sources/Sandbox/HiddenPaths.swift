@@ -28,11 +28,13 @@ struct HiddenPaths {
   private let files: [String]
   private var neighbours: [String] = []
   private var refreshAt = Monotonic.zero
-  /// The directories above hidden ones that a handler could rename. The next handler would then see
-  /// what is in them.
-  private(set) var movable: [String] = []
   /// For root: the mounts that pass on to the host what a handler mounts.
   private(set) var sharedMounts: [String] = []
+  /// The mounts that may hang, except those on the way to the worker's own directory. Nothing that
+  /// every attempt needs may touch them.
+  private(set) var foreignMounts: [String] = []
+  /// The directories at or below which an automounter mounts file systems on demand.
+  private(set) var automounts: [String] = []
 
   init(_ paths: [String], worker directory: String) {
     let worker = directory.withoutLinks
@@ -48,31 +50,46 @@ struct HiddenPaths {
     let list = worker + HiddenPaths.list
     _ = Kernel.removeFile(list)
     _ = Kernel.makeFile(list, Bytes(own.joined(separator: "\0").utf8), mode: 0o600)
+    readMounts()
   }
 
   var paths: Set<String> {
     Set(own + neighbours + files.map(\.withoutLinks).filter(HostFiles.isFile))
   }
 
+  /// The directories above the hidden `paths` that a handler could rename. The next handler would
+  /// then see what is in them.
+  static func movable(above paths: Set<String>) -> [String] {
+    Set(paths.flatMap(\.ancestors)).sorted().filter { folder in
+      // An owner may give itself the right to write.
+      let parent = folder.parentPath
+      return Kernel.isWritable(parent) || Kernel.status(parent)?.st_uid == geteuid()
+    }.filter { !paths.contains(where: $0.isWithin) && HostFiles.isDirectory($0) }
+  }
+
   /// Looks at the host again, unless it has just done so.
   mutating func refresh(_ now: Monotonic) {
     guard now >= refreshAt else { return }
     refreshAt = now + HiddenPaths.refreshInterval
+    readMounts()
     // Those that are known stay, whatever a handler adds to their directory.
     neighbours.removeAll { Kernel.kind($0) == 0 }
     for path in listedByNeighbours() where neighbours.count < HiddenPaths.maxNeighbourPaths {
       if !(own + neighbours).contains(where: path.isWithin) { neighbours.append(path) }
     }
-    let paths = paths
-    movable = Set(paths.flatMap(\.ancestors)).sorted().filter { folder in
-      // An owner may give itself the right to write.
-      let parent = folder.parentPath
-      return Kernel.isWritable(parent) || Kernel.status(parent)?.st_uid == geteuid()
-    }.filter { !paths.contains(where: $0.isWithin) && HostFiles.isDirectory($0) }
+  }
+
+  private mutating func readMounts() {
+    let table = MountTable.current
+    let remote = table.remoteMounts
+    foreignMounts = remote.filter { !worker.isWithin($0) }
+    automounts = table.entries.filter { $0.type == "autofs" }.map(\.path)
     guard Kernel.isRoot else { return }
-    let shared = MountTable.current.entries.filter(\.isShared)
-      .map { $0.place.isEmpty ? "/" : String(decoding: $0.place, as: UTF8.self) }
-      .filter { !["/proc", "/sys", "/dev", "/snap"].contains(where: $0.isWithin) }
+    // The way to a mount point below a share leads through that share.
+    let shared = table.entries.filter(\.isShared).map(\.path).filter { path in
+      !["/proc", "/sys", "/dev", "/snap"].contains(where: path.isWithin)
+        && !remote.contains { path != $0 && path.isWithin($0) }
+    }
     sharedMounts = Array(
       Set(shared).sorted { $0.utf8.count < $1.utf8.count }.prefix(HiddenPaths.maxSharedMounts))
   }
@@ -82,8 +99,11 @@ struct HiddenPaths {
     let folder = (own.contains(worker.parentPath) ? worker.parentPath : worker).parentPath
     return Kernel.names(in: folder, limit: HiddenPaths.maxEntries)
       .flatMap { name in ["", "/worker"].map { "\(folder)/\(name)\($0)\(HiddenPaths.list)" } }
+      .filter { !$0.leads(toOneOf: foreignMounts) }
       .flatMap { Kernel.contents(ofOwnFile: $0).split(separator: 0) }
-      .compactMap { HostFiles.resolved(String(decoding: $0, as: UTF8.self)) }
+      .map { String(decoding: $0, as: UTF8.self) }
+      .filter { !$0.leads(toOneOf: foreignMounts) }
+      .compactMap(HostFiles.resolved)
       .filter { $0.isWithin(folder) && !worker.isWithin($0) && !HiddenPaths.common.contains($0) }
   }
 

@@ -13,6 +13,7 @@ struct HostIsolation {
 
   init(_ hidden: HiddenPaths, isolates: Bool) {
     self.hidden = hidden
+    _ = FileView.ownHome
     hidingProblem = isolates ? problem(trying: nil) : "the worker's isolation is 'none'"
     sandboxProblem =
       hidden.paths.contains(hidden.worker)
@@ -28,16 +29,27 @@ struct HostIsolation {
       defer { for end in [pipe.read, pipe.write] { Kernel.close(end) } }
       var spawn = Kernel.Spawn(arguments: [], environment: [], descriptors: [], report: pipe.write)
       spawn.confinement = Confinement(
-        steps: try FileView.steps(for: start, hiding: hidden, temporary: nil), sandbox: sandbox,
-        hidesProcesses: Kernel.isRoot, forbidsPrivileges: true)
-      let (pid, keeper) = try Kernel.spawn(spawn)
+        plan: plan(for: start, temporary: nil), sandbox: sandbox, hidesProcesses: Kernel.isRoot,
+        forbidsPrivileges: true)
+      let keeper = try Kernel.spawn(spawn, within: .seconds(30))
       // A filter of system calls may kill instead of refusing.
-      let signal = Kernel.readEnd(pipe.read)?.signal ?? 0
+      let end = Kernel.readEnd(pipe.read) ?? .killed
+      let signal = end.signal
       Kernel.kill(keeper, SIGKILL)
-      for child in [keeper, pid] { _ = Kernel.wait(child) }
+      _ = Kernel.wait(keeper)
+      // Outside a sandbox, the process has now become a child of this one.
+      if sandbox == nil, end.pid > 0 { _ = Kernel.wait(end.pid) }
       return signal == 0 ? nil : "signal \(signal) ended the attempt to make namespaces"
     } catch {
       return error.description
+    }
+  }
+
+  private func plan(
+    for start: HandlerStart, temporary: String?
+  ) -> () throws(Kernel.Failure) -> Confinement.Plan {
+    { [hidden] () throws(Kernel.Failure) in
+      try FileView.plan(for: start, hiding: hidden, temporary: temporary)
     }
   }
 
@@ -61,10 +73,9 @@ struct HostIsolation {
     }
     if hidesFiles(from: start) {
       hidden.refresh(Kernel.now())
-      confinement.steps = try FileView.steps(
-        for: start, hiding: hidden, temporary: scratch + "/tmp")
-      // Root's commands use `fuser` and `start-stop-daemon`, which would find nothing.
-      confinement.hidesProcesses = Kernel.isRoot && !(start.isCommand && start.user == nil)
+      confinement.plan = plan(for: start, temporary: scratch + "/tmp")
+      // Commands use `fuser` and `start-stop-daemon`, which would take a running daemon for dead.
+      confinement.hidesProcesses = Kernel.isRoot && !start.isCommand
     }
     if start.scratch != nil { _ = Kernel.setMode(scratch, 0o700) }
     if let user = start.user, let own = start.scratch { try Kernel.give(own, to: user) }

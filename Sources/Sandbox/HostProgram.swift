@@ -68,7 +68,7 @@ public struct HostProgram: Sendable {
       let spawn = Kernel.Spawn(
         arguments: arguments, environment: environment, directory: "/",
         descriptors: [input, pipe.write, pipe.write, -1, -1])
-      return (try Kernel.spawn(spawn).pid, pipe.read)
+      return (try Kernel.spawn(spawn), pipe.read)
     } catch {
       Kernel.close(pipe.read)
       throw error

@@ -115,6 +115,15 @@ extension Kernel {
     return count < 0 ? nil : RawPath(bytes: bytes[..<count] + [0]).text
   }
 
+  static func hasAttribute(_ name: String, at path: String) -> Bool {
+    unsafe carillon_has_attribute(path, name)
+  }
+
+  /// Whether a file's name matches a shell pattern.
+  static func name(_ name: String, matches pattern: String) -> Bool {
+    unsafe fnmatch(pattern, name, FNM_PERIOD) == 0
+  }
+
   /// The mount points at `path` or below it, deepest first.
   static func mounts(in path: RawPath) -> [RawPath] {
     guard let top = resolved(path) else { return [] }

@@ -9,6 +9,10 @@ extension Kernel {
     var arguments: [String]
     var environment: [String]
     var directory: String?
+    /// Whether the process starts in `/` if it cannot enter `directory`.
+    var directoryIsOptional = false
+    /// What messages call the program, such as "shell".
+    var programRole = ""
     /// They become descriptors 0 to 9; -1 leaves one closed.
     var descriptors: [Int32]
     var groups: [String] = []
@@ -23,15 +27,41 @@ extension Kernel {
     var confinement = Confinement()
   }
 
-  /// Starts a process. Throws the reason if it cannot run, including a failed exec. Without a
-  /// keeper, `keeper` is the process itself.
-  static func spawn(_ request: Spawn) throws(Failure) -> (pid: Int32, keeper: Int32) {
+  /// Starts a process and waits until it runs its program. Returns the new child of this process,
+  /// which is the keeper if there is one. Throws the reason if it cannot run, including a failed exec.
+  static func spawn(_ request: Spawn, within timeout: Timeout = .minutes(10)) throws(Failure)
+    -> Int32
+  {
+    var start = try beginSpawn(request)
+    let end = now() + timeout
+    while true {
+      switch start.read() {
+      case .running: return start.child
+      case .failed(let failure):
+        kill(start.child, SIGKILL)
+        _ = wait(start.child)
+        throw failure
+      case .pending where now() >= end:
+        // The child may not be able to die yet, so nothing waits for it.
+        kill(start.child, SIGKILL)
+        close(start.descriptor)
+        throw Failure(what: "a process did not start within \(timeout); does a file system hang?")
+      case .pending:
+        var set = [pollfd(fd: start.descriptor, events: Int16(POLLIN), revents: 0)]
+        poll(&set, milliseconds: 1_000)
+      }
+    }
+  }
+
+  /// Forks a process and returns at once.
+  static func beginSpawn(_ request: Spawn) throws(Failure) -> ProcessStart {
     // The parent owns these copies. The child sees them in its copy of memory until execve.
     let memory = unsafe CMemory()
     defer { unsafe withExtendedLifetime(memory) {} }
     var spawn = unsafe carillon_spawn_t()
     if let path = request.arguments.first { unsafe spawn.path = memory.text(path) }
     if let directory = request.directory { unsafe spawn.directory = memory.text(directory) }
+    unsafe spawn.directory_is_optional = request.directoryIsOptional
     unsafe spawn.arguments = memory.texts(request.arguments)
     unsafe spawn.environment = memory.texts(request.environment)
     let closed = [Int32](repeating: -1, count: CARILLON_DESCRIPTORS - request.descriptors.count)
@@ -46,82 +76,66 @@ extension Kernel {
     unsafe spawn.waits_for_all = request.waitsForAll
     unsafe spawn.resets_umask = request.resetsUmask
     unsafe spawn.confinement = copy(request.confinement, into: memory)
-    var (stage, number, keeper): (Int32, Int32, Int32) = (0, 0, 0)
-    let pid = unsafe carillon_spawn(&spawn, &keeper, &stage, &number)
-    guard pid < 0 else { return (pid, keeper) }
-    let step = Int(stage) - Int(CARILLON_STAGE_FIRST_STEP.rawValue)
-    if step >= 0, number != ENOSYS {
-      throw Failure(
-        what: "cannot set up \(request.confinement.steps[step].path) for the handler",
-        number: number)
+    if let plan = request.confinement.plan {
+      unsafe memory.plan = plan
+      unsafe spawn.plan_context = Unmanaged.passUnretained(memory).toOpaque()
+      unsafe spawn.plan = { unsafe Kernel.complete($0) }
     }
-    if step >= 0 { stage = Int32(CARILLON_STAGE_NAMESPACE.rawValue) }
-    throw failure(stage, number, request.arguments.first ?? "", request.directory)
+    let progress = try pipe()
+    defer { close(progress.write) }
+    let child = unsafe carillon_spawn(&spawn, progress.write)
+    guard child > 0 else {
+      let stage =
+        request.confinement.sandbox == nil ? CARILLON_STAGE_FORK : CARILLON_STAGE_NAMESPACE
+      let number = errno
+      close(progress.read)
+      throw ProcessStart.Subject(request).failure(at: stage, number)
+    }
+    setNonblocking(progress.read)
+    return ProcessStart(child: child, descriptor: progress.read, subject: .init(request))
+  }
+
+  /// Runs the plan in the new process, as `carillon_spawn_t.plan`.
+  private static func complete(_ spawn: UnsafeMutablePointer<carillon_spawn_t>?) -> UnsafePointer<
+    CChar
+  >? {
+    guard let spawn = unsafe spawn else { return nil }
+    let memory = unsafe Unmanaged<CMemory>.fromOpaque(spawn.pointee.plan_context)
+      .takeUnretainedValue()
+    do throws(Failure) {
+      guard let plan = unsafe try memory.plan?() else { return nil }
+      let steps = unsafe plan.steps.map { step in
+        unsafe carillon_step(
+          action: step.action, path: memory.text(step.path), type: memory.text(step.type),
+          data: memory.text(step.data), size: step.data.count, slot: step.slot,
+          creates: step.creates,
+          is_read_only: step.isReadOnly, refuses_links: step.refusesLinks,
+          may_be_absent: step.mayBeAbsent, may_fail: step.mayFail)
+      }
+      unsafe spawn.pointee.confinement.steps = memory.array(steps)
+      unsafe spawn.pointee.confinement.step_count = Int32(steps.count)
+      unsafe spawn.pointee.directory_is_hidden = plan.hidesDirectory
+      return nil
+    } catch {
+      return unsafe memory.text(error.description)
+    }
   }
 
   private static func copy(_ from: Confinement, into memory: CMemory) -> carillon_confinement {
-    let steps = unsafe from.steps.map { step in
-      unsafe carillon_step(
-        action: step.action, path: memory.text(step.path), type: memory.text(step.type),
-        data: memory.text(step.data), size: step.data.count, slot: step.slot, creates: step.creates,
-        is_read_only: step.isReadOnly, refuses_links: step.refusesLinks,
-        may_be_absent: step.mayBeAbsent, may_fail: step.mayFail)
-    }
     let groups = from.user?.groups ?? []
     return unsafe carillon_confinement(
-      steps: memory.array(steps), step_count: Int32(steps.count), is_sandbox: from.sandbox != nil,
+      steps: nil, step_count: 0, is_sandbox: from.sandbox != nil,
       has_network: from.sandbox?.hasNetwork ?? true, hides_processes: from.hidesProcesses,
       forbids_privileges: from.forbidsPrivileges, changes_user: from.user != nil,
       user: from.user?.id ?? 0, group: from.user?.group ?? 0, groups: memory.array(groups),
       group_count: Int32(groups.count))
-  }
-
-  private static func failure(
-    _ stage: Int32, _ number: Int32, _ path: String, _ directory: String?
-  ) -> Failure {
-    switch UInt32(stage) {
-    case CARILLON_STAGE_GROUP.rawValue:
-      return Failure(what: "cannot enter the attempt's control group", number: number)
-    case CARILLON_STAGE_DESCRIPTORS.rawValue:
-      return Failure(what: "cannot hand over descriptors", number: number)
-    case CARILLON_STAGE_DIRECTORY.rawValue:
-      return Failure(what: "cannot enter \(directory ?? "")", number: number)
-    case CARILLON_STAGE_LIMIT.rawValue:
-      return Failure(what: "cannot set a resource limit", number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == EACCES:
-      return Failure(what: "\(path) is not executable (chmod +x it)", number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == ENOEXEC:
-      return Failure(
-        what: "\(path) is neither a program nor a script with a first line such as #!/bin/sh",
-        number: number)
-    case CARILLON_STAGE_EXEC.rawValue where number == ENOENT:
-      let what =
-        unsafe access(path, F_OK) == 0
-        ? "the interpreter in the first line of \(path) does not exist" : "\(path) does not exist"
-      return Failure(what: what, number: number)
-    case CARILLON_STAGE_EXEC.rawValue:
-      return Failure(what: "cannot run \(path)", number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue where number == ENOSPC:
-      return Failure(
-        what: "cannot make namespaces for the handler, as user.max_user_namespaces is reached",
-        number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue where number == ENOSYS:
-      return Failure(
-        what: "cannot make namespaces for the handler, which needs Linux 5.12", number: number)
-    case CARILLON_STAGE_NAMESPACE.rawValue:
-      return Failure(what: "cannot make namespaces for the handler", number: number)
-    case CARILLON_STAGE_LANDLOCK.rawValue:
-      return Failure(what: "cannot use Landlock, which needs Linux 5.19", number: number)
-    case CARILLON_STAGE_RIGHTS.rawValue:
-      return Failure(what: "cannot set the handler's user and rights", number: number)
-    default: return Failure(what: "cannot make a process", number: number)
-    }
   }
 }
 
 /// Copies of values for C. They are freed with their owner.
 @unsafe private final class CMemory {
   private var blocks: [UnsafeMutableRawPointer] = unsafe []
+  var plan: (() throws(Kernel.Failure) -> Confinement.Plan)?
 
   func array<Value>(_ values: [Value]) -> UnsafePointer<Value> {
     let copy = UnsafeMutablePointer<Value>.allocate(capacity: values.count)

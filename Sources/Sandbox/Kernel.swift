@@ -231,6 +231,16 @@ enum Kernel {
   static var processID: Int32 { getpid() }
   static var isRoot: Bool { geteuid() == 0 }
 
+  /// Runs `lookUp`, and repeats it with the file access of `user` if it finds nothing. A file server
+  /// that squashes root shows a user's files only to that user.
+  static func reaching<Value>(as user: HostUser?, _ lookUp: () -> Value?) -> Value? {
+    if let value = lookUp() { return value }
+    guard let user else { return nil }
+    carillon_access_files_as(user.id, user.group)
+    defer { carillon_access_files_as(0, getegid()) }
+    return lookUp()
+  }
+
   static func becomeSupervisor() -> Int32 { carillon_become_supervisor() }
   static func ignoreBrokenPipes() { carillon_ignore_broken_pipes() }
 
@@ -256,9 +266,7 @@ enum Kernel {
     switch unsafe carillon_read_end(report, &end) {
     case 1: return end
     case 0: return nil
-    default:
-      (end.exit_code, end.signal) = (-1, SIGKILL)
-      return end
+    default: return .killed
     }
   }
 
@@ -320,5 +328,14 @@ enum Kernel {
   static func variable(_ name: String) -> String? {
     guard let value = unsafe getenv(name) else { return nil }
     return unsafe name + "=" + String(cString: value)
+  }
+}
+
+extension carillon_end {
+  /// The end of a handler that was killed without a report from its keeper.
+  static var killed: carillon_end {
+    var end = carillon_end()
+    (end.exit_code, end.signal) = (-1, SIGKILL)
+    return end
   }
 }

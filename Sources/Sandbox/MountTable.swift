@@ -11,7 +11,17 @@ struct MountTable {
     var place: Bytes
     /// Whether mounts below it reach other namespaces.
     var isShared = false
+    var type = ""
+
+    var path: String { place.isEmpty ? "/" : String(decoding: place, as: UTF8.self) }
+    /// Whether a server or a program has to answer for this file system, so that access may hang.
+    var mayHang: Bool { !place.isEmpty && !MountTable.localTypes.contains(type) }
   }
+
+  private static let localTypes: Set = [
+    "bcachefs", "btrfs", "devtmpfs", "erofs", "exfat", "ext2", "ext3", "ext4", "f2fs", "jfs",
+    "overlay", "proc", "ramfs", "squashfs", "sysfs", "tmpfs", "vfat", "xfs", "zfs",
+  ]
 
   /// A mount comes after the one that contains it.
   let entries: [Entry]
@@ -27,7 +37,10 @@ struct MountTable {
       return Entry(
         device: Bytes(fields[2]), root: MountTable.path(fields[3]),
         place: MountTable.path(fields[4]),
-        isShared: fields.count > 6 && fields[6].starts(with: "shared:".utf8))
+        isShared: fields.count > 6 && fields[6].starts(with: "shared:".utf8),
+        type: String(
+          decoding: fields.drop { $0 != [UInt8(ascii: "-")] }.dropFirst().first ?? [], as: UTF8.self
+        ))
     }
   }
 
@@ -35,6 +48,9 @@ struct MountTable {
   func places(in folder: Bytes) -> [Bytes] {
     entries.map(\.place).filter { MountTable.isPath($0, in: folder) }
   }
+
+  /// The mount points of network shares, FUSE file systems and automounters.
+  var remoteMounts: [String] { entries.filter(\.mayHang).map(\.path) }
 
   /// The other paths that lead to `directory` or to a part of it, because its file system is
   /// mounted more than once, or that of a disk within it. Each comes with the path of the same thing

@@ -24,6 +24,9 @@ enum ProcessTable {
     var hasMainThread: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
     /// The state is that of the main thread, which may end before the others.
     var isAlive: Bool { hasMainThread || threads > 1 }
+    /// Whether it waits in the kernel where no signal reaches it, or only such threads of it can be
+    /// left after SIGKILL.
+    var isUninterruptible: Bool { state == UInt8(ascii: "D") || !hasMainThread }
   }
 
   /// The kernel's `PF_FORKNOEXEC`.

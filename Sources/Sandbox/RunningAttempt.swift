@@ -37,8 +37,14 @@ struct RunningAttempt {
 
   let start: HandlerStart
   /// The handler's pid. It is not reused as long as the keeper lives, unless the attempt waits for
-  /// its background processes.
-  let pid: Int32
+  /// its background processes. It is 0 while the attempt is `starting`.
+  var pid: Int32 = 0
+  /// Set until the handler runs its program, or has failed to.
+  var starting: ProcessStart?
+  /// Why the handler could not be started.
+  var refusal: String?
+  /// When its processes were first sent SIGKILL.
+  var killedAt: Monotonic?
   /// The parent of the handler and of all processes that it leaves. Everything below it belongs to
   /// this attempt. 0 once it has ended.
   var keeper: Int32
@@ -74,18 +80,20 @@ struct RunningAttempt {
 
   static let samplingInterval = Timeout.milliseconds(100)
   static let cleanUpInterval = Timeout.milliseconds(5)
+  /// How long the end of an attempt waits for killed processes that are stuck in the kernel.
+  static let stuckTime = Timeout.seconds(5)
   /// When a service is stopped, its processes are asked to end one after the other. If a handler
   /// ended as if it had been asked, its end is held back for this time, until the supervisor is
   /// asked too.
   static let terminationWindow = Timeout.milliseconds(250)
 
   init(
-    start: HandlerStart, pid: Int32, keeper: Int32, keeperReport: Int32, channels: [Channel],
+    start: HandlerStart, process: ProcessStart, keeperReport: Int32, channels: [Channel],
     memory: MemoryMeter, now: Monotonic
   ) {
     self.start = start
-    self.pid = pid
-    self.keeper = keeper
+    self.starting = process
+    self.keeper = process.child
     self.keeperReport = keeperReport
     self.began = now
     self.deadline = start.deadline
@@ -117,6 +125,11 @@ struct RunningAttempt {
       phase = .finishing(Finishing(quietTime: quietTime, deadline: killAt, now: now))
     case .finishing, .killed, .cleaningUp: beginCleanUp()
     }
+  }
+
+  /// Whether its processes should have died of SIGKILL by now.
+  func isOverdue(_ now: Monotonic) -> Bool {
+    killedAt.map { now >= $0 + RunningAttempt.stuckTime } ?? false
   }
 
   mutating func beginCleanUp() {

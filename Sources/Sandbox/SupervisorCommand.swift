@@ -114,10 +114,13 @@ extension HandlerStart {
     writer.texts(readable)
     writer.flag(waitsForBackground)
     writer.flag(isCommand)
+    writer.flag(directoryIsHome)
+    writer.text(programRole)
     writer.flag(sandbox != nil)
     if let sandbox {
       writer.texts(sandbox.writablePaths)
       writer.flag(sandbox.hasNetwork)
+      writer.texts(sandbox.writableRoots)
     }
     writer.flag(user != nil)
     if let user {
@@ -142,8 +145,11 @@ extension HandlerStart {
     readable = try reader.texts()
     waitsForBackground = try reader.flag()
     isCommand = try reader.flag()
+    directoryIsHome = try reader.flag()
+    programRole = try reader.text()
     if try reader.flag() {
       sandbox = try SandboxPolicy(writablePaths: reader.texts(), hasNetwork: reader.flag())
+      sandbox?.writableRoots = try reader.texts()
     }
     if try reader.flag() {
       user = try HostUser(

@@ -38,6 +38,7 @@ extension SupervisorLoop {
       }
       var spawn = Kernel.Spawn(
         arguments: start.arguments, environment: start.environment, directory: start.directory,
+        directoryIsOptional: start.directoryIsHome, programRole: start.programRole,
         descriptors: childDescriptors)
       spawn.environment.append("\(SupervisorID.variable)=\(identity.marker(start.attempt))")
       spawn.groups = try groups.make(start.attempt, start.limits)
@@ -60,11 +61,11 @@ extension SupervisorLoop {
       Kernel.setNonblocking(keeperReport)
       spawn.report = pipe.write
       let began = Kernel.now()
-      let (pid, keeper) = try Kernel.spawn(spawn)
+      let process = try Kernel.beginSpawn(spawn)
       let samplesMemory = start.limits.memory != .zero && !groups.limitsMemory
       (start.environment, start.secretFiles, start.descriptors) = ([], [:], [:])
       var attempt = RunningAttempt(
-        start: start, pid: pid, keeper: keeper, keeperReport: keeperReport, channels: channels,
+        start: start, process: process, keeperReport: keeperReport, channels: channels,
         memory: MemoryMeter(limit: samplesMemory ? start.limits.memory.rawValue : nil),
         now: began)
       attempt.secrets = secrets
@@ -73,13 +74,33 @@ extension SupervisorLoop {
         attempt.throttle = CPUThrottle(permille: start.limits.cpuPermille, now: began)
       }
       attempts.append(attempt)
-      report(.started(attempt: start.attempt, pid: pid))
     } catch {
       SharedMemorySecrets.remove(secrets)
       Kernel.close(keeperReport)
       for channel in channels { Kernel.close(channel.descriptor) }
       groups.remove(start.attempt)
       refuse(error.description)
+    }
+  }
+
+  /// Reports the attempts whose handlers now run their programs. One that has failed to start ends
+  /// like any other, and is then reported as refused.
+  mutating func readStarts() {
+    for place in attempts.indices {
+      guard var process = attempts[place].starting else { continue }
+      let (state, number) = (process.read(), attempts[place].start.attempt)
+      if case .pending = state {
+        attempts[place].starting = process
+        continue
+      }
+      (attempts[place].starting, attempts[place].pid) = (nil, process.pid)
+      guard attempts[place].phase == .running else { continue }
+      if case .failed(let failure) = state {
+        attempts[place].refusal = failure.description
+        continue
+      }
+      report(.started(attempt: number, pid: process.pid))
+      if let warning = process.warning { report(.warning(attempt: number, message: warning)) }
     }
   }
 
@@ -162,6 +183,8 @@ extension SupervisorLoop {
   /// Sends SIGTERM to the handler's process group, and SIGKILL after `grace`.
   mutating func stop(_ place: Int, _ reason: HandlerEndReason, grace: Timeout) {
     if case .finishing = attempts[place].phase { return attempts[place].beginCleanUp() }
+    // A handler that does not run yet has no use for a grace period.
+    if attempts[place].starting != nil { return kill(place, reason) }
     guard attempts[place].phase == .running else {
       // A second request may only shorten the remaining time.
       if case .stopping(let killAt) = attempts[place].phase {
@@ -192,6 +215,13 @@ extension SupervisorLoop {
       return
     case .killed: return
     }
+    let start = attempts[place].start
+    if attempts[place].starting != nil, Kernel.now() >= attempts[place].began + .seconds(1) {
+      let message =
+        "the attempt ended before its program had started: check whether a file system hangs on "
+        + "\(Kernel.hostName), such as that of \(start.directory) or \(start.arguments[0])"
+      report(.warning(attempt: start.attempt, message: message))
+    }
     attempts[place].phase = .killed
     sendKill(place, Kernel.now())
   }
@@ -199,6 +229,7 @@ extension SupervisorLoop {
   /// Sends SIGKILL to the handler and to all processes below its keeper.
   mutating func sendKill(_ place: Int, _ now: Monotonic) {
     let pid = attempts[place].pid
+    attempts[place].killedAt = attempts[place].killedAt ?? now
     groups.kill(attempts[place].start.attempt)
     let all = processes(of: place).map(\.pid) + groups.members(attempts[place].start.attempt)
     if !attempts[place].start.waitsForBackground { Kernel.killGroup(pid, SIGKILL) }
@@ -223,24 +254,55 @@ extension SupervisorLoop {
       || ProcessTable.children(of: attempts[place].keeper).count != children.count
   }
 
-  /// Kills the processes that the handler left. True once none is found.
+  /// The live processes that must be gone before the attempt ends.
   ///
   /// Each attempt's keeper adopts all orphans below it, so everything that the attempt started is
   /// in the tree below the keeper. A process directly below the supervisor that is neither a keeper
   /// nor a measurement has lost its keeper, and belongs to no attempt.
-  mutating func killRemaining(_ place: Int) -> Bool {
-    let attempt = attempts[place].start.attempt
+  private func remainingProcesses(_ place: Int) -> Set<Int32> {
     var found = Set(
-      groups.members(attempt).filter { ProcessTable.entry($0)?.isAlive ?? false })
+      groups.members(attempts[place].start.attempt).filter {
+        ProcessTable.entry($0)?.isAlive ?? false
+      })
     found.formUnion(processes(of: place).map(\.pid))
     for child in ProcessTable.children(of: identity.pid)
-    where !attempts.contains(where: { $0.keeper == child }) && !measurements.contains(child) {
+    where !attempts.contains(where: { $0.keeper == child }) && !measurements.contains(child)
+      && !abandoned.contains(child)
+    {
       found.formUnion(ProcessTable.tree(from: child).map(\.pid))
     }
-    groups.kill(attempt)
+    return found
+  }
+
+  /// Kills the processes that the handler left. True once none is found.
+  mutating func killRemaining(_ place: Int) -> Bool {
+    let found = remainingProcesses(place)
+    groups.kill(attempts[place].start.attempt)
     for pid in found { Kernel.kill(pid, SIGSTOP) }
     for pid in found { Kernel.kill(pid, SIGKILL) }
+    attempts[place].killedAt = attempts[place].killedAt ?? Kernel.now()
     attempts[place].survivors.formUnion(found)
     return found.isEmpty && !hasProcesses(place)
+  }
+
+  /// Stops waiting for killed processes that a hung file system keeps in the kernel. They die as
+  /// soon as their call returns, and run none of their own code before that. Returns whether only
+  /// such processes are left.
+  mutating func abandonStuckProcesses(_ place: Int, _ now: Monotonic) -> Bool {
+    guard attempts[place].isOverdue(now) else { return false }
+    if abandoned.contains(attempts[place].keeper) { return true }
+    let stuck = remainingProcesses(place)
+    guard !stuck.isEmpty, stuck.isSubset(of: attempts[place].survivors),
+      stuck.allSatisfy({ ProcessTable.entry($0)?.isUninterruptible ?? true })
+    else { return false }
+    abandoned.formUnion(stuck)
+    if attempts[place].keeper > 0 { abandoned.insert(attempts[place].keeper) }
+    attempts[place].survivors.subtract(stuck)
+    let pids = stuck.sorted().prefix(10).map(String.init).joined(separator: ", ")
+    let message =
+      "killed processes are stuck in the kernel on \(Kernel.hostName) (pid \(pids)), usually because "
+      + "a file system hangs; they will end when it answers or is unmounted by force"
+    report(.warning(attempt: attempts[place].start.attempt, message: message))
+    return true
   }
 }

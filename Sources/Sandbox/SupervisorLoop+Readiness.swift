@@ -6,6 +6,11 @@ extension SupervisorLoop {
     var features: Set<WorkerFeature> = [.scratch]
     var enforced = ["CPU time, open files and file size of each process"]
     var unenforced: [String] = []
+    if let problem = groups.problem, !groups.limitsMemory || !groups.limitsProcesses {
+      unenforced.append(
+        "\(SupervisorReport.controlGroups) (\(problem); for limits that the kernel enforces, start the "
+          + "worker alone in a delegated group, as systemd's Delegate=yes provides)")
+    }
     if groups.limitsMemory {
       features.insert(.memory)
       enforced.append("\(SupervisorReport.memoryLimit) by control group")

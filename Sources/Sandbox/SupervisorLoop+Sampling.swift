@@ -7,6 +7,11 @@ extension SupervisorLoop {
   /// Notes the attempt's memory, enforces the limits that no control group does, and checks whether
   /// a group's limit has already killed a part of the attempt.
   mutating func sample(_ place: Int, _ now: Monotonic) {
+    guard attempts[place].starting == nil else {
+      // The process is still a copy of the supervisor, whose memory is not the attempt's.
+      attempts[place].sampleAt = now + RunningAttempt.samplingInterval
+      return
+    }
     let (number, limits) = (attempts[place].start.attempt, attempts[place].start.limits)
     if limits.memory != .zero, groups.memoryKills(number) > 0 { return kill(place, .memory) }
     let tree = processes(of: place)

@@ -48,7 +48,9 @@ extension SupervisorLoop {
   /// Measures once more after the last process, so that the outcome does not depend on when the
   /// samples fell. True when that is done.
   mutating func hasFinalSpace(_ place: Int, _ now: Monotonic) -> Bool {
-    guard let meter = attempts[place].space, attempts[place].reason == nil, now < lease else {
+    guard let meter = attempts[place].space, attempts[place].reason == nil,
+      now < min(lease, attempts[place].deadline)
+    else {
       return true
     }
     if meter.child == nil, !meter.isFinal {

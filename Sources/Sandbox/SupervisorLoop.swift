@@ -28,6 +28,8 @@ struct SupervisorLoop {
   var attempts: [RunningAttempt] = []
   /// The children that measure memory or disk space, until they are reaped.
   var measurements: Set<Int32> = []
+  /// Killed processes of ended attempts that are still stuck in the kernel, until they are reaped.
+  var abandoned: Set<Int32> = []
   /// The time at which all attempts are killed unless the lease is renewed. Nothing starts before
   /// the first lease.
   var lease = Monotonic.zero
@@ -71,6 +73,7 @@ struct SupervisorLoop {
         }
       }
       reap()
+      readStarts()
       readMeasurements()
       readEnds()
       // Data that is not read in this turn can still be read in the next one.
@@ -92,11 +95,13 @@ struct SupervisorLoop {
     if !closing { watch(commands, POLLIN) }
     watch(signals, POLLIN)
     watch(timer, POLLIN)
-    for attempt in attempts where attempt.end == nil { watch(attempt.keeperReport, POLLIN) }
+    for attempt in attempts where attempt.end == nil {
+      watch(attempt.starting?.descriptor ?? attempt.keeperReport, POLLIN)
+    }
     for measurement in attempts.flatMap(\.measurements) { watch(measurement.answer, POLLIN) }
     if sent < outgoing.count { watch(reports, POLLOUT) }
     if hasRoom {
-      for attempt in attempts {
+      for attempt in attempts where attempt.starting == nil {
         for channel in attempt.channels
         where channel.descriptor >= 0 && attempt.readLimit(for: channel) > 0 {
           watch(channel.descriptor, POLLIN)
@@ -184,11 +189,13 @@ struct SupervisorLoop {
     while let pid = Kernel.reap() {
       if let place = attempts.firstIndex(where: { $0.keeper == pid }) { attempts[place].keeper = 0 }
       measurements.remove(pid)
+      abandoned.remove(pid)
     }
   }
 
   private mutating func readEnds() {
-    for place in attempts.indices where attempts[place].end == nil {
+    for place in attempts.indices
+    where attempts[place].end == nil && attempts[place].starting == nil {
       guard let end = Kernel.readEnd(attempts[place].keeperReport) else { continue }
       attempts[place].handlerEnded(end, now: Kernel.now())
     }
@@ -214,6 +221,9 @@ struct SupervisorLoop {
         } else {
           awaitRemaining(place, finishing)
         }
+      case .killed where attempt.isOverdue(now):
+        // The handler is stuck in the kernel, so its keeper reports nothing.
+        attempts[place].handlerEnded(.killed, now: now)
       case .killed:
         // The last signal may have come during a fork.
         if now >= attempt.sampleAt { sendKill(place, now) }
@@ -243,7 +253,7 @@ struct SupervisorLoop {
     let now = Kernel.now()
     for place in attempts.indices.reversed()
     where attempts[place].phase == .cleaningUp && now >= attempts[place].sampleAt {
-      guard killRemaining(place) else {
+      guard killRemaining(place) || abandonStuckProcesses(place, now) else {
         attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
         continue
       }
@@ -275,6 +285,9 @@ struct SupervisorLoop {
     func dropped(_ streams: Set<HandlerStream>) -> UInt64 {
       attempt.channels.filter { streams.contains($0.stream) }.reduce(0) { $0 + $1.dropped }
     }
+    if let refusal = attempt.refusal {
+      return report(.refused(attempt: attempt.start.attempt, message: refusal))
+    }
     let end = attempt.end
     let memoryKills = groups.memoryKills(attempt.start.attempt)
     report(
@@ -293,6 +306,7 @@ struct SupervisorLoop {
   /// Ends the keeper of an attempt that has no live processes.
   private mutating func release(_ attempt: RunningAttempt) {
     Kernel.close(attempt.keeperReport)
+    if let starting = attempt.starting { Kernel.close(starting.descriptor) }
     SharedMemorySecrets.remove(attempt.secrets)
     for measurement in attempt.measurements {
       Kernel.close(measurement.answer)
@@ -300,8 +314,9 @@ struct SupervisorLoop {
     }
     if attempt.keeper > 0 {
       Kernel.kill(attempt.keeper, SIGKILL)
-      // This takes no time, because the keeper only waits for the signal.
-      _ = Kernel.wait(attempt.keeper)
+      // This takes no time, because the keeper only waits for the signal. But the keeper of a
+      // sandbox cannot end before its stuck processes do.
+      if !abandoned.contains(attempt.keeper) { _ = Kernel.wait(attempt.keeper) }
     }
     // The dead processes that it held are now children of this process.
     reap()

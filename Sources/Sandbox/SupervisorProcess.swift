@@ -61,7 +61,7 @@ public final class SupervisorProcess {
               ).arguments,
             environment: environment,
             directory: "/", descriptors: [commandPipe.read, reportPipe.write, 2, -1, -1])
-        ).pid
+        )
       } catch {
         Kernel.close(commandPipe.write)
         Kernel.close(reportPipe.read)

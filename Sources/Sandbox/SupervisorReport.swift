@@ -9,6 +9,8 @@ public enum SupervisorReport: Hashable, Sendable {
   case started(attempt: UInt64, pid: Int32)
   /// The attempt was not started; one sentence says why.
   case refused(attempt: UInt64, message: String)
+  /// A line for the attempt's log about how it was started or ended.
+  case warning(attempt: UInt64, message: String)
   /// Bytes of a stream. `offset` is the position of the first one among all bytes that were kept.
   case output(attempt: UInt64, stream: HandlerStream, offset: UInt64, at: Instant, bytes: Bytes)
   /// The attempt and all its descendants have ended, and all its output was reported.
@@ -21,6 +23,8 @@ public enum SupervisorReport: Hashable, Sendable {
   /// The same for the CPU share and the sandbox.
   public static let cpuShare = "CPU share of the attempt"
   public static let sandbox = "sandbox"
+  /// How `ready` begins the entry that says why control groups limit nothing on this host.
+  public static let controlGroups = "control groups"
 
   public var encoded: Bytes {
     var writer = FrameWriter()
@@ -36,6 +40,10 @@ public enum SupervisorReport: Hashable, Sendable {
       writer.integer(pid)
     case .refused(let attempt, let message):
       writer.begin(3)
+      writer.integer(attempt)
+      writer.text(message)
+    case .warning(let attempt, let message):
+      writer.begin(6)
       writer.integer(attempt)
       writer.text(message)
     case .output(let attempt, let stream, let offset, let time, let bytes):
@@ -97,6 +105,7 @@ public enum SupervisorReport: Hashable, Sendable {
           droppedResult: try reader.integer(UInt64.self),
           droppedEvents: try reader.integer(UInt64.self),
           survivorsKilled: try reader.integer(UInt32.self)))
+    case 6: self = .warning(attempt: try reader.integer(UInt64.self), message: try reader.text())
     default: throw FrameError()
     }
     try reader.end()

@@ -7,6 +7,7 @@ import ServiceLifecycle
 import Synchronization
 import Telemetry
 import UnixSignals
+import Worker
 
 /// Runs a service and exits with the right status; all forms of the daemon use it.
 enum Daemon {
@@ -73,6 +74,8 @@ enum Daemon {
       switch error {
       case let failure as UsageFailure: failure
       case let end as NodeEnd: UsageFailure(end)
+      // The cause may pass, so a service manager should start the worker again.
+      case let failure as TrialFailure: UsageFailure(NodeEnd(.unavailable, failure.description))
       default: UsageFailure(.configuration, "\(error)")
       }
     (output.withLock { $0 } ?? makeOutput(.text)).writeLastLine(failure.description)

@@ -29,15 +29,20 @@ final class RunningWorker: Sendable {
     self.finished = finished
   }
 
+  /// - Parameter awaitsTrial: whether a failed trial attempt fails the start. A node does not ask for
+  ///   that, because the cluster needs its vote even if it can run no jobs.
   /// - Throws: if the worker's directory cannot be used or the supervisor cannot be started.
   static func start(
-    _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger
+    _ options: WorkerOptions, addresses: [Address], client: ClientOptions, logger: Logger,
+    awaitsTrial: Bool = false
   ) async throws -> RunningWorker {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let pool = NIOThreadPool(numberOfThreads: 1)
     pool.start()
     let loop = group.next()
     let finished = loop.makePromise(of: Void.self)
+    let trial = loop.makePromise(of: Void.self)
+    let running: RunningWorker
     do {
       let worker = try await loop.submit {
         var generator = SystemRandomNumberGenerator()
@@ -48,16 +53,25 @@ final class RunningWorker: Sendable {
           options: options, channel: channel, eventLoop: loop, pool: pool,
           unpacker: BundleReader.unpack, logger: logger)
         worker.onFinish = { finished.succeed() }
+        if awaitsTrial { worker.onTrial = { trial.completeWith($0) } } else { trial.succeed() }
         try worker.start()
         return NIOLoopBound(worker, eventLoop: loop)
       }.get()
-      return RunningWorker(worker, group, pool, finished)
+      running = RunningWorker(worker, group, pool, finished)
     } catch {
       finished.succeed()
+      trial.succeed()
       try? await pool.shutdownGracefully()
       try? await group.shutdownGracefully()
       throw error
     }
+    do {
+      try await trial.futureResult.get()
+    } catch {
+      await running.close()
+      throw error
+    }
+    return running
   }
 
   var eventLoop: any EventLoop { worker.eventLoop }

@@ -27,8 +27,8 @@ struct WorkerCommand: AsyncParsableCommand {
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --slots 8 --queue nightly --label rack=b4
         clusterd worker --endpoint 10.0.0.1:7600 --data w1 --tls-authority pki/authority.pem
 
-      Exit status: 0 after a stop; 64 a flag is wrong; 69 no node answers --check; 78 the \
-      certificates or the token cannot be used.
+      Exit status: 0 after a stop; 64 a flag is wrong; 69 a trial attempt failed, or no node answers \
+      --check; 78 the certificates or the token cannot be used.
       """)
 
   @Option(
@@ -84,7 +84,8 @@ struct WorkerCommand: AsyncParsableCommand {
   @Flag(help: "Read the token, and after it the authority's certificate, from standard input.")
   var credentialsStdin = false
 
-  @Flag(help: "Check the flags, and that a node answers and accepts the credentials. Run nothing.")
+  @Flag(
+    help: "Check the flags, run a trial attempt, and check that a node accepts the credentials.")
   var check = false
 
   @Option(help: ArgumentHelp("How long running attempts may take to end.", valueName: "seconds"))
@@ -163,7 +164,7 @@ struct WorkerCommand: AsyncParsableCommand {
   }
 
   private func checkCluster() async throws {
-    try WorkerSettings(worker, labels: label).checkHost()
+    try WorkerSettings(worker, labels: label).runTrialAttempt()
     let options = try PrivateDirectory.with { try connection(savingIn: $0).0 }
     let client = try await Client.connect(
       to: addresses, options: options, on: MultiThreadedEventLoopGroup.singleton.any())
@@ -225,7 +226,7 @@ struct WorkerService: Service {
     var options = options
     tracing.attach(to: &options)
     let worker = try await RunningWorker.start(
-      options, addresses: addresses, client: client, logger: logger)
+      options, addresses: addresses, client: client, logger: logger, awaitsTrial: true)
     logger.notice("worker", metadata: ["name": "\(options.name)", "slots": "\(options.capacity)"])
     let watching = certificates.map { certificates in Task { await certificates.run() } }
     Daemon.manager?.show("worker \(options.name), \(options.capacity) slots")

@@ -66,8 +66,11 @@ struct WorkerSettings {
     options.hidden += hidden
   }
 
-  /// For the commands that only check. A worker does this when it starts.
+  /// For `clusterd check`, which runs before each start of a node. A node starts even if no job can.
   func checkHost() throws {
     if rules.isolation == .sandbox { try PrivateDirectory.with { try rules.checkHost(in: $0) } }
   }
+
+  /// For `clusterd worker --check`. A worker does the same when it starts.
+  func runTrialAttempt() throws { try PrivateDirectory.with { try rules.runTrialAttempt(in: $0) } }
 }

@@ -63,7 +63,7 @@ struct IsolationTests {
 
     try host.prepare("ln -s nodes/n1 link")
     for (path, reason) in [
-      ("/srv/link", "leads to /srv/nodes/n1"), ("/srv/nodes/n2/log", "belongs to a node"),
+      ("/srv/link", "belongs to a node"), ("/srv/nodes/n2/log", "belongs to a node"),
       ("/srv/absent", "does not exist"), ("/", "would open"), ("/sys/fs", "would open"),
     ] {
       let attempt = try node.start("true") {
@@ -133,9 +133,23 @@ struct IsolationTests {
   @Test(.enabled(if: HostFiles.isDirectory("/etc/ssh"), "no ssh"))
   func settingsOfSSHBelongToTheHandler() throws {
     let folder = "/etc/ssh/ssh_config.d"
-    let setUp = "mount -t tmpfs none /etc/ssh && mkdir \(folder) && echo Port 7 > \(folder)/a.conf"
+    let setUp =
+      "mount -t tmpfs none /etc/ssh && mkdir \(folder) && echo Port 7 > \(folder)/a.conf"
+      + " && echo Include \(folder)/a.conf > /etc/ssh/ssh_config"
     let probes = ["grep 7 \(folder)/*.conf", "test -O \(folder)/a.conf"]
     #expect(try TestHost(.plain, setUp: setUp).node().succeeding(probes) { $0.place() } == probes)
+  }
+
+  /// While it is set up, a handler holds mounts of the host that have no covers.
+  @Test func noDescriptorOfTheStartServesAsADirectory() throws {
+    let node = try TestHost(.root, setUp: "mount --make-rshared /").node()
+    for number in 5...30 {
+      let attempt = try node.start("true") {
+        $0.place()
+        $0.directory = "/proc/self/fd/\(number)"
+      }
+      #expect(try node.refusal(of: attempt).hasPrefix("the directory"))
+    }
   }
 
   /// Like root in a container.

@@ -18,7 +18,7 @@ import Units
     "python3 -c 'import time; b = bytearray(\(mebibytes) << 20); time.sleep(9)'"
   }
 
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func memoryLimitAppliesToAllProcessesTogether(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     // Each process stays below the limit, and only their sum exceeds it.
@@ -63,7 +63,7 @@ import Units
     #expect(fixture.text(open.attempt, .output) == "32\n0\n")
   }
 
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func limitsProcesses(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     let script = "for i in $(seq 40); do sleep 9 & done; echo all; wait"
@@ -231,6 +231,7 @@ import Units
       survivorsKilled: 7)
     let reports: [SupervisorReport] = [
       .ready(enforced: ["a"], unenforced: []), .started(attempt: 1, pid: 2),
+      .warning(attempt: 1, message: "slow"),
       .refused(attempt: 1, message: "no"),
       .output(attempt: 1, stream: .events, offset: 9, at: Instant(microseconds: 8), bytes: [1, 2]),
       .ended(end),

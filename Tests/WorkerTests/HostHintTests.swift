@@ -9,6 +9,8 @@ import Testing
     arguments: [
       ("Bad owner or permissions on /var/lib/carillon/.ssh/config", "ssh -F"),
       ("sudo: a password is required", "cannot gain privileges"),
+      ("ping: => missing cap_net_raw+p capability or setuid?", "ping_group_range"),
+      ("ls: cannot access '/net/a': Too many levels of symbolic links", "automounted"),
       ("cp: error writing 'x': File too large", "fileBytes"), ("no such host", nil),
     ] as [(String, String?)])
   func errorExplainsALimitOfTheHost(_ line: String, _ hint: String?) throws {

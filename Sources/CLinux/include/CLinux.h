@@ -36,6 +36,7 @@ enum carillon_action {
   CARILLON_TAKE_PEER,     // before ISOLATE: keeps the peer group of the mount at `path`
   CARILLON_REJOIN,        // puts the mount at `path` back into that group
   CARILLON_MOUNT,         // mounts a new file system of `type` with the options `data`, into the slot
+  CARILLON_UNMOUNT,       // detaches what is mounted at `path`
   CARILLON_COVER_FILE,    // nobody can open the file at `path`
   CARILLON_SEAL,          // makes the slot's own mount read-only
   CARILLON_SEAL_ALL,      // makes every mount read-only and closes its devices
@@ -83,6 +84,8 @@ typedef struct carillon_spawn_t {
   char *const *arguments;    // ends with NULL
   char *const *environment;  // ends with NULL
   const char *directory;     // NULL: the caller's
+  bool directory_is_optional;  // if it cannot be entered, the process reports that and starts in /
+  bool directory_is_hidden;    // it counts as one that cannot be entered
   const int32_t *descriptors; // become 0 to 9; all others are closed; -1: closed
   char *const *groups;       // cgroup.procs files to enter, ends with NULL
   const struct carillon_limit *limits;
@@ -93,28 +96,50 @@ typedef struct carillon_spawn_t {
   bool waits_for_all;        // the keeper reports once all processes have ended
   bool resets_umask;         // to 022
   struct carillon_confinement confinement;
+  // If set, the new process calls this first, to complete its own copy of this struct. The function
+  // may wait for any file system without delaying the caller, which must have only one thread.
+  // It returns NULL, or a message that says why the process cannot start.
+  const char *(*plan)(struct carillon_spawn_t *spawn);
+  void *plan_context;
 } carillon_spawn_t;
 
-// The step at which starting a process failed, for the error message.
+// The subject of a `carillon_start_record`. From FORK on, it is the step that failed.
 enum carillon_stage {
-  CARILLON_STAGE_FORK = 1,
+  CARILLON_STAGE_PID,                 // `value` is the pid of the process
+  CARILLON_STAGE_OPTIONAL_DIRECTORY,  // like DIRECTORY, but the start goes on
+  CARILLON_STAGE_FORK,
+  CARILLON_STAGE_PLAN,  // the message follows the record
   CARILLON_STAGE_GROUP,
   CARILLON_STAGE_DESCRIPTORS,
-  CARILLON_STAGE_DIRECTORY,
+  CARILLON_STAGE_DIRECTORY,  // `value` is 0 if the directory is hidden
   CARILLON_STAGE_LIMIT,
   CARILLON_STAGE_EXEC,
+  CARILLON_STAGE_INTERPRETER,  // the program exists, but its interpreter does not
   CARILLON_STAGE_NAMESPACE,
   CARILLON_STAGE_LANDLOCK,
   CARILLON_STAGE_RIGHTS,
-  CARILLON_STAGE_FIRST_STEP,  // and one more for each further step
+  CARILLON_STAGE_MOUNT,  // the path of the step follows the record
 };
 
-// Starts a process in its own session with default signal handling. Returns its pid once execve has
-// succeeded. On failure returns -1, sets stage and error (an errno), and leaves no process behind.
+// What a new process reports about its start. Unless noted above, `value` is an errno.
+struct carillon_start_record {
+  int32_t stage;
+  int32_t value;
+};
+
+// Starts a process in its own session with default signal handling, and does not wait for it.
+// Returns the pid of the caller's new child, or -1 with errno.
 //
-// With a report, the process is started by a keeper, a child of the caller, whose pid is *keeper.
-// The keeper adopts all processes that the program leaves, and kills them if the caller dies.
-pid_t carillon_spawn(const carillon_spawn_t *spawn, pid_t *keeper, int32_t *stage, int32_t *error);
+// The process writes records to `progress`, the writing end of a close-on-exec pipe. So that pipe
+// ends when execve has succeeded, or after the record of a failure.
+//
+// With a report, the child is a keeper, which starts the process. The keeper adopts all processes
+// that the program leaves, and kills them if the caller dies.
+pid_t carillon_spawn(const carillon_spawn_t *spawn, int32_t progress);
+
+// Makes the calling thread of a root process access files as this user and group, or as root again
+// with 0 and 0. A file server that squashes root lets such a thread reach the user's files.
+void carillon_access_files_as(uint32_t user, uint32_t group);
 
 // How a process with a keeper ended.
 struct carillon_end {
@@ -201,6 +226,9 @@ typedef struct carillon_file_t {
 // Like stat, or like lstat if `follows` is false: returns 0, or -1 with errno.
 int32_t carillon_file(const char *path, bool follows, carillon_file_t *file);
 int32_t carillon_opened_file(int32_t descriptor, carillon_file_t *file);
+
+// Whether the file has this extended attribute.
+bool carillon_has_attribute(const char *path, const char *name);
 
 // Gives memory that the process has freed back to the kernel.
 void carillon_trim_memory(void);

@@ -134,7 +134,7 @@ extension Findings {
     return .warning(
       "no control groups on \(Findings.list(without.sorted())): memory and processes are only sampled, "
         + "and jobs with strict resources wait for another worker",
-      "run the worker as a user of its own in a systemd unit with Delegate=yes, or give its container "
-        + "a writable /sys/fs/cgroup")
+      "the worker's log says why; run it alone in a systemd unit with Delegate=yes, or give its "
+        + "container a writable /sys/fs/cgroup")
   }
 }

@@ -99,6 +99,7 @@ final class Compilations {
   func receive(_ report: SupervisorReport) -> Bool {
     switch report {
     case .started(let number, _) where running[number] != nil: break
+    case .warning(let number, _) where running[number] != nil: break
     case .output(let number, _, _, _, let bytes) where running[number] != nil:
       running[number]?.output += bytes
     case .refused(let number, let message) where running[number] != nil:

@@ -8,7 +8,8 @@ extension HandlerPlan {
   var isCommand: Bool { !launch.command.isEmpty }
   var shell: String { launch.shell.isEmpty ? "/bin/sh" : launch.shell }
 
-  /// Blocks on the disk.
+  /// Only the handler's own process looks at the shell, the directory and other paths that the job
+  /// names. They may lie on a file system that hangs, or that only the job's user can enter.
   func commandProgram() throws(HandlerProgram.Refusal) -> HandlerProgram {
     guard options.rules.runsCommands else {
       throw .init(description: "this worker runs no commands: see its --worker-commands")
@@ -36,35 +37,18 @@ extension HandlerPlan {
     guard program.hasPrefix("/") else {
       throw .init(description: "the \(role) \(program) is no absolute path")
     }
-    guard HostFiles.isFile(program), HostFiles.isExecutable(program) else {
-      throw .init(description: "the \(role) \(program) is no program on \(HostFiles.hostName)")
-    }
   }
 
-  /// Where the process starts; nil for its attempt's directory. Blocks on the disk.
-  func directory(home: String) throws(HandlerProgram.Refusal) -> (path: String, warning: String?)? {
+  /// Sets the directory in which the process starts, unless that is the attempt's own.
+  func chooseDirectory(of start: inout HandlerStart, home: String) throws(HandlerProgram.Refusal) {
     if !launch.directory.isEmpty {
-      guard let problem = problem(ofDirectory: launch.directory) else {
-        return (launch.directory, nil)
+      guard launch.directory.hasPrefix("/") else {
+        throw .init(description: "the directory \(launch.directory) is not an absolute path")
       }
-      throw .init(description: "the directory \(problem)")
+      start.directory = launch.directory
+    } else if isCommand {
+      (start.directory, start.directoryIsHome) = (home.hasPrefix("/") ? home : "/", true)
     }
-    guard isCommand else { return nil }
-    guard let problem = problem(ofDirectory: home) else { return (home, nil) }
-    // In the attempt's directory, a backup with a relative path would be written and then deleted.
-    return ("/", "the home directory \(problem), so the command starts in /")
-  }
-
-  private func problem(ofDirectory path: String) -> String? {
-    let host = HostFiles.hostName
-    guard path.hasPrefix("/"), let resolved = HostFiles.resolved(path) else {
-      return "\(path) does not exist on \(host), or is out of the worker's reach"
-    }
-    guard HostFiles.isDirectory(path) else { return "\(path) is a file on \(host)" }
-    let hidden =
-      hidesFiles ? (options.hidden + [options.directory]).compactMap(HostFiles.resolved) : []
-    return hidden.contains(where: resolved.isPath(within:))
-      ? "\(path) is hidden from jobs on \(host)" : nil
   }
 
   /// - Parameter allAsFiles: for a function, whose context reads them there.

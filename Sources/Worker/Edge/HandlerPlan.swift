@@ -12,8 +12,8 @@ struct HandlerPlan: Sendable {
   var options: WorkerOptions
   var deadline: Monotonic
   var shortPaths = ShortPaths()
-  /// Whether this host hides what `options` names.
-  var hidesFiles = false
+  /// Whether handlers outside a sandbox run in a user namespace.
+  var usesUserNamespace = false
   /// The values of the lease's secrets, by name.
   var secrets: [String: Bytes] = [:]
 
@@ -27,8 +27,12 @@ struct HandlerPlan: Sendable {
   }
 
   /// Prepares the attempt unless it has to wait for the compiler. Blocks on the disk.
-  func firstStep(_ scratch: ScratchSpace, _ store: BundleStore) throws -> Step {
-    let program = try program()
+  ///
+  /// - Parameter found: the result of `program`, if it is known already.
+  func firstStep(_ found: HandlerProgram?, _ scratch: ScratchSpace, _ store: BundleStore) throws
+    -> Step
+  {
+    let program = try found ?? program()
     // The worker's own handlers may change at any time, so their launcher compiles them.
     if case .function(let function) = program, function.runtime == .typescript, let bundle {
       let directory = store.compiledDirectory(of: function.file, inBundleAt: bundle)
@@ -49,6 +53,9 @@ struct HandlerPlan: Sendable {
     }
     return try HandlerProgram(name, in: root, named: bundle == nil ? root : "the bundle")
   }
+
+  /// Whether `program` reads the worker's directory of handlers, which may be on a network share.
+  var readsHandlersDirectory: Bool { !isCommand && bundle == nil && options.handlers != nil }
 
   private var name: String { lease.handlerPath.isEmpty ? lease.handler : lease.handlerPath }
 
@@ -87,12 +94,17 @@ struct HandlerPlan: Sendable {
     var variables = defaultVariables(of: start, in: scratch)
     for one in options.environment + launch.environment { variables[one.key] = one.value }
     variables.merge(attemptVariables(in: scratch)) { $1 }
-    let place = try directory(home: variables["HOME"] ?? "/")
-    if let place { start.directory = place.path }
+    try chooseDirectory(of: &start, home: variables["HOME"] ?? "/")
+    if case .script = program {
+      start.programRole = "script's interpreter"
+    } else if isCommand {
+      start.programRole = "shell"
+    }
     let isFunction = if case .function = program { true } else { false }
     try deliverSecrets(to: &start, &variables, in: scratch, allAsFiles: isFunction)
     start.environment = variables.map { "\($0)=\($1)" }.sorted()
-    return (start, program.warning ?? place?.warning)
+    let isBlind = usesUserNamespace && start.sandbox == nil
+    return (start, program.warning ?? (isBlind ? HostHint.blindTool(in: launch.command) : nil))
   }
 
   private func arguments(of program: HandlerProgram, _ compiled: String?, in scratch: String) throws

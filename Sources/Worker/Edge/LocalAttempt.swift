@@ -110,6 +110,7 @@ public struct LocalAttempt {
       case nil where HostFiles.reap(child: supervisor.pid):
         throw HandlerProgram.Refusal(description: "the handler's supervisor was killed")
       case .ready(_, let unenforced, _): self.unenforced = unenforced
+      case .warning(_, let message): warn(message)
       case .started, nil: break
       }
     }

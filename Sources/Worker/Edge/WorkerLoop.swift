@@ -23,7 +23,10 @@ public final class WorkerLoop {
   private let compilations: Compilations
   private let capabilities: CapabilityWatch
   private let requests: AttemptRequests
+  private let handlersDirectory: HandlersDirectoryReader
   private var scratch: ScratchSpace?
+  /// The trial attempt while it runs, and the supervisor's report that is held back until it ends.
+  private var trial: (attempt: TrialAttempt, ready: SupervisorReport)?
   private var state: WorkerState
   private var hello: Hello
   private var traces: AttemptTraces
@@ -38,6 +41,9 @@ public final class WorkerLoop {
   private var supervisorGeneration = 0
   /// Called once, on the loop, when a drain is over.
   public var onFinish: (() -> Void)?
+  /// Called once, on the loop, with the result of the first trial attempt. After a failure the worker
+  /// takes no work, and repeats the trial until it succeeds.
+  public var onTrial: ((Result<Void, any Error>) -> Void)?
 
   /// - Throws: if the options contradict each other, or if `options.directory` cannot be created or
   ///   cleared. Blocks on the disk, once.
@@ -63,6 +69,7 @@ public final class WorkerLoop {
       supervisor: supervisor, store: bundles, pool: pool, eventLoop: eventLoop, path: options.path)
     capabilities = CapabilityWatch(options, eventLoop: eventLoop)
     requests = AttemptRequests(channel, eventLoop: eventLoop)
+    handlersDirectory = HandlersDirectoryReader(eventLoop: eventLoop)
     try options.rules.checkHost(in: options.directory, supervisor: options.supervisor)
     for sentence in bundles.leftBehind { logger.warning("left behind: \(sentence)") }
     var settings = WorkerState.Settings()
@@ -98,7 +105,7 @@ public final class WorkerLoop {
   /// Ends everything at once: the supervisor kills what runs, and the cluster loses the session.
   public func close() {
     timer?.cancel()
-    _ = requests.abandon()
+    _ = requests.abandon() + handlersDirectory.abandon()
     cache.close()
     if let scratch {
       let directories = state.attempts.map { scratch.directory(of: $0.grant.token) }
@@ -133,12 +140,20 @@ public final class WorkerLoop {
   private func supervisorEnded() {
     supervisorGeneration += 1
     // The state ends these attempts like all others that the supervisor had.
-    for token in compilations.abandon() + requests.abandon() { preparing[token] = nil }
+    for token in compilations.abandon() + requests.abandon() + handlersDirectory.abandon() {
+      preparing[token] = nil
+    }
+    trial = nil
+    onTrial.take()?(.failure(TrialFailure("the supervisor of handlers ended")))
     feed(.supervisorEnded)
   }
 
   private func reported(_ report: SupervisorReport) {
     if compilations.receive(report) { return }
+    if let result = trial?.attempt.receive(report), let ready = trial.take()?.ready {
+      clear(TrialAttempt.number)
+      return trialEnded(result.mapError { $0 }, ready)
+    }
     guard case .ready(let enforced, let unenforced, let features) = report else {
       return feed(.report(report))
     }
@@ -172,33 +187,41 @@ public final class WorkerLoop {
     return warnings + ["handlers can read this node's key: \(remedy)"]
   }
 
-  /// Clears the scratch directory, to which no attempt writes any more. The state learns only
-  /// afterwards that the supervisor is ready, so that it takes no attempts before.
+  /// Clears the scratch directory, to which no attempt writes any more, and starts the trial attempt.
+  /// The state learns only afterwards that the supervisor is ready, so that it takes no attempts before.
   private func clearScratch(_ ready: SupervisorReport, _ generation: Int) {
     let root = options.directory + "/scratch"
-    let (shortPaths, logger) = (shortPaths, logger)
+    let (shortPaths, logger, rules) = (shortPaths, logger, options.rules)
     pool.runIfActive(eventLoop: eventLoop) {
       let space = try ScratchSpace(root: root)
       shortPaths.removeAll(in: root)
       if let text = shortPaths.warning(about: HandlerPlan.work, in: root) {
         logger.warning("\(text)")
       }
-      return space
+      return (space, try TrialAttempt(rules, in: space))
     }
     .assumeIsolated()
     .whenComplete { [weak self] result in
       guard let self, generation == supervisorGeneration else { return }
       switch result {
-      case .success(let space):
+      case .success(let (space, attempt)):
         scratch = space
         for sentence in space.leftBehind { logger.warning("left behind: \(sentence)") }
-        feed(.report(ready))
-      case .failure(let error):
-        logger.error("no attempt can run: \(error); tried again in five seconds")
-        eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) { [weak self] in
-          self?.clearScratch(ready, generation)
-        }
+        guard let attempt else { return trialEnded(.success(()), ready) }
+        trial = (attempt, ready)
+        for command in attempt.commands { supervisor.send(command) }
+      case .failure(let error): trialEnded(.failure(TrialFailure("\(error)")), ready)
       }
+    }
+  }
+
+  private func trialEnded(_ result: Result<Void, any Error>, _ ready: SupervisorReport) {
+    onTrial.take()?(result)
+    guard case .failure(let error) = result else { return feed(.report(ready)) }
+    logger.error("\(error); the worker takes no jobs, and tries again in five seconds")
+    eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) {
+      [weak self, generation = supervisorGeneration] in
+      if generation == self?.supervisorGeneration { self?.clearScratch(ready, generation) }
     }
   }
 
@@ -267,6 +290,7 @@ public final class WorkerLoop {
     if case .terminate(let token, _) = command, preparing[token] != nil {
       preparing[token] = true
       requests.stopWaiting(token)
+      handlersDirectory.stopWaiting(token)
       return compilations.stopWaiting(token)
     }
     supervisor.send(command)
@@ -294,7 +318,8 @@ public final class WorkerLoop {
       lease: traces.forHandler(lease), grant: grant,
       bundle: grant.bundle.isEmpty ? nil : bundles.directory(of: grant.bundle),
       options: options, deadline: deadline, shortPaths: shortPaths)
-    plan.hidesFiles = hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
+    plan.usesUserNamespace =
+      !HostFiles.isRoot && hello.isolation.contains { $0.hasPrefix(SupervisorReport.hiddenFiles) }
     preparing[grant.token] = false
     requests.resolve(lease, session: state.session, until: deadline) { [weak self] result in
       switch result {
@@ -336,8 +361,20 @@ public final class WorkerLoop {
   }
 
   private func prepare(_ plan: HandlerPlan, _ scratch: ScratchSpace) {
+    guard plan.readsHandlersDirectory else { return prepare(plan, nil, scratch) }
+    let token = plan.grant.token
+    handlersDirectory.findProgram(of: plan) { [weak self] result in
+      switch result {
+      case .success(let program): self?.prepare(plan, program, scratch)
+      case .failure(let error): self?.prepared(token, .failure(error))
+      }
+    }
+    if preparing[token] != false { handlersDirectory.stopWaiting(token) }
+  }
+
+  private func prepare(_ plan: HandlerPlan, _ program: HandlerProgram?, _ scratch: ScratchSpace) {
     let (token, store) = (plan.grant.token, bundles)
-    pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(scratch, store) }
+    pool.runIfActive(eventLoop: eventLoop) { try plan.firstStep(program, scratch, store) }
       .assumeIsolated()
       .whenComplete { [weak self] result in
         switch result {

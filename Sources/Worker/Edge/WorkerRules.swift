@@ -69,19 +69,44 @@ public struct WorkerRules: Sendable {
   public func checkHost(in directory: String, supervisor program: String = "/proc/self/exe") throws
   {
     guard isolation == .sandbox else { return }
+    try withSupervisor(program, in: directory) { _ in }
+  }
+
+  /// Like `checkHost`, but also runs the trial attempt of a worker's start. Blocks.
+  ///
+  /// - Parameter directory: an empty one, not that of a worker.
+  public func runTrialAttempt(in directory: String) throws {
+    try withSupervisor("/proc/self/exe", in: directory) { supervisor in
+      guard var trial = try TrialAttempt(self, in: ScratchSpace(root: directory + "/scratch"))
+      else { return }
+      for command in trial.commands { try supervisor.send(command) }
+      while let report = try supervisor.receive(within: TrialAttempt.timeout * 2) {
+        if let result = trial.receive(report) { return try result.get() }
+      }
+      throw TrialFailure("the supervisor does not answer")
+    }
+  }
+
+  /// Calls `body` with a supervisor that is ready. It uses no control groups, because a check does not
+  /// run in the worker's own group.
+  private func withSupervisor(
+    _ program: String, in directory: String, _ body: (SupervisorProcess) throws -> Void
+  ) throws {
     let supervisor = try SupervisorProcess(
-      program: program, directory: directory, controlGroups: false)
+      program: program, directory: directory, controlGroups: false, isolates: isolation != .off)
     defer {
       supervisor.close()
       supervisor.wait()
     }
-    var reason = "the supervisor does not answer"
-    if case .ready(_, let unenforced, let features) = try supervisor.receive(within: .seconds(60)) {
-      if features.contains(.sandbox) { return }
-      reason = unenforced.first { $0.hasPrefix(SupervisorReport.sandbox) } ?? "sandbox"
+    guard
+      case .ready(_, let unenforced, let features) = try supervisor.receive(within: .seconds(90))
+    else { throw TrialFailure("the supervisor does not answer") }
+    if isolation == .sandbox, !features.contains(.sandbox) {
+      let reason = unenforced.first { $0.hasPrefix(SupervisorReport.sandbox) } ?? "sandbox"
+      throw WorkerOptions.Conflict(
+        description: "--worker-isolation sandbox cannot be enforced on this host: \(reason)")
     }
-    throw WorkerOptions.Conflict(
-      description: "--worker-isolation sandbox cannot be enforced on this host: \(reason)")
+    try body(supervisor)
   }
 
   // MARK: Leases
@@ -102,7 +127,7 @@ public struct WorkerRules: Sendable {
     return user
   }
 
-  /// Nil leaves the job the host. Blocks on the disk.
+  /// Nil leaves the job the host. The supervisor checks the writable paths.
   func sandbox(of lease: Lease) throws(HandlerProgram.Refusal) -> SandboxPolicy? {
     let launch = lease.launch ?? Launch()
     if case .unrecognized(let number) = launch.isolation {
@@ -111,22 +136,9 @@ public struct WorkerRules: Sendable {
     guard launch.isolation == .sandbox || isolation == .sandbox else { return nil }
     // A job that did not ask for a sandbox had no reason to ask for the network.
     var policy = SandboxPolicy(
+      writablePaths: launch.writablePaths,
       hasNetwork: launch.isolation != .sandbox || lease.resources?.network == true)
-    let roots = writableRoots.isEmpty && isolation != .sandbox ? ["/"] : writableRoots
-    for path in launch.writablePaths {
-      guard path.hasPrefix("/"), let resolved = HostFiles.resolved(path) else {
-        throw .init(
-          description: "the writable path \(path) does not exist on \(HostFiles.hostName)")
-      }
-      guard roots.contains(where: resolved.isPath(within:)) else {
-        let allowed = roots.isEmpty ? "nothing" : roots.joined(separator: ", ")
-        throw .init(
-          description:
-            "this worker does not let jobs write \(path): its --worker-writable allows \(allowed)"
-        )
-      }
-      policy.writablePaths.append(resolved.isEmpty ? "/" : resolved)
-    }
+    policy.writableRoots = writableRoots.isEmpty && isolation != .sandbox ? ["/"] : writableRoots
     return policy
   }
 }

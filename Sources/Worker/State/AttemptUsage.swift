@@ -16,7 +16,7 @@ struct AttemptUsage: Hashable, Sendable {
 extension AttemptUsage {
   init(_ ended: HandlerExit, of grant: Grant, unenforcedByHost: [String]) {
     // An attempt that needs a sandbox does not start without one.
-    var unneeded = [SupervisorReport.sandbox]
+    var unneeded = [SupervisorReport.sandbox, SupervisorReport.controlGroups]
     if !grant.limits.contains(.memory) { unneeded.append(SupervisorReport.memoryLimit) }
     if !grant.limits.contains(.cpu) { unneeded.append(SupervisorReport.cpuShare) }
     if !grant.limits.contains(.processes) { unneeded.append("processes of the attempt") }

@@ -9,9 +9,26 @@ enum HostHint {
   static let privileges =
     "sudo and su cannot gain privileges in every job: give the job a \"user\", which a worker allows "
     + "with --worker-users"
+  private static let withoutNamespace =
+    "run the job on a root worker with a \"user\", or start this worker with --worker-isolation none"
   static let owners =
-    "where a node's files are hidden from handlers, root's files seem to belong to nobody, and ssh "
-    + "refuses them: give this one to the worker's user, or name another one with 'ssh -F'"
+    "in a job of a worker that is not root, other users' files seem to belong to nobody, and ssh "
+    + "refuses them: name another file with 'ssh -F', \(withoutNamespace)"
+  static let ping =
+    "ping gains no capability in this job: allow its group in the sysctl net.ipv4.ping_group_range"
+  static let automount =
+    "if this is an automounted directory and the job has a sandbox, name the directory in the job's "
+    + "command or in a variable, so that it is mounted before the start"
+
+  /// A warning if the command names a tool that inspects processes, for a job in a user namespace.
+  /// There these tools do not fail, but find nothing.
+  static func blindTool(in command: String) -> String? {
+    let words = command.split { !$0.isLetter && $0 != "-" }
+    return ["start-stop-daemon", "fuser", "lsof"].first { words.contains($0[...]) }.map {
+      "\($0) cannot inspect processes outside this job, and may take a running program for stopped: "
+        + withoutNamespace
+    }
+  }
 
   /// Returns the error that people see: `lastLine`, the last line on standard error, with a hint if
   /// one is known. Nil if there is nothing to say.
@@ -26,6 +43,12 @@ enum HostHint {
       hint = privileges
     } else if lastLine.hasPrefix("Bad owner or permissions on ") {
       hint = owners
+    } else if lastLine.hasPrefix("ping"),
+      ["cap_net_raw", "Operation not permitted"].contains(where: lastLine.contains)
+    {
+      hint = ping
+    } else if lastLine.contains("Too many levels of symbolic links") {
+      hint = automount
     }
     let lastLine = String(lastLine.prefix(1_000))
     guard let hint else { return lastLine.isEmpty ? nil : lastLine }

@@ -150,6 +150,9 @@ extension WorkerState {
     case .started(let token, _):
       guard let place = place(token) else { return }
       attempts[place].lastActivity = now
+    case .warning(let token, let message):
+      guard let place = place(token), attempts[place].phase == .running else { return }
+      attempts[place].log.addSystemLine("warning: \(message)", at: wall, now: now)
     case .refused(let token, let message):
       guard let place = place(token), attempts[place].phase == .running else { return }
       actions.append(.clear(token: token))

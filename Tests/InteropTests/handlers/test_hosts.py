@@ -43,13 +43,15 @@ class Host(NodeCase):
         eventually("the worker's features", self.features)
 
     def features(self):
-        workers = self.api.ok("GET", "/workers").get("workers", [{}])
+        workers = self.api.ok("GET", "/workers").get("workers") or [{}]
         return workers[0].get("capabilities", {}).get("features")
 
     def submit(self, command, **fields):
         self.count += 1
         job = {"name": f"job{self.count}", "command": command, "directory": "/"} | fields
-        self.api.ok("POST", "/jobs", {key: value for key, value in job.items() if value})
+        self.api.ok(
+            "POST", "/jobs", {key: value for key, value in job.items() if value is not None}
+        )
         return self.execute(job["name"])
 
     def log(self, execution):
@@ -93,17 +95,17 @@ class Shares(Host):
             ("true", {"directory": None, "environment": {"HOME": data}}, start),
             ("true", {"shell": f"{data}/sh"}, start),
             (f"ls {data}", {}, stuck),
-            (None, {"directory": None, "handler": "a.sh"}, ""),
+            (None, {"directory": None, "handler": "a.sh", "retries": 0}, ""),
         ]
         if "sandbox" in self.features():
             cases += [("true", {"isolation": "SANDBOX", "writablePaths": [data]}, start)]
-        limit = {"timeout": "4s", "killGrace": "1s"}
+        limit = {"timeout": 4000}
         hung = [self.submit(command, **fields, **limit) for command, fields, _ in cases]
         self.assertEqual(self.printed("echo done"), "done")
         for execution, (command, fields, warning) in zip(hung, cases, strict=True):
             with self.subTest(command=command, fields=fields):
                 end = self.ended(execution)
-                self.assertEqual(end["state"], "TIMED_OUT", end)
+                self.assertEqual(end["state"], "TIMEOUT", end)
                 self.assertIn(warning, self.log(execution))
         # The processes that stay behind delay no later attempt, and are not blamed on it.
         self.assertEqual(self.printed("echo done"), "done")
@@ -136,7 +138,7 @@ class Programs(Host):
     def test_a_users_watchdog_sees_its_daemon(self):
         self.start_worker("--worker-users", "daemon")
         self.assertIn("already running", self.printed(self.watchdog(), user="daemon"))
-        # The worker is another user's process, so it stays closed.
+        # Its parent belongs to root, and stays closed.
         self.assertEqual(self.printed("ls /proc/$PPID/root 2>/dev/null || echo no"), "no")
 
     def test_a_plain_worker_without_isolation_shows_the_daemon(self):

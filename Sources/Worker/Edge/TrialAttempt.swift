@@ -1,0 +1,63 @@
+import Messages
+import Sandbox
+import Units
+
+/// The reason why this host cannot start even an empty command.
+public struct TrialFailure: Error, CustomStringConvertible {
+  public let description: String
+
+  init(_ cause: String) {
+    description = "a trial attempt failed, so no job can run on \(HostFiles.hostName): \(cause)"
+  }
+}
+
+/// An empty command that a worker runs before it takes any work, with the user, isolation and control
+/// groups that jobs get. A host that cannot start jobs would otherwise take them all and fail them.
+struct TrialAttempt: Sendable {
+  /// Tokens count up from 1, and compilations count down from the maximum.
+  static let number: UInt64 = 1 << 63
+  static let timeout = Timeout.minutes(1)
+
+  private var start: HandlerStart
+  private var output: Bytes = []
+
+  /// Nil on a host without a shell, where only programs can run. Blocks on the disk.
+  init?(_ rules: WorkerRules, in scratch: ScratchSpace) throws {
+    guard HostFiles.isFile("/bin/sh") else { return nil }
+    start = HandlerStart(
+      attempt: TrialAttempt.number, arguments: ["/bin/sh", "-c", ":"], environment: [],
+      directory: "/",
+      scratch: try scratch.make(TrialAttempt.number),
+      deadline: BootClock.now + TrialAttempt.timeout,
+      grace: .zero)
+    start.user = try rules.user(of: Launch())
+    start.sandbox = try rules.sandbox(of: Lease())
+    (start.isCommand, start.beyondLease) = (true, TrialAttempt.timeout)
+    start.limits.output = .kibibytes(1)
+  }
+
+  /// The supervisor starts attempts only under a lease. The trial's own ends right after the start,
+  /// so that it covers no real attempt.
+  var commands: [SupervisorCommand] {
+    [.lease(until: start.deadline), .start(start), .lease(until: BootClock.now)]
+  }
+
+  /// Returns the result once the trial has ended. Ignores reports about other attempts.
+  mutating func receive(_ report: SupervisorReport) -> Result<Void, TrialFailure>? {
+    switch report {
+    case .output(TrialAttempt.number, _, _, _, let bytes): output += bytes
+    case .refused(TrialAttempt.number, let message): return .failure(TrialFailure(message))
+    case .ended(let exit) where exit.attempt == TrialAttempt.number:
+      if exit.reason == .exited, exit.exitCode == 0 { return .success(()) }
+      let end =
+        exit.reason == .timedOut
+        ? "did not end within \(TrialAttempt.timeout)"
+        : exit.signal == 0
+          ? "ended with exit code \(exit.exitCode)" : "was killed by signal \(exit.signal)"
+      let lines = String(decoding: output, as: UTF8.self).split(separator: "\n")
+      return .failure(TrialFailure((["/bin/sh \(end)"] + lines).joined(separator: "; ")))
+    default: break
+    }
+    return nil
+  }
+}
