@@ -273,7 +273,7 @@ let package = Package(
     tests("JobImportTests", ["JobImport", "Cron", "Messages", "Units"]),
     tests("CronTests", ["TestKit", "Cron", "Units"], exclude: ["Cases", "Zones"]),
     tests(
-      "StateMachineTests", ["StateMachine", "ReleasedLog", "Messages", "Units"],
+      "StateMachineTests", ["TestKit", "StateMachine", "ReleasedLog", "Messages", "Units"],
       exclude: ["Released"]),
     .target(
       name: "ReleasedLog", dependencies: ["StateMachine", "Messages", "Units"],
@@ -287,10 +287,10 @@ let package = Package(
     tests("SchedulerTests", ["TestKit", "Scheduler", "StateMachine", "Cron", "Messages", "Units"]),
     tests(
       "ReplicaTests",
-      ["Replica", "Simulator", "Checkers", "Raft", "StateMachine", "Messages", "Units"]),
+      ["TestKit", "Replica", "Simulator", "Checkers", "Raft", "StateMachine", "Messages", "Units"]),
     tests(
       "SimulatorTests",
-      ["Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
+      ["TestKit", "Simulator", "Checkers", "Replica", "Raft", "StateMachine", "Journal", "Units"]),
     tests("SystemClockTests", ["SystemClock", "Units"]),
     tests("StorageTests", ["TestKit", "Storage", "Journal", "Units"]),
     tests(
@@ -330,7 +330,7 @@ let package = Package(
     tests(
       "TelemetryTests",
       ["TestKit", "Telemetry", "SystemClock", "Units", logging, metrics, http1] + nio),
-    tests("FunctionsTests", ["Functions", "Sandbox", "Units"]),
+    tests("FunctionsTests", ["TestKit", "Functions", "Sandbox", "Units"]),
     tests("NoticesTests", ["Notices", "Messages", "Units"]),
     tests("ArchivesTests", ["TestKit", "Archives", "Units"]),
     tests("SandboxTests", ["TestKit", "CLinux", "Sandbox", "SandboxHost", "Units"]),
@@ -362,7 +362,7 @@ let package = Package(
       ] + nio),
     tests(
       "ClientTests",
-      ["NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio
+      ["TestKit", "NetworkTestKit", "Client", "GRPC", "Certificates", "Messages", "Units"] + nio
     ),
     tests(
       "GatewayTests",
@@ -370,7 +370,7 @@ let package = Package(
         "TestKit", "NetworkTestKit", "Gateway", "Client", "GRPC", "Certificates", "Messages",
         "Units", logging,
       ] + http + nio),
-    tests("ConsoleTests", ["Console", "Messages", "Units"]),
+    tests("ConsoleTests", ["TestKit", "Console", "Messages", "Units"]),
     tests(
       "WorkerTests",
       [
@@ -388,7 +388,7 @@ let package = Package(
     tests(
       "CheckersTests", ["TestKit", "Checkers", "Cron", "Messages", "Units"], exclude: ["Cases"]),
     tests("FaultLabTests", ["TestKit", "FaultLab", "Checkers", "GRPC", "Units"] + nio),
-    tests("TidyTests", []),
+    tests("TidyTests", ["TestKit"]),
     tests(
       "ProcessTests",
       [
@@ -447,6 +447,8 @@ if let target = Context.environment["CARILLON_ONLY_TARGET"] {
     roots.split(separator: " ").flatMap { root in
       root == "tests"
         ? package.targets.filter(\.isTest).map(\.name)
-        : (package.products.first { $0.name == root } as? Product.Library)?.targets ?? [String(root)]
+        : (package.products.first { $0.name == root } as? Product.Library)?.targets ?? [
+          String(root)
+        ]
     })
 }

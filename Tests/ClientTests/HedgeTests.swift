@@ -1,6 +1,7 @@
 import GRPC
 import NIOCore
 import NIOPosix
+import TestKit
 import Testing
 import Units
 
@@ -34,6 +35,7 @@ import Units
   }
 
   @Test(
+    .tags(.timingSensitive),
     arguments: [
       ([], 0), ([49], 0), ([400], 800), ([400, 90], 180), ([400, 2], 0), ([60_000], 5_000),
     ]
@@ -93,7 +95,8 @@ import Units
     try await group.shutdownGracefully()
   }
 
-  @Test func asksFurtherAddressesWhileNodesAreSilent() async throws {
+  @Test(.tags(.timingSensitive))
+  func asksFurtherAddressesWhileNodesAreSilent() async throws {
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()
     let box = try await loop.submit { NIOLoopBound(Nodes(), eventLoop: loop) }.get()

@@ -1,10 +1,11 @@
 import Synchronization
+import TestKit
 import Testing
 import Units
 
 @testable import Console
 
-@Suite struct SharedResultsTests {
+@Suite(.tags(.waits)) struct SharedResultsTests {
   private struct Refused: Error {}
 
   private final class Maker: Sendable {

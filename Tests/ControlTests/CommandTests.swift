@@ -1,5 +1,6 @@
 import ArgumentParser
 import GRPC
+import TestKit
 import Testing
 
 @testable import Control
@@ -34,6 +35,14 @@ import Testing
   }
 
   @Test(arguments: leaves.map(\.words))
+  func helpIsNotTakenForAValue(_ words: [String]) throws {
+    let leaf = try #require(CommandTests.leaves.first { $0.words == words })
+    let parsed = try leaf.command.parseAsRoot(["--help"])
+    #expect(type(of: parsed).configuration.commandName == "help")
+  }
+
+  /// Parsing from the root is slow, and takes the same path for every command.
+  @Test(arguments: Sample.oneIn(16, of: leaves.map(\.words)))
   func helpExitsWithSuccess(_ words: [String]) {
     do {
       var command = try Clusterctl.parseAsRoot(words + ["--help"])

@@ -1,12 +1,13 @@
 import GRPC
 import Messages
+import TestKit
 import Testing
 import Units
 
 @testable import Control
 
 /// Which address `clusterctl console` opens, and with what.
-@Suite struct ConsoleTests {
+@Suite(.tags(.waits)) struct ConsoleTests {
   /// A cluster whose n2 answers.
   final class StandIn: ConsoleSource {
     var status = ClusterStatus(leader: "n1", node: "n2")

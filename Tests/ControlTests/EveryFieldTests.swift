@@ -42,21 +42,46 @@ import Units
     for excluded in EveryField.excluded.keys { #expect(all.contains { $0.isOrIsIn(excluded) }) }
   }
 
+  /// The words that remove a job's field, or switch it off.
+  private func clearingWords(for leaf: MessageType.Leaf) throws -> [String] {
+    let row = try #require(JobOptions.rows.first { $0.path == leaf.path })
+    if leaf.field.kind == .bool { return ["--no-\(row.flag)"] }
+    return row.clearFlag.map { ["--\($0)"] } ?? ["--\(row.flag)", ""]
+  }
+
+  @Test func parserReadsEveryFlagOfAJobAsTheTableDoes() async throws {
+    let leaves = EveryField.leaves(of: Job.self).filter { $0.path != "name" }
+    func expectSame(_ parsed: GivenFields, _ typed: GivenFields) {
+      #expect(parsed.paths.sorted() == leaves.map(\.path).sorted())
+      for leaf in leaves { #expect(parsed[leaf.path] == typed[leaf.path], "\(leaf.path)") }
+    }
+    let setting = try leaves.flatMap { try words(for: $0, in: JobOptions.rows) }
+    expectSame(
+      try await JobCreate.asyncParse(["j"] + setting).settings.given,
+      try FieldFlags<JobOptions>(typed: setting).given)
+    for words in [setting, try leaves.flatMap(clearingWords)] {
+      expectSame(
+        try await JobUpdate.asyncParse(["j"] + words).settings.given,
+        try FieldFlags<Updating<JobOptions>>(typed: words).given)
+    }
+  }
+
   @Test func everyFieldOfAJobIsSetClearedAndShown() async throws {
+    var creating = try await JobCreate.asyncParse(["j", "--handler", "h"])
+    var updating = try await JobUpdate.asyncParse(["j"])
     for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
       let words = try words(for: leaf, in: JobOptions.rows)
-      let job = try await JobCreate.asyncParse(["j", "--handler", "h"] + words).definition()
+      creating.settings = try FieldFlags(typed: ["--handler", "h"] + words)
+      let job = try await creating.definition()
       #expect(job.name == "j")
       try expect(leaf, in: job)
-      let update = try await JobUpdate.asyncParse(["j"] + words).request(for: Job(name: "j"))
+      updating.settings = try FieldFlags(typed: words)
+      let update = try await updating.request(for: Job(name: "j"))
       try expect(leaf, in: try #require(update.job))
       #expect(update.updateMask == StatedJob.mask(for: [leaf.path]))
 
-      let row = try #require(JobOptions.rows.first { $0.path == leaf.path })
-      let clearing =
-        leaf.field.kind == .bool
-        ? ["--no-\(row.flag)"] : row.clearFlag.map { ["--\($0)"] } ?? [words[0], ""]
-      let cleared = try await JobUpdate.asyncParse(["j"] + clearing).request(for: job)
+      updating.settings = try FieldFlags(typed: clearingWords(for: leaf))
+      let cleared = try await updating.request(for: job)
       #expect(cleared.updateMask.contains(leaf.path))
       let left = try EveryField.value(at: leaf.path, in: try #require(cleared.job))
       #expect(

@@ -13,6 +13,8 @@ import Units
   }
 
   @Test func everyFieldIsSetShownAndSpeltAsAFlag() async throws {
+    var update = try await JobUpdate.asyncParse(["j"])
+    var allWords: [String] = []
     for leaf in EveryField.leaves(of: Job.self) where leaf.path != "name" {
       let (text, json) = EveryField.sample(for: leaf)
       let stored = Job(
@@ -27,14 +29,19 @@ import Units
       #expect(shown?.filter { !$0.isWhitespace } == text)
 
       let line = JobEditor.command(Command("job update", "j"), values).text
-      let words = line.split(separator: " ").dropFirst(3).map { String($0.filter { $0 != "'" }) }
-      let update = try await JobUpdate.asyncParse(words)
+      let words = line.split(separator: " ").dropFirst(4).map { String($0.filter { $0 != "'" }) }
+      #expect(line.hasPrefix("clusterctl job update j "))
+      allWords += words
+      update.settings = try FieldFlags(typed: words)
       #expect(update.settings.given.paths == [leaf.path], "\(line)")
       // The command names a file, which the person has to write.
       guard leaf.path != "payload_schema" else { continue }
       let sent = try #require(try await update.request(for: stored).job)
       #expect(try EveryField.value(at: leaf.path, in: sent) == json, "\(line)")
     }
+    // The parser also refuses any word that the table does not know.
+    let parsed = try await JobUpdate.asyncParse(["j"] + allWords)
+    #expect(parsed.settings.given.paths.count == EveryField.leaves(of: Job.self).count - 1)
   }
 
   @Test func everyFieldIsExported() throws {

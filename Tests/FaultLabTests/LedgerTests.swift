@@ -7,7 +7,7 @@ import Units
 
 /// A run records in its ledger what it creates. The next run undoes what a killed run left behind,
 /// but leaves the ledger of a live one alone.
-struct LedgerTests {
+@Suite(.tags(.waits)) struct LedgerTests {
   private let directory: TemporaryDirectory
   private var folder: String { directory.path }
 

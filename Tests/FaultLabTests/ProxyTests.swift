@@ -2,13 +2,14 @@ import GRPC
 import NIOCore
 import NIOPosix
 import Synchronization
+import TestKit
 import Testing
 import Units
 
 @testable import FaultLab
 
 /// What a proxy between a client and an echo server does to each direction of a link.
-struct ProxyTests {
+@Suite(.tags(.waits)) struct ProxyTests {
   /// Sends back what it receives.
   private final class Echo: ChannelInboundHandler {
     typealias InboundIn = ByteBuffer
@@ -76,7 +77,8 @@ struct ProxyTests {
   private static let toServer = [LabNetwork.Link(from: 0, to: 1)]
   private static let toClient = [LabNetwork.Link(from: 1, to: 0)]
 
-  @Test func delaysOnlyTheChosenDirection() async throws {
+  @Test(.tags(.timingSensitive))
+  func delaysOnlyTheChosenDirection() async throws {
     try await withEchoServer { server in
       let (channel, stream) = try await server.dial()
       var answers = stream.makeAsyncIterator()
@@ -115,7 +117,8 @@ struct ProxyTests {
     }
   }
 
-  @Test func forwardsThrottledBytesAtOnceWhenHealed() async throws {
+  @Test(.tags(.timingSensitive))
+  func forwardsThrottledBytesAtOnceWhenHealed() async throws {
     try await withEchoServer { server in
       let (channel, stream) = try await server.dial()
       var answers = stream.makeAsyncIterator()

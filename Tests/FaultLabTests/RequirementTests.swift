@@ -7,7 +7,7 @@ import Units
 @testable import FaultLab
 
 /// Checks that a run makes before it starts, and which exit statuses of its nodes it accepts.
-struct RequirementTests {
+@Suite(.tags(.waits)) struct RequirementTests {
   private let directory: TemporaryDirectory
   private var folder: String { directory.path }
 

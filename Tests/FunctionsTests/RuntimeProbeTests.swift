@@ -1,9 +1,10 @@
 import Functions
 import Sandbox
+import TestKit
 import Testing
 import Units
 
-@Suite struct RuntimeProbeTests {
+@Suite(.tags(.waits)) struct RuntimeProbeTests {
   private func install(_ name: String, _ script: String, in folder: String) throws {
     try HostFiles.remove("\(folder)/\(name)")
     // Through a shell, since a file that this process has open for writing cannot be run.
@@ -40,7 +41,8 @@ import Units
     }
   }
 
-  @Test func programThatHangsIsKilled() {
+  @Test(.tags(.timingSensitive))
+  func programThatHangsIsKilled() {
     #expect(
       HostProgram.run(["/bin/sleep", "600"], environment: [], within: .milliseconds(50)) == nil)
   }

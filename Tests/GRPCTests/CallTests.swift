@@ -1,5 +1,6 @@
 import GRPC
 import NIOCore
+import TestKit
 import Testing
 import Units
 
@@ -90,7 +91,7 @@ struct CallTests {
     }
   }
 
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func deadlineEndsACallOnBothSides(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { fixture in
       _ = try await fixture.unary("/t.T/Echo")

@@ -55,7 +55,8 @@ struct HandshakeQueueTests {
   /// Other tests may take the processor at the same time, so one good round of several is enough.
   /// The queue lets the timer run after each eighth handshake. Without it the server answers all
   /// clients before it comes to the timer.
-  @Test func manyHandshakesDelayATimerByLittle() async throws {
+  @Test(.tags(.latency, .timingSensitive))
+  func manyHandshakesDelayATimerByLittle() async throws {
     let (server, _) = try TLSTests.options(client: .nobody)
     let hello = try HandshakeQueueTests.clientHello()
     try await LoopbackFixture.run(server) { fixture in

@@ -2,6 +2,7 @@ import Dispatch
 import NIOCore
 import NIOPosix
 import Synchronization
+import TestKit
 import Testing
 
 @testable import GRPC
@@ -9,7 +10,8 @@ import Testing
 struct HostLookupsTests {
   private let loop = MultiThreadedEventLoopGroup.singleton.any()
 
-  @Test func aNameThatHangsDelaysNoOtherAndIsAskedOnce() async throws {
+  @Test(.tags(.timingSensitive))
+  func aNameThatHangsDelaysNoOtherAndIsAskedOnce() async throws {
     let answers = DispatchSemaphore(value: 0)
     let asked = Mutex<[String]>([])
     let lookups = HostLookups { address in

@@ -1,5 +1,6 @@
 import HTTP2
 import NIOCore
+import TestKit
 import Testing
 import Units
 
@@ -124,7 +125,7 @@ struct LifecycleTests {
 
   /// An idle connection that the server ends is not replaced at once. The next call must still
   /// connect without waiting for the back-off.
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func callAfterAnIdleConnectionEndedConnectsAtOnce(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.maxAge = .milliseconds(1)
@@ -161,7 +162,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func drainEndsCallsAfterItsGraceTime(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.drainGrace = .milliseconds(50)
@@ -178,7 +179,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func callsWithWaitForReadyWaitForTheServer(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { (fixture) async throws -> Void in
       // A port that was free a moment ago.
@@ -217,7 +218,7 @@ struct LifecycleTests {
 
   /// The first message of `Flood` fills the window of a client that does not read. The second one
   /// fills the call's queue, and no other may follow.
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func serverWaitsForASlowReader(_ security: TestSecurity) async throws {
     try await LoopbackFixture.run(security: security) { (fixture) async throws -> Void in
       let count = NIOLoopBoundBox.makeBoxSendingValue(0, eventLoop: fixture.loop)
@@ -290,7 +291,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func unreadResponsesEndTheConnection(_ security: TestSecurity) async throws {
     var options = ServerOptions()
     options.maxUnread = .milliseconds(100)
@@ -314,7 +315,7 @@ struct LifecycleTests {
     }
   }
 
-  @Test(arguments: TestSecurity.allCases)
+  @Test(.tags(.timingSensitive), arguments: TestSecurity.allCases)
   func tooManyPingsDoubleTheKeepaliveInterval(_ security: TestSecurity) async throws {
     var options = ClientOptions()
     options.keepalive = .milliseconds(100)

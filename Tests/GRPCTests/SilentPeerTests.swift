@@ -1,5 +1,6 @@
 import NIOCore
 import NIOPosix
+import TestKit
 import Testing
 import Units
 
@@ -29,7 +30,7 @@ struct SilentPeerTests {
   }
 
   /// The stall timeout is longer than `eventually` waits.
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func serverStopsBeforeTheStallTimeout(drains: Bool) async throws {
     var options = ServerOptions()
     options.drainGrace = .milliseconds(50)

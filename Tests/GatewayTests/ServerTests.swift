@@ -134,7 +134,8 @@ import Units
     }
   }
 
-  @Test func silentStreamGetsCommentsAndOutlastsTheIdleTime() async throws {
+  @Test(.tags(.timingSensitive))
+  func silentStreamGetsCommentsAndOutlastsTheIdleTime() async throws {
     try await ServerTests.run {
       $0.heartbeat = .milliseconds(100)
       $0.idleTime = .seconds(1)

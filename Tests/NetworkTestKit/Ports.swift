@@ -6,11 +6,13 @@ import Synchronization
 
 /// Ports without a listener, below the range that the system gives to clients.
 package enum Ports {
-  /// Each lane of `tools/test` has its own range, because the port of a node that is down looks free.
-  private static let first =
-    ProcessInfo.processInfo.environment["CARILLON_TEST_LANE"] == "2" ? 26_000 : 20_000
-  private static let size = 6_000
-  private static let next = Mutex<Int>(Int(ProcessInfo.processInfo.processIdentifier % 600) * 10)
+  /// Each test process of `tools/test` has its own range, because the port of a node that is down
+  /// looks free.
+  private static let first = 20_000 + (lane - 1) % 12 * size
+  private static let lane =
+    ProcessInfo.processInfo.environment["CARILLON_TEST_LANE"].flatMap { Int($0) } ?? 1
+  private static let size = 1_000
+  private static let next = Mutex<Int>(Int(ProcessInfo.processInfo.processIdentifier % 100) * 10)
 
   package static func free(_ count: Int) async throws -> [Address] {
     var found: [Address] = []

@@ -168,7 +168,8 @@ struct ClusterTests {
     try await host.shutDown()
   }
 
-  @Test func nodeWithoutAClusterRefusesCallsAtOnce() async throws {
+  @Test(.tags(.timingSensitive))
+  func nodeWithoutAClusterRefusesCallsAtOnce() async throws {
     let host = try NodeHost(threads: 2, services: ClusterTests.serve)
     // Nothing listens there.
     let nowhere = Address(host: "127.0.0.1", port: 1)

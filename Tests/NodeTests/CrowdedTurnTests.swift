@@ -3,6 +3,7 @@ import Messages
 import NIOCore
 import Raft
 import Replica
+import TestKit
 import Testing
 import Units
 
@@ -42,7 +43,8 @@ struct CrowdedTurnTests {
     }
   }
 
-  @Test(arguments: Crowd.allCases) func leaderKeepsItsFollowers(_ crowd: Crowd) async throws {
+  @Test(.tags(.timingSensitive), arguments: Crowd.allCases)
+  func leaderKeepsItsFollowers(_ crowd: Crowd) async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }

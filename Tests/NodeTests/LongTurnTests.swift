@@ -3,6 +3,7 @@ import Glibc
 import NIOCore
 import Raft
 import Replica
+import TestKit
 import Testing
 import Units
 
@@ -10,7 +11,8 @@ import Units
 
 /// An event loop that is busy for longer than the timeouts of others.
 struct LongTurnTests {
-  @Test func leaderKeepsItsFollowersDuringALongTurn() async throws {
+  @Test(.tags(.timingSensitive))
+  func leaderKeepsItsFollowersDuringALongTurn() async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }
@@ -38,7 +40,8 @@ struct LongTurnTests {
   }
 
   /// As when a virtual machine with all nodes is paused, or their common disk blocks their page faults.
-  @Test func leaderStaysIfAllLoopsAreBlockedBetweenTurns() async throws {
+  @Test(.tags(.timingSensitive))
+  func leaderStaysIfAllLoopsAreBlockedBetweenTurns() async throws {
     let cluster = try await NodeCluster.start(3) {
       $0.replica.raft.electionTimeout = .milliseconds(1_500)
     }

@@ -24,7 +24,8 @@ struct YieldTests {
     }
   }
 
-  @Test func loopPollsItsSocketsBetweenPartsOfALongBacklog() async throws {
+  @Test(.tags(.latency, .timingSensitive))
+  func loopPollsItsSocketsBetweenPartsOfALongBacklog() async throws {
     let host = try NodeHost(threads: 2, services: ClusterTests.serve)
     var options = host.options("n1", founds: true)
     // The first run writes nothing to the store, so the second one must apply everything again.

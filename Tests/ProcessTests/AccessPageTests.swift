@@ -5,7 +5,7 @@ import Units
 
 /// Access control as operators use it: the commands of `docs/access.md`.
 extension ProcessTests {
-  @Suite struct AccessPageTests {
+  @Suite(.tags(.withoutLoad)) struct AccessPageTests {
     @Test func commandsOfThePageSucceedAndNoTokenIsStored() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("access").run(

@@ -8,7 +8,7 @@ import Units
 
 /// `clusterd check` says what a start would say, and changes nothing.
 extension ProcessTests {
-  @Suite struct CheckTests {
+  @Suite(.tags(.withoutLoad)) struct CheckTests {
     let directory: TemporaryDirectory
     var data: String { directory.path + "/d" }
 

@@ -8,7 +8,7 @@ import Testing
 import Units
 
 extension ProcessTests {
-  @Suite struct DoctorTests {
+  @Suite(.tags(.withoutLoad)) struct DoctorTests {
     /// The exit status, and each finding's verdict and words by `node/check`.
     private func doctor(_ cluster: LiveCluster) async throws -> (Int32?, [String: String]) {
       let (status, text) = try await cluster.ctl("doctor", "-o", "json")

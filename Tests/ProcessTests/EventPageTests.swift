@@ -3,7 +3,7 @@ import Testing
 
 /// Runs the commands of `docs/events.md` and `docs/consumers.md`, and checks what their text says.
 extension ProcessTests {
-  @Suite struct EventPageTests {
+  @Suite(.tags(.withoutLoad)) struct EventPageTests {
     /// For each block after the first: the keys that it prints, in order, and other texts.
     private typealias Output = (keys: [Int]?, texts: [String])
 

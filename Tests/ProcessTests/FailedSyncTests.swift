@@ -6,7 +6,7 @@ import Testing
 
 /// After a failed sync the content of the disk is unknown, whichever file it was for.
 extension ProcessTests {
-  @Suite struct FailedSyncTests {
+  @Suite(.tags(.withoutLoad)) struct FailedSyncTests {
     /// One node whose syncs can fail, and a copy of its data after a clean stop.
     private struct Setup {
       let directory: TemporaryDirectory

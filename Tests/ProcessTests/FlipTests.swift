@@ -13,7 +13,7 @@ import Units
 /// serve. The node then returns and answers correctly, or exits and names the damaged place.
 /// `tools/flips` tries thousands of offsets within one process.
 extension ProcessTests {
-  @Suite struct FlipTests {
+  @Suite(.tags(.fullOnly)) struct FlipTests {
     static let environment = ProcessInfo.processInfo.environment
     static let seed = Seed.chosen ?? 1
     /// By default each class of file once.

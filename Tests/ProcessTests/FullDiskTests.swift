@@ -9,7 +9,9 @@ import Units
 
 extension ProcessTests {
   /// Nodes whose disks are full, on small file systems of their own.
-  @Suite(.enabled(if: SmallDisk.areAllowed, "needs the right to mount")) struct FullDiskTests {
+  @Suite(
+    .enabled(if: SmallDisk.areAllowed, "needs the right to mount"), .tags(.underLoad, .fullOnly))
+  struct FullDiskTests {
     static let disk = """
       "disk": {"segment": 9437184, "tail": 4194304, "flush": 4194304, "flushMilliseconds": 1000,
       "low": 25165824, "critical": 12582912, "reserve": 4194304},

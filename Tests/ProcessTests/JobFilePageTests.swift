@@ -3,7 +3,7 @@ import Testing
 
 /// `job export` and `job apply` as operators use them: the commands of `docs/job-files.md`.
 extension ProcessTests {
-  @Suite struct JobFilePageTests {
+  @Suite(.tags(.withoutLoad)) struct JobFilePageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("job-files").run(

@@ -9,7 +9,7 @@ import Units
 /// Under load, the leader is killed or stopped, or all three nodes are killed at once. Afterwards
 /// everything acknowledged exists exactly once.
 extension ProcessTests {
-  @Suite struct LeaderTests {
+  @Suite(.tags(.underLoad)) struct LeaderTests {
     static let rate = 300
 
     @Test func losesNothingIfTheLeaderIsKilled() async throws {

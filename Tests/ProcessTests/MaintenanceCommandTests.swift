@@ -5,7 +5,7 @@ import Testing
 
 /// Commands that scripts chain: their exit status and their streams have to be right.
 extension ProcessTests {
-  @Suite struct MaintenanceCommandTests {
+  @Suite(.tags(.withoutLoad)) struct MaintenanceCommandTests {
     private static let script = #"""
       set -eux -o pipefail
       status() { local wanted=$1 got=0; shift; "$@" || got=$?; [ $got = "$wanted" ]; }

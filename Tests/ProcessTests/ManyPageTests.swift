@@ -3,7 +3,7 @@ import Testing
 
 /// Lists, operations and figures as operators use them: the commands of `docs/many.md`.
 extension ProcessTests {
-  @Suite struct ManyPageTests {
+  @Suite(.tags(.withoutLoad)) struct ManyPageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("many").run(

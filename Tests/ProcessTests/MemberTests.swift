@@ -12,7 +12,7 @@ import Units
 /// Members change under load, by the commands that operators type. Nothing is lost or doubled, and
 /// no client sees an error.
 extension ProcessTests {
-  @Suite struct MemberTests {
+  @Suite(.tags(.underLoad, .fullOnly)) struct MemberTests {
     @Test func replacesADeadNodeUnderLoad() async throws {
       try await LiveCluster.run(spare: 1) { cluster in
         try await cluster.makeJob("load", queue: "load")

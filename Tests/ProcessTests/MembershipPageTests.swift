@@ -5,7 +5,7 @@ import Testing
 
 /// Runs the commands of `docs/membership.md`, as `OperationsTests` does for its page.
 extension ProcessTests {
-  @Suite struct MembershipPageTests {
+  @Suite(.tags(.withoutLoad)) struct MembershipPageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let page = try ManualPage("membership")
       #expect(page.blocks.count == 6)

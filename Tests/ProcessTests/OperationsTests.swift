@@ -7,7 +7,7 @@ import Testing
 
 /// Runs the commands that `docs/operations.md` tells operators to type.
 extension ProcessTests {
-  @Suite struct OperationsTests {
+  @Suite(.tags(.withoutLoad)) struct OperationsTests {
     @Test func commandsOfThePageSucceed() async throws {
       let page = try ManualPage("operations")
       #expect(page.blocks.count == 10)

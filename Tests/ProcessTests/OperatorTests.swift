@@ -7,7 +7,7 @@ import Testing
 /// Operator commands against real nodes with workers. A name finds the right execution, and a
 /// command that waits says for what.
 extension ProcessTests {
-  @Suite struct OperatorTests {
+  @Suite(.tags(.withoutLoad)) struct OperatorTests {
     static let manifest = """
       {"name": "ops", "version": "1", "capabilities": {"jobs": {"handlers": [
         {"name": "exportreports", "handler": "right.sh", "retries": 0},

@@ -8,7 +8,7 @@ import Units
 
 /// Developers who work as root do not notice what works only for root.
 extension ProcessTests {
-  @Suite struct OtherUserTests {
+  @Suite(.tags(.withoutLoad)) struct OtherUserTests {
     /// What runs a program as another user than root. Only root has to switch.
     static let switching =
       getuid() == 0

@@ -15,7 +15,7 @@ import Units
 /// `tools/powercut` makes the file systems and says where they are; without it these tests are
 /// skipped.
 extension ProcessTests {
-  @Suite struct PowerCutTests {
+  @Suite(.tags(.powerCuts)) struct PowerCutTests {
     static let environment = ProcessInfo.processInfo.environment
     static let base = environment["CARILLON_POWERCUT_DIR"]
     static let rounds = environment["CARILLON_POWERCUT_ROUNDS"].flatMap { Int($0) } ?? 2

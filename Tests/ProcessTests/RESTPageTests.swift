@@ -3,7 +3,7 @@ import Testing
 
 /// The REST API as its manual shows it: the commands of `docs/rest.md`.
 extension ProcessTests {
-  @Suite struct RESTPageTests {
+  @Suite(.tags(.withoutLoad)) struct RESTPageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("rest").run(

@@ -3,7 +3,7 @@ import Testing
 
 /// Runs the commands of `docs/schedules.md`.
 extension ProcessTests {
-  @Suite struct SchedulePageTests {
+  @Suite(.tags(.withoutLoad)) struct SchedulePageTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let page = try ManualPage("schedules")

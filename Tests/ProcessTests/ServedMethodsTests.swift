@@ -10,7 +10,7 @@ import Testing
 import Units
 
 extension ProcessTests {
-  @Suite struct ServedMethodsTests {
+  @Suite(.tags(.withoutLoad)) struct ServedMethodsTests {
     @Test func everyMethodIsServed() async throws {
       let directory = try TemporaryDirectory()
       let address = try #require(try await Ports.free(1).first)

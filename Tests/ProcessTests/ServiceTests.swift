@@ -8,7 +8,7 @@ import Units
 
 /// `clusterd` under a service manager, which mock sockets stand in for.
 extension ProcessTests {
-  @Suite struct ServiceTests {
+  @Suite(.tags(.withoutLoad)) struct ServiceTests {
     @Test func nodeAndWorkerNotifyAndLogToTheJournal() async throws {
       let directory = try TemporaryDirectory()
       let address = try #require(try await Ports.free(1).first)

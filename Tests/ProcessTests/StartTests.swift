@@ -11,7 +11,7 @@ import Units
 
 /// A node that cannot start says why in one sentence and exits with the matching status.
 extension ProcessTests {
-  @Suite struct StartTests {
+  @Suite(.tags(.withoutLoad)) struct StartTests {
     /// Runs a start that must fail within ten seconds. Returns the exit status and the last line of
     /// output.
     private func refused(

@@ -3,7 +3,7 @@ import Testing
 
 /// Runs the commands of `docs/tutorial.md`, and checks what its text says about their output.
 extension ProcessTests {
-  @Suite struct TutorialTests {
+  @Suite(.tags(.smoke)) struct TutorialTests {
     @Test func commandsOfThePageSucceed() async throws {
       let directory = try TemporaryDirectory()
       let parts = try await ManualPage("tutorial").run(

@@ -6,7 +6,7 @@ import Units
 
 /// Handlers that report invalid data.
 extension ProcessTests {
-  @Suite struct WrongReportTests {
+  @Suite(.tags(.underLoad)) struct WrongReportTests {
     static let manifest = """
       {"name": "reports", "version": "1.0.0", "capabilities": {"jobs": {"handlers": [
         {"name": "wrong", "handler": "jobs/wrong.sh", "timeout": 20000, "retries": 0},
@@ -31,7 +31,8 @@ extension ProcessTests {
       esac
       """#
 
-    @Test func invalidReportsFailOnlyTheirAttempt() async throws {
+    @Test(.tags(.timingSensitive))
+    func invalidReportsFailOnlyTheirAttempt() async throws {
       try await LiveCluster.run(workers: 2) { cluster in
         let folder = cluster.directory.path + "/reports"
         try FileManager.default.createDirectory(

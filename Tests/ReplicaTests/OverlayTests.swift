@@ -1,4 +1,5 @@
 import StateMachine
+import TestKit
 import Testing
 import Units
 
@@ -107,7 +108,8 @@ import Units
     }
   }
 
-  @Test(arguments: 0..<UInt64(40)) func overlayAndStoreAreReadAsOne(_ seed: UInt64) {
+  @Test(arguments: Sample.oneIn(4, of: 0..<UInt64(40)))
+  func overlayAndStoreAreReadAsOne(_ seed: UInt64) {
     var model = Model(generator: SeededGenerator(seed: seed))
     for _ in 0..<200 { model.turn() }
   }

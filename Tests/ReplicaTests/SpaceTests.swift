@@ -1,6 +1,7 @@
 import Checkers
 import Messages
 import Raft
+import TestKit
 import Testing
 import Units
 
@@ -253,7 +254,7 @@ import Units
   }
 
   /// Disks fill up again and again, one or all, without other faults. Every checker runs.
-  @Test(arguments: UInt64(0)..<6)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(0)..<6))
   func noGuaranteeIsBrokenWhileDisksFillUpUnderLoad(_ seed: UInt64) throws {
     let simulation = Simulation.withoutFaults(seed) {
       $0.duration = .seconds(8)

@@ -1,4 +1,5 @@
 import Foundation
+import TestKit
 import Testing
 import Units
 
@@ -39,7 +40,8 @@ import Units
     #expect(try fixture.run("true") { $0.limits.finishing = Self.long }.exitCode == 0)
   }
 
-  @Test(arguments: ["exec sleep 50", "while :; do echo on; sleep 0.01; done"])
+  @Test(
+    .tags(.timingSensitive), arguments: ["exec sleep 50", "while :; do echo on; sleep 0.01; done"])
   func killsADaemonThatStays(_ daemon: String) throws {
     let fixture = try SupervisorFixture()
     let end = try fixture.run("setsid sh -c '\(daemon)' & echo $! >&2") {
@@ -53,7 +55,7 @@ import Units
 
   enum Cause: CaseIterable { case lease, cancellation, deadline, workerEnd }
 
-  @Test(arguments: Cause.allCases)
+  @Test(.tags(.timingSensitive), arguments: Cause.allCases)
   func endsEarly(_ cause: Cause) throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start("setsid sleep 50 & echo $$ $!") {

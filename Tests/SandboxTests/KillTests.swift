@@ -1,4 +1,5 @@
 import Foundation
+import TestKit
 import Testing
 import Units
 
@@ -42,7 +43,7 @@ import Units
     #expect(!pids.contains { SupervisorFixture.isAlive($0) })
   }
 
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func killsAllProcessesAtTheDeadline(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     let (attempt, pids) = try processTree(fixture, "trap '' TERM; while :; do sleep 1; done")
@@ -80,7 +81,8 @@ import Units
     #expect(!pids.contains { SupervisorFixture.isAlive($0) })
   }
 
-  @Test func sendsSIGTERMBeforeSIGKILL() throws {
+  @Test(.tags(.timingSensitive))
+  func sendsSIGTERMBeforeSIGKILL() throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start(
       "trap 'echo bye; exit 9' TERM; echo up; while :; do sleep 0.02; done")
@@ -93,7 +95,8 @@ import Units
     #expect(end.wall < .seconds(5))
   }
 
-  @Test func killsAfterTheGraceTimeOfATimeout() throws {
+  @Test(.tags(.timingSensitive))
+  func killsAfterTheGraceTimeOfATimeout() throws {
     let fixture = try SupervisorFixture()
     let attempt = try fixture.start("trap '' TERM; echo up; while :; do sleep 0.02; done") {
       $0.grace = .milliseconds(150)
@@ -107,7 +110,8 @@ import Units
     #expect(BootClock.now - deadline >= .milliseconds(150))
   }
 
-  @Test func killsAStoppedHandler() throws {
+  @Test(.tags(.timingSensitive))
+  func killsAStoppedHandler() throws {
     let fixture = try SupervisorFixture()
     let end = try fixture.run("kill -STOP $$") {
       $0.deadline = BootClock.now + .milliseconds(100)

@@ -1,3 +1,4 @@
+import TestKit
 import Testing
 import Units
 
@@ -62,7 +63,7 @@ import Units
     #expect(end.peakMemory > .mebibytes(60) && end.peakMemory < .mebibytes(512))
   }
 
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func reportsWhatAllProcessesUsed(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     // Nobody waits for these two. One ends before the handler, and the other one is killed after it.

@@ -1,4 +1,5 @@
 import Sandbox
+import TestKit
 import Testing
 import Units
 
@@ -39,7 +40,8 @@ import Units
   }
 
   /// The handler waits in a write that nobody reads, and must end all the same.
-  @Test func endsAHandlerThatIsBlockedInAWrite() throws {
+  @Test(.tags(.timingSensitive))
+  func endsAHandlerThatIsBlockedInAWrite() throws {
     let fixture = try SupervisorFixture()
     for script in ["exec yes", "trap '' TERM; exec yes"] {
       let attempt = try fixture.start(script) {

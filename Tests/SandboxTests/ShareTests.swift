@@ -1,10 +1,11 @@
 import Sandbox
+import TestKit
 import Testing
 import Units
 
 /// CPU share, scratch space, and waiting for background processes.
 @Suite struct ShareTests {
-  @Test(arguments: [true, false])
+  @Test(.tags(.timingSensitive), arguments: [true, false])
   func attemptKeepsToItsShare(_ controlGroups: Bool) throws {
     let fixture = try SupervisorFixture(controlGroups: controlGroups)
     let end = try fixture.run("trap 'exit 7' TERM; echo; while :; do :; done") {

@@ -1,6 +1,7 @@
 import GRPC
 import Messages
 import Node
+import TestKit
 import Testing
 import Units
 
@@ -69,7 +70,8 @@ import Units
     try await cluster.stop()
   }
 
-  @Test("revoking a token ends its idle streams at every node, and no others")
+  @Test(
+    "revoking a token ends its idle streams at every node, and no others", .tags(.timingSensitive))
   func revocation() async throws {
     let cluster = try await ServiceCluster.start()
     let stranger = try await cluster.subscribe(1, by: nil)

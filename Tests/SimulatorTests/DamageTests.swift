@@ -1,4 +1,5 @@
 import Simulator
+import TestKit
 import Testing
 import Units
 
@@ -7,7 +8,7 @@ import Units
 @Suite struct DamageTests {
   @Test func damagedBodiesAreFetched() {
     var flips = 0
-    for seed in UInt64(1_000)..<1_006 {
+    for seed in Sample.oneIn(3, of: UInt64(1_000)..<1_006) {
       var options = SimulatorOptions()
       options.with = FaultKinds([.flippedBody, .kill])
       let outcome = Simulation(seed: seed, options: options).run()

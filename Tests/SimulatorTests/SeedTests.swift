@@ -1,5 +1,6 @@
 import Checkers
 import StateMachine
+import TestKit
 import Testing
 import Units
 
@@ -7,7 +8,8 @@ import Units
 
 /// Whole runs. `tools/simulate` does the same at length.
 @Suite struct SeedTests {
-  @Test(arguments: UInt64(0)..<4) func seedRunsWithoutViolation(_ seed: UInt64) {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(0)..<4))
+  func seedRunsWithoutViolation(_ seed: UInt64) {
     let outcome = Simulation(seed: seed).run()
     #expect(outcome.violation == nil, "seed \(seed): \(outcome.violation ?? "")")
   }

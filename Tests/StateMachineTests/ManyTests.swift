@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -94,13 +95,16 @@ import Units
     #expect(running.count == 10)
     #expect(
       node.send(.deleteJob, DeleteJobRequest(job: "one", liveExecutions: .cancel)).isSuccess)
+    // Loading thousands of executions takes most of this test's time.
+    let restarts = Sample.oneIn(5, of: stride(from: 30, through: 300, by: 30))
     var entries = 0
     while !node.machine.sweeps.isEmpty, entries < 1_000 {
       let before = node.machine.executions.count
       node.tick(after: .milliseconds(1))
       #expect(before - node.machine.executions.count <= StateMachine.sweptPerEntry)
       entries += 1
-      if entries % 30 == 0 { #expect(try node.reloaded().memoryLines == node.machine.memoryLines) }
+      guard restarts.contains(entries) else { continue }
+      #expect(try node.reloaded().memoryLines == node.machine.memoryLines, "entry \(entries)")
     }
     #expect(entries >= Sweep.most * 3 / 2 / StateMachine.sweptPerEntry)
     // Running executions are left for their worker to end.

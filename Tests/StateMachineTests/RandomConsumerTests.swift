@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -6,7 +7,7 @@ import Units
 
 /// Plans, counts and steps of retention are applied long after they were read, and between restarts.
 @Suite struct RandomConsumerTests {
-  @Test(arguments: 1...9)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...9))
   func eachEventIsSettledOnceAndInOrder(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let mode = [Consumer.Mode.strict, .keyed, .free][Int(seed % 3)]

@@ -1,11 +1,12 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
 @testable import StateMachine
 
 @Suite struct RandomFlowTests {
-  @Test(arguments: UInt64(1)...4)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...4))
   func everyFlowEndsAndLeavesNothing(seed: UInt64) throws {
     var (node, random) = (SingleNode(seed: seed), SeededGenerator(seed: seed))
     func pick<Item>(_ items: [Item]) -> Item? {

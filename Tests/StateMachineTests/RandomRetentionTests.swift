@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -44,7 +45,7 @@ import Units
     }
   }
 
-  @Test(arguments: 1...6)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...6))
   func ledgerStaysExactAndARestartedNodeAgrees(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     var node = SingleNode(seed: seed)

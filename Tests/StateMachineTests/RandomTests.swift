@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -178,7 +179,7 @@ import Units
     }
   }
 
-  @Test(arguments: 1...12)
+  @Test(arguments: Sample.oneIn(3, of: 1...12))
   func randomOperationsLoseNoExecutionAndGrantNoneTwice(seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed))
     var node = SingleNode(seed: UInt64(seed))

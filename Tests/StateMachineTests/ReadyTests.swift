@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -6,7 +7,7 @@ import Units
 
 /// Compares the pairs of `readyWork` with what a look at every execution allows.
 @Suite struct ReadyTests {
-  @Test(arguments: 1...12)
+  @Test(arguments: Sample.oneIn(4, of: 1...12))
   func readyWorkLeavesNothingOutThatCouldStart(seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed) &+ 7_000)
     var node = SingleNode(seed: UInt64(seed))

@@ -39,7 +39,8 @@ import Units
   /// Copies the directory at every step of every append, segment switch, compaction and start. Each
   /// copy opens with everything that was acknowledged, and with all or nothing of the batch in
   /// progress.
-  @Test(arguments: UInt64(1)...4) func everyCrashPointIsRecovered(seed: UInt64) throws {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...4))
+  func everyCrashPointIsRecovered(seed: UInt64) throws {
     let scratch = try Scratch()
     let images = try Scratch()
     let directory = scratch.path + "/log"

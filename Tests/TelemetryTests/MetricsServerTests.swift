@@ -128,7 +128,8 @@ import Units
     await server.stop()
   }
 
-  @Test func blockedSourceIsAskedOnceAndAllGet503() async throws {
+  @Test(.tags(.timingSensitive))
+  func blockedSourceIsAskedOnceAndAllGet503() async throws {
     let watched = Watched()
     watched.state.withLock { $0.isBlocked = true }
     let server = try await watched.start { $0.sourceTime = .milliseconds(20) }
@@ -156,7 +157,8 @@ import Units
     await server.stop()
   }
 
-  @Test func readingsAreAPauseApart() async throws {
+  @Test(.tags(.timingSensitive))
+  func readingsAreAPauseApart() async throws {
     let server = try await Watched().start { $0.pause = .milliseconds(100) }
     let start = ContinuousClock.now
     for _ in 0..<3 { _ = try await Client(server, get: "/metrics").answer() }
@@ -179,7 +181,8 @@ import Units
     await server.stop()
   }
 
-  @Test func slowClientIsClosed() async throws {
+  @Test(.tags(.timingSensitive))
+  func slowClientIsClosed() async throws {
     let server = try await Watched().start { $0.connectionTime = .milliseconds(20) }
     _ = try await Client(server, sending: "GET /metrics HTTP/1.1\r\n").answer()
     await server.stop()

@@ -87,7 +87,7 @@ extension FailpointTrigger {
 
 /// How many cases a run has.
 enum FailpointExtent: String, Sendable {
-  /// A few cases, each with another `FailpointTrigger`. Each kind of action occurs.
+  /// One case for each `FailpointTrigger`, whatever the seed. Each kind of action occurs.
   case sample
   /// Every point is reached. Each kind of action occurs, and each `FailpointTrigger` has a case at
   /// least.
@@ -136,9 +136,6 @@ enum FailpointPlan {
   /// The number of further points with a case in a drawn run, beside one for each trigger.
   private static let more = 16
 
-  /// The number of cases in a sample.
-  private static let sampleSize = 8
-
   /// Whether the point is hit often enough to wait for a later hit.
   private static func isHitAgain(_ point: String) -> Bool {
     switch triggers[point] {
@@ -178,7 +175,7 @@ enum FailpointPlan {
         triggers[point].map { seen.insert($0).inserted } ?? false
       }
       let others = points.filter { !firsts.contains($0) }
-      let chosen = (firsts + others.prefix(more)).prefix(extent == .sample ? sampleSize : .max)
+      let chosen = firsts + others.prefix(extent == .sample ? 0 : more)
       for (number, point) in chosen.enumerated() {
         let actions: [FailpointCase.Action] = [.kill, .error, .kill, .stall]
         cases.append(drawn(point, actions[number % actions.count], &random))

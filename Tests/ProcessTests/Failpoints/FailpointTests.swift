@@ -15,7 +15,7 @@ import Units
 /// each (`all`). Without it a run reaches every point and takes actions at points that
 /// `CARILLON_SEED` selects. A `sample` has fewer of those, and need not reach the other points.
 extension ProcessTests {
-  @Suite struct FailpointTests {
+  @Suite(.tags(.failpoints)) struct FailpointTests {
     static let environment = ProcessInfo.processInfo.environment
     static let extent = FailpointExtent(rawValue: environment["CARILLON_FAILPOINTS"] ?? "")
     /// Limits the run to points with this prefix.

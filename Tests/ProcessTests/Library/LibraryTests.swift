@@ -125,7 +125,8 @@ extension ProcessTests {
       }
     }
 
-    @Test func handlersThatBlockAreAbandonedUpToABound() async throws {
+    @Test(.tags(.timingSensitive))
+    func handlersThatBlockAreAbandonedUpToABound() async throws {
       try await withCluster { cluster, client, worker in
         worker.handle("blocks") { [seen] _ in seen.block(until: "release") }
         worker.handle("quick") { _ in }

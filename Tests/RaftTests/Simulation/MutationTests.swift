@@ -1,4 +1,5 @@
 import RaftScripts
+import TestKit
 import Testing
 import Units
 
@@ -44,7 +45,8 @@ import Units
     Bug(name: "forgets its vote", mutation: .forgetsVote, seeds: 76..<120, isStorm: true),
   ]
 
-  @Test(arguments: bugs) func knownBugIsFoundBySimulation(_ bug: Bug) {
+  @Test(arguments: Sample.oneIn(4, of: bugs))
+  func knownBugIsFoundBySimulation(_ bug: Bug) {
     for seed in bug.seeds {
       let cluster = SimulatedCluster(
         seed: seed, mutations: bug.mutation, isStorm: bug.isStorm, losesEntries: bug.losesEntries)

@@ -12,11 +12,8 @@ import Units
     if let text = ProcessInfo.processInfo.environment["CARILLON_SEEDS"] {
       return UInt64(text) ?? 0
     }
-    #if DEBUG
-      return 24
-    #else
-      return 600
-    #endif
+    // The unoptimized build uses the release configuration, so it does not define DEBUG.
+    return _isDebugAssertConfiguration() ? 24 : 600
   }()
   static let only = Seed.chosen
 
@@ -61,7 +58,7 @@ import Units
     }
     #expect(
       violation == nil,
-      "seed \(seed): \(violation ?? ""); CARILLON_SEED=\(seed) swift test --filter \(filter)")
+      "seed \(seed): \(violation ?? ""); CARILLON_SEED=\(seed) tools/test --filter \(filter)")
   }
 
   @Test func seedReplaysExactly() {

@@ -47,7 +47,8 @@ import Units
       ])
   }
 
-  @Test func watchdogStarvesWhileTheLoopHangs() async throws {
+  @Test(.tags(.timingSensitive))
+  func watchdogStarvesWhileTheLoopHangs() async throws {
     let socket = try MockSocket(name)
     let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
     let loop = group.next()

@@ -82,7 +82,7 @@ import Units
     try await mock.close()
   }
 
-  @Test("a request without an answer is repeated after its timeout")
+  @Test("a request without an answer is repeated after its timeout", .tags(.timingSensitive))
   func timeout() async throws {
     let (mock, tracer, log) = (MockCollector([.silence]), Tracer(ratio: 1), ExporterLog())
     let exporter = SpanExporterTests.start(tracer, spans: 1, try await mock.listen(), log) {
@@ -122,7 +122,9 @@ import Units
     try await mock.close()
   }
 
-  @Test("a stop does not wait for a collector that hangs", .timeLimit(.minutes(1)))
+  @Test(
+    "a stop does not wait for a collector that hangs", .tags(.timingSensitive),
+    .timeLimit(.minutes(1)))
   func boundedStop() async throws {
     let (mock, tracer, log) = (MockCollector([.silence]), Tracer(ratio: 1), ExporterLog())
     let exporter = SpanExporterTests.start(tracer, spans: 2, try await mock.listen(), log) {

@@ -1,6 +1,7 @@
 import Foundation
 import GRPC
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -228,7 +229,8 @@ import Units
     }
   }
 
-  @Test func drainWaitsThenInterrupts() async throws {
+  @Test(.tags(.timingSensitive))
+  func drainWaitsThenInterrupts() async throws {
     let handlers = ["short": "echo up; sleep 0.3", "endless": "echo up; exec sleep 20"]
     try await FakeCluster.run(handlers) { cluster in
       let short = try await cluster.lease("short")
