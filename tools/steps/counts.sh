@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Counts passed and failed tests. Steps run in subshells, so each keeps its counts in the file $counts.
+# Counts and times tests. Steps run in subshells, so each keeps its results in the files $counts and $durations.
 
 # count PASSED FAILED
 count() { echo "$1 $2" >>"${counts:?}"; }
@@ -21,9 +21,41 @@ count_output() {
   count $((all > bad ? all - bad : 0)) "$bad"
 }
 
-# tests COMMAND...: runs and counts. It does not fail, so that one run shows all failures.
+# record_durations NAME: copies its input, and appends "MILLISECONDS TEST" to $durations for each test in it.
+# Swift Testing prints durations. For unittest and the kits, a test lasts from the previous result to its own.
+# Output without any test counts as one test called NAME.
+record_durations() {
+  local line name='' found=no last=${EPOCHREALTIME/[.,]/} now
+  local swift=' Test (.*) (passed|failed) after ([0-9]+)\.([0-9]{3}) seconds'
+  local unittest='^test[A-Za-z0-9_]* \(([A-Za-z0-9_.]+)\)' result='(^|\.\.\. )(ok|FAIL|ERROR)$'
+  local kit='^(ok|BROKEN)  +(.*)'
+  while IFS= read -r line || [ -n "$line" ]; do
+    printf '%s\n' "$line"
+    now=${EPOCHREALTIME/[.,]/}
+    [[ ! $line =~ $unittest ]] || name=${BASH_REMATCH[1]}
+    if [[ $line != *' Test run with '* && $line =~ $swift ]]; then
+      echo "$((10#${BASH_REMATCH[3]}${BASH_REMATCH[4]})) ${BASH_REMATCH[1]}" >&8
+    elif [[ -n $name && $line =~ $result ]]; then
+      echo "$(((now - last) / 1000)) $name" >&8
+    elif [[ $line =~ $kit ]]; then
+      echo "$(((now - last) / 1000)) ${BASH_REMATCH[2]}" >&8
+    else
+      continue
+    fi
+    found=yes last=$now name=''
+  done
+  [ $found = yes ] || echo "$(((${EPOCHREALTIME/[.,]/} - last) / 1000)) $1" >&8
+} 8>>"${durations:?}"
+
+print_slowest() {
+  [ -s "${durations:?}" ] || return 0
+  echo 'slowest tests:'
+  sort -rn "$durations" | awk 'NR <= 10 { time = $1 / 1000; $1 = ""; printf "%8.1f s %s\n", time, substr($0, 1, 110) }'
+}
+
+# tests COMMAND...: runs, counts and times tests. It does not fail, so that one run shows all failures.
 tests() {
   local status=0
-  "$@" 2>&1 | tee "${output:?}" || status=$?
+  "$@" 2>&1 | record_durations "$*" | tee "${output:?}" || status=$?
   count_output "$status"
 }

@@ -10,11 +10,14 @@ is_among() {
 
 is_selected() { is_among "$1" "${selected[@]:?}"; }
 
-# begin_run DIR: the logs and the table of times go to DIR.
+# begin_run DIR [RECORD]: the logs and the table of times go to DIR. If the folder RECORD holds the results of an
+# earlier run, this run continues it.
 begin_run() {
-  logs=$1 work=$(mktemp -d) started=$SECONDS
-  mkdir -p "$logs"
-  touch "$work/times" "$work/unsteady"
+  logs=$1 record=${2:-} work=${2:-$(mktemp -d)}
+  mkdir -p "$logs" "$work"
+  touch "$work/times" "$work/retried"
+  [ -e "$work/started" ] || echo "$EPOCHSECONDS" >"$work/started"
+  started=$(<"$work/started")
   trap end_run EXIT
   trap 'exit 130' INT
   trap 'exit 143' TERM
@@ -32,7 +35,7 @@ end_run() {
     kill -TERM -- "-$group" 2>/dev/null || true
   done
   wait
-  rm -rf "$work"
+  [ -n "$record" ] || rm -rf "$work"
 }
 
 # in_background COMMAND...: in a process group of its own, whose id is $!. With setsid the kernel would give
@@ -45,8 +48,8 @@ in_background() {
 
 # run_step NAME [held]: runs the function step_NAME. With `held`, its output is printed when it has ended.
 run_step() {
-  local name=$1 began=$SECONDS status passed failed
-  local counts=$work/$1.counts output=$work/$1.output log=$logs/$1.log
+  local name=$1 began=$EPOCHSECONDS status passed failed
+  local counts=$work/$1.counts output=$work/$1.output durations=$work/$1.durations log=$logs/$1.log
   local command=("step_${name//-/_}")
   [[ $name != kit-* ]] || command=(step_kit "${name#kit-}")
   : >"$counts"
@@ -56,13 +59,15 @@ run_step() {
   (set -e; "${command[@]}") 2>&1 | if [ $# -gt 1 ]; then cat >"$log"; else tee "$log"; fi
   status=${PIPESTATUS[0]}
   set -e
-  [ "$status" -eq 0 ] || { count 0 1; echo "$status" >>"$work/status"; }
+  [ "$status" -eq 0 ] || { count 0 1; echo "$status" >"$work/$name.status"; }
+  grep -a '^passed only when retried: ' "$log" >>"$work/retried" || true
   read -r passed failed < <(total "$counts")
   {
     flock 9
     [ $# -eq 1 ] || { printf '\n== %s\n' "$name"; cat "$log"; }
-    printf -- '-- %s took %d s\n' "$name" $((SECONDS - began))
-    echo "$name $((began - started)) $((SECONDS - began)) $passed $failed" >&9
+    print_slowest | tee -a "$log"
+    printf -- '-- %s took %d s\n' "$name" $((EPOCHSECONDS - began))
+    echo "$name $((began - started)) $((EPOCHSECONDS - began)) $passed $failed" >&9
   } 9>>"$work/times"
 }
 
@@ -73,7 +78,14 @@ run_lane() {
   for name in $2; do run_step "$name" "${@:3}"; done
 }
 
-# side_by_side LANE [LANE]: each lane is a list of steps, which run one after the other if they are selected.
+# wait_for_lane GROUP STEPS
+wait_for_lane() {
+  wait "$1" && return 0
+  echo "tools/test: the lane of$2 ended early with status $?" >&2
+  counts=$work/lanes.counts count 0 1
+}
+
+# side_by_side LANE...: each lane is a list of steps, which run one after the other if they are selected.
 side_by_side() {
   local lane name chosen lanes=() groups=() held=() number
   for lane; do
@@ -81,26 +93,47 @@ side_by_side() {
     for name in $lane; do ! is_selected "$name" || chosen+=" $name"; done
     [ -z "$chosen" ] || lanes+=("$chosen")
   done
+  if [ "${dry_run:?}" = yes ]; then
+    [ ${#lanes[@]} -eq 0 ] || (IFS='|'; sed 's/^ //; s/|/ |/g' <<<"${lanes[*]}")
+    return
+  fi
   [ ${#lanes[@]} -le 1 ] || held=(held)
   for number in "${!lanes[@]}"; do
     in_background run_lane $((number + 1)) "${lanes[number]}" "${held[@]}"
     groups+=($!)
   done
-  for number in "${!groups[@]}"; do
-    wait "${groups[number]}" && continue
-    echo "tools/test: the lane of${lanes[number]} broke off with status $?" >&2
-    counts=$work/lanes.counts count 0 1
-  done
+  for number in "${!groups[@]}"; do wait_for_lane "${groups[number]}" "${lanes[number]}"; done
 }
 
 # alone STEP...: one after the other, with no other step beside them.
 alone() { side_by_side "$*"; }
 
-# Ends the run if a step has failed, because later steps need what the earlier ones make.
+# in_foreground STEP: the step can read from the terminal.
+in_foreground() { if [ "$dry_run" = yes ]; then echo "$1"; else run_step "$1"; fi; }
+
+# start_in_idle_time STEP: runs the step beside the following ones, with the processor time that they leave.
+start_in_idle_time() {
+  idle_group='' idle_step=$1
+  is_selected "$1" || return 0
+  [ "$dry_run" = no ] || { echo "$1 &"; return; }
+  in_background run_idle_step "$1"
+  idle_group=$!
+}
+
+run_idle_step() {
+  chrt --idle --pid 0 $BASHPID
+  run_step "$1" held
+}
+
+wait_for_idle_time() { [ -z "$idle_group" ] || wait_for_lane "$idle_group" " $idle_step"; }
+
+# Ends the run if the setup, the check or the build has failed, because the tests need what they make.
 stop_on_failure() {
   local status
-  [ -e "$work/status" ] || return 0
-  status=$(head -n 1 "$work/status")
+  [ "$dry_run" = no ] || return 0
+  status=$(cat "$work"/{libraries,setup,build,check}.status 2>/dev/null || true)
+  [ -n "$status" ] || return 0
+  status=${status%%$'\n'*}
   # A wrong target is a mistake in the command line, and no test result.
   [ "$status" -ne 64 ] || exit 64
   finish $((status == 69 ? 69 : 1))
@@ -128,14 +161,15 @@ failure_lines() {
   ' "$1" "$1" || tail -n 15 "$1"
 }
 
-# CI shows only the end of a long output, so the failures are repeated there, also those that a second run passed.
+# CI shows only the end of a long output, so the failures are repeated there, also those that passed when retried.
 print_failures() {
   local name failed
   while read -r name _ _ _ failed; do
-    [ "$failed" -gt 0 ] || grep -qa '^once more: ' "$logs/$name.log" || continue
+    [ "$failed" -gt 0 ] || grep -qa '^retrying: ' "$logs/$name.log" || continue
     printf '\n== failures of %s (%s)\n' "$name" "$logs/$name.log"
     failure_lines "$logs/$name.log" |
-      awk 'NR <= 40 { print substr($0, 1, 400) } END { if (NR > 40) print "and " NR - 40 " more lines" }'
+      awk 'NR <= 40 { print /; to repeat: / ? $0 : substr($0, 1, 400) }
+        END { if (NR > 40) print "and " NR - 40 " more lines" }'
   done <"$work/times"
 }
 
@@ -146,9 +180,9 @@ finish() {
   echo
   { echo 'step start seconds passed failed'; sort -s -n -k 2,2 "$work/times"; } |
     awk '{ printf "%-14s %6s %8s %7s %7s\n", $1, $2, $3, $4, $5 }' | tee "$logs/times.txt"
-  sed 's/^/passed only when run once more: /' "$work/unsteady"
+  cat "$work/retried"
   read -r passed failed < <(total "$work"/*.counts)
-  printf '\n%d passed, %d failed in %d s\n' "$passed" "$failed" $((SECONDS - started))
+  printf '\nthe run took %d s\n%d passed, %d failed\n' $((EPOCHSECONDS - started)) "$passed" "$failed"
   [ "$failed" -eq 0 ] || exit "${1:-1}"
   exit 0
 }

@@ -1,14 +1,12 @@
 # shellcheck shell=bash
-# The order of the steps, and which of them share the machine. A step with bounds on time runs alone.
+# The order of the steps, and which of them share the machine.
 
 run_schedule() {
-  local simulator_build='' newest='' older='' kit
-  # Each suite's default ports differ from the others'.
-  unset CARILLON_INTEROP_PORT
+  local newest='' older='' kit
 
   # Without root, sudo may ask for a password, which it can only do in the foreground.
   if ! is_root && is_selected setup; then
-    run_step setup
+    in_foreground setup
     stop_on_failure
     side_by_side build check
   else
@@ -18,28 +16,19 @@ run_schedule() {
   fi
   stop_on_failure
 
-  alone target filter unit fuzz swift-library
+  alone target filter
+  # The first lane only computes, at a low priority, while the second mostly waits.
+  side_by_side 'unit seeds' 'unit-io smoke'
+  alone latency swift-library
 
-  # The other tests mostly wait, so the simulator's release build takes the processor time that they leave.
-  if is_selected simulator && [ "${full:?}" = yes ]; then
-    in_background chrt --idle 0 tools/build --simulator >"${logs:?}/simulator-build.log" 2>&1
-    simulator_build=$!
-  fi
-
-  alone unit-io load
-  side_by_side 'processes handlers' 'commands notices'
-  alone failpoints power-cuts
-  side_by_side 'console python' 'rest package'
-  alone alarms py-library languages
-
+  start_in_idle_time simulator
+  # At most two of these run at a time, and the order keeps the heavy ones apart: faults, the browser, the emulator.
+  side_by_side 'failpoints power-cuts processes console' 'commands notices handlers python package'
+  side_by_side hosts 'rest fuzz'
   for kit in "${kits[@]}"; do older+=" $newest" newest=kit-${kit##*/}; done
   if has_namespaces; then side_by_side "$older" "$newest upgrade"; else alone "$older $newest upgrade"; fi
-  alone failover
+  wait_for_idle_time
 
-  # If that build has failed, the step repeats it and shows the messages.
-  if [ -n "$simulator_build" ]; then
-    echo "waiting for the simulator's release build"
-    wait "$simulator_build" || true
-  fi
-  alone simulator latency neighbours cost
+  # These steps bound a latency, count the errors that clients see, or expect that no alarm fires.
+  alone load failover py-library languages alarms neighbours cost
 }

@@ -4,205 +4,219 @@
 bin=.build/debug
 mapfile -t kits < <(tools/kits)
 
-steps=()
-declare -A subjects=() additions=()
-# describe NAME SUBJECT [WHAT --full ADDS]
-describe() { steps+=("$1") subjects[$1]=$2 additions[$1]=${3:-}; }
+steps=() parts=()
+declare -A level_of=() part_of=() subjects=() additions=()
+# describe NAME LEVEL PART SUBJECT [WHAT --full ADDS]
+# LEVEL is `first` (tools/test), `slow` (--slow), `full` (only --full), or `always`. Each step of the first three
+# levels belongs to exactly one PART, so the parts together are the whole of --full.
+describe() {
+  steps+=("$1") level_of[$1]=$2 part_of[$1]=$3 subjects[$1]=$4 additions[$1]=${5:-}
+  [ "$2" = always ] || is_among "$3" "${parts[@]}" || parts+=("$3")
+}
 
 list_steps() {
-  local name
-  for name in "${steps[@]}"; do
-    printf '%-13s %s\n' "$name" "${subjects[$name]}"
-    [ -z "${additions[$name]}" ] || printf '%-13s   --full: %s\n' '' "${additions[$name]}"
-  done
+  local name row='%-13s %-6s %-11s %s\n'
+  # shellcheck disable=SC2059
+  {
+    printf "$row" STEP LEVEL PART SUBJECT
+    for name in "${steps[@]}"; do
+      printf "$row" "$name" "${level_of[$name]}" "${part_of[$name]}" "${subjects[$name]}"
+      [ -z "${additions[$name]}" ] || printf "$row" '' '' '' "  --full: ${additions[$name]}"
+    done
+  }
 }
 
 is_root() { [ "$(id -u)" -eq 0 ]; }
 
-# What the compiler reads is installed before the build, and all else during it.
-step_libraries() { if [ "$quick" = yes ]; then tools/setup; else tools/setup --package; fi; }
+# Succeeds if a step beyond the first level is selected. Those need more packages and more programs.
+has_slow_steps() {
+  local name
+  for name in "${selected[@]}"; do ! is_among "${level_of[$name]:-}" slow full || return 0; done
+  return 1
+}
 
-describe setup "Debian packages, .venv, and a bare Debian root for the package"
+# swift_tests GROUP: the tags of a Swift test decide its group; see swift_tests.py.
+swift_tests() {
+  local flags=(--bin ".build/${only:+only/$only/}debug")
+  [ "$full" = no ] && [ -z "$only" ] || flags+=(--full)
+  tests python3 -u tools/steps/swift_tests.py "${flags[@]}" "$1"
+}
+
+python_tests() { tests Tests/InteropTests/run --bin $bin "$@"; }
+
+# Lets the other lane, whose tests have deadlines, go first.
+lower_priority() { renice --priority 10 --pid $BASHPID >/dev/null || true; }
+
+# Preparation
+
+# What the compiler reads is installed before the build, and everything else during it.
+step_libraries() { if has_slow_steps; then tools/setup --package; else tools/setup; fi; }
+
+describe setup always - "the Debian and Python packages that the selected steps need"
 step_setup() {
-  if [ "$quick" = yes ]; then tools/setup --unit-tests; else tools/setup --tests; fi
-  if is_selected languages && [ "$full" = yes ]; then tools/setup --languages; fi
-  if is_selected cost && [ "$full" = yes ]; then tools/setup --cost; fi
-  if is_selected failover && [ "$full" = yes ]; then tools/setup --faults; fi
+  local flags=(--unit-tests)
+  ! has_slow_steps || flags=(--tests)
+  ! is_selected hosts || ! is_root || flags+=(--emulator)
+  ! is_selected languages || flags+=(--languages)
+  ! is_selected cost || flags+=(--cost)
+  ! is_selected failover || [ "$full" = no ] || flags+=(--faults)
+  tools/setup "${flags[@]}"
   if is_selected package && is_root; then
     Tests/PackageTests/bare-root "${CARILLON_TEST_ROOT:-.build/bare-root}" systemd ||
-      echo "the step 'package' tries that again"
+      echo "the step 'package' will try that again"
   fi
 }
 
-describe check "format, generated code, scripts, types of Python"
-step_check() { tools/check --no-build; }
-
-describe build "the debug build, without warnings or unlisted imports" "the programs that no test runs"
+describe build always - "the unoptimized build, without warnings or unlisted imports" "the programs that no test runs"
 step_build() {
   local flags=(--tests --lean)
+  ! is_selected seeds || flags=(--tests simulate)
+  ! has_slow_steps || flags=(--tests simulate bench fuzz grpc-interop)
   [ "$full" = no ] || flags=(--tests)
   [ -z "$only" ] || flags=(--only "$only")
   # Without the lines of progress, which would bury a message, and the notice that every --only gets.
   tools/build "${flags[@]}" 2>&1 >/dev/null | sed -uE '/^\[[0-9]+\/[0-9]+\] /d; /^warning: --multiroot-data-file /d'
 }
 
-io_targets='^(NodeTests|WorkerTests|ServicesTests|ClientTests|GatewayTests|GRPCTests|TelemetryTests)\.'
-# Tests of other targets that have deadlines. Among the tests that compute, one `await` can take minutes.
-waiting_tests='^(RecoveryTests|SandboxTests)\.|^FaultLabTests\.(Proxy|Ledger|Requirement)Tests/'
-waiting_tests+='|\.(Console|SharedResults|RuntimeProbe)Tests/'
-latency_tests='\.YieldTests|/manyHandshakesDelayATimerByLittle'
+step_filter() { tests tools/swift-test --bin ".build/${only:+only/$only/}debug" --filter "$filter"; }
 
-# The slowest first, so that the thirds take about equally long. The logs of earlier releases always run.
-long_tests=(
-  everyFieldOfAJobIsSetClearedAndShown thousandsOfExecutionsAreCancelledInSteps
-  readyWorkLeavesNothingOutThatCouldStart dueTimesAgree everyFieldIsSetShownAndSpeltAsAFlag
-  randomOperationsLoseNoExecutionAndGrantNoneTwice knownBugIsFoundBySimulation everyFlowEndsAndLeavesNothing
-  writesAreSmallUnlessTheLoadIsHeavy ledgerStaysExactAndARestartedNodeAgrees everyCrashPointIsRecovered
-  seedRunsWithoutViolation noGuaranteeIsBrokenWhileDisksFillUpUnderLoad overlayAndStoreAreReadAsOne
-  damagedBodiesAreFetched dueTimesMatchTheMinuteLoop helpExitsWithSuccess eachEventIsSettledOnceAndInOrder
-)
+step_target() { if [ -n "$filter" ]; then step_filter; else swift_tests all; fi; }
 
-describe unit "unit tests that only compute, and the Raft core with a simulated network" \
-  "all of the ${#long_tests[@]} longest tests, instead of a third"
+# The first level
+
+describe check first unit "format, generated code, scripts, types of Python"
+step_check() { tools/check --no-build; }
+
+describe unit first unit "unit tests that only compute, and the tests of tools/test itself" \
+  "every seed and case of the long tests"
 step_unit() {
-  local name skipped="^ProcessTests\.|$io_targets|$waiting_tests" sample=("${long_tests[@]}")
-  [ "$full" = yes ] || [ "$quick" = yes ] || take_a_third sample
-  for name in "${long_tests[@]}"; do is_among "$name" "${sample[@]}" || skipped+="|[./]$name\("; done
-  tests swift_test --skip "$skipped"
+  lower_priority
+  swift_tests unit
+  tests python3 -B -m unittest discover -v -s Tests/RunnerTests
 }
 
-describe unit-io "unit tests that wait for timers, sockets and processes"
-step_unit_io() {
-  # Six at a time: each test has clusters of its own, which would starve each other.
-  SWT_EXPERIMENTAL_MAXIMUM_PARALLELIZATION_WIDTH=6 timed --filter "$io_targets" --skip "$latency_tests"
-  # Apart from those, because many of them block a thread while they wait.
-  [ -n "$only" ] || timed --no-parallel --filter "$waiting_tests"
+describe unit-io first unit "unit tests that wait for timers, sockets and processes"
+step_unit_io() { swift_tests unit-io; }
+
+describe latency first unit "unit tests that measure short delays"
+step_latency() { swift_tests latency; }
+
+describe smoke first unit "real nodes: the tutorial, a killed leader, a REST call and a handler in each language"
+step_smoke() {
+  swift_tests smoke
+  python_tests smoke
 }
 
-describe latency "unit tests that count microseconds"
-step_latency() { timed --no-parallel --filter "$latency_tests"; }
+# All short runs draw from the 2,000 seeds of --full, in ten blocks of 200.
+describe seeds first simulator "simulated clusters: 20 seeds that the commit selects"
+step_seeds() {
+  # These come from the block after the one that the step `simulator` runs.
+  local first=$((($(sample_below 100) * 20 + 200) % 2000))
+  lower_priority
+  # With freed memory overwritten, a use of it crashes at once and not by chance.
+  tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
+    tools/simulate --debug --no-build --seeds $first..$((first + 19))
+}
 
-step_filter() { tests swift_test --filter "$filter"; }
+# The slow steps
 
-# The tests of --only, in the groups that they have in a whole run.
-step_target() {
-  if [ -n "$filter" ]; then
-    step_filter
-  elif [[ $only. =~ $io_targets ]]; then
-    step_unit_io
-    ! is_among "$only" NodeTests GRPCTests || step_latency
+# CI cannot tell which commits are new, so it runs these seeds whether or not the core logic has changed.
+describe simulator slow simulator "200 more seeds that the commit selects, and equal traces under two hash seeds" \
+  "2,000 seeds in an optimized build, and equal traces in both builds for 24"
+step_simulator() {
+  local block=$(($(sample_below 100) / 10))
+  local first=$((block * 200))
+  if [ "$full" = yes ]; then
+    tests tools/simulate --seeds 0..1999
+    tests tools/simulate --determinism --seeds 0..23
   else
-    tests swift_test
+    tests tools/simulate --debug --no-build --seeds $first..$((first + 199))
+    tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
   fi
 }
 
-# Suites of ProcessTests that need a rate or a latency of their nodes, and those that put no load on them.
-# A suite that is not named runs in `processes`.
-loaded_suites='^ProcessTests\..*\b(Leader|Member|FullDisk|WrongReport)Tests/'
-light_suites='^ProcessTests\..*\b(Start|Check|Service|ServedMethods|Doctor|Operator|Operations|OtherUser'
-light_suites+='|FailedSync|AccessPage|RESTPage|ManyPage|EventPage|SchedulePage|Tutorial|MembershipPage)Tests/'
-
-# skip_unless_full SUITES: the flags that leave these out of a short run.
-skip_unless_full() { [ "$full" = yes ] || printf '%s\n' --skip "\\b($1)Tests/"; }
-
-describe load "real nodes under steady load: kill -9, SIGTERM" "changes of members, full disks"
-step_load() {
-  local skipped
-  mapfile -t skipped < <(skip_unless_full 'Member|FullDisk')
-  timed --filter "$loaded_suites" "${skipped[@]}"
-}
-
-describe processes "real nodes with damaged bytes, renewed certificates, workers and operations" \
-  "a flipped byte in every class of file"
-step_processes() {
-  local skipped
-  mapfile -t skipped < <(skip_unless_full Flip)
-  timed --filter '^ProcessTests\.' --skip "$loaded_suites|$light_suites" --skip '\b(Failpoint|PowerCut)Tests/' \
-    "${skipped[@]}"
-}
-
-describe commands "real nodes without load: starts, refusals, and the commands of the manual"
-step_commands() { timed --filter "$light_suites"; }
-
-describe failpoints "faults at 8 failpoints that the commit selects, or CARILLON_SEED" \
-  "31 failpoints, and each of the others is reached"
-step_failpoints() {
-  [ "$full" = yes ] || export CARILLON_FAILPOINTS=sample CARILLON_SEED=$sample_seed
-  timed --filter '\bFailpointTests/'
-}
-
-describe power-cuts "as root: file systems shut down under load, and at 2 failpoints" "6 failpoints"
-step_power_cuts() {
-  local points=2
-  [ "$full" = no ] || points=6
-  tests tools/powercut --no-build --seed 1 --points $points
-}
-
-describe python "a stock Python gRPC client through every node"
-step_python() { tests Tests/InteropTests/run --bin $bin; }
-
-describe py-library "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
-  "a silent leader, and the oldest and the newest grpcio"
-step_py_library() {
-  tests Tests/InteropTests/library/run --bin $bin
-  [ "$full" = no ] || tests Tests/InteropTests/library/run --bin $bin test_faults.Silence test_versions
-}
-
-describe languages "nothing" "the examples in Go and Java, while the leader is killed"
-step_languages() {
-  [ "$full" = yes ] || { echo "left out: only --full and --step languages run it"; return; }
-  tests Tests/InteropTests/library/run --bin $bin test_languages
-}
-
-describe fuzz "300 mutated inputs for each of our parsers" "20,000"
+describe fuzz slow unit "300 mutated inputs for each of our parsers" "20,000 inputs"
 step_fuzz() {
   local inputs=300
   [ "$full" = no ] || inputs=20000
   tests tools/fuzz --bin $bin --seed 1 --inputs $inputs
 }
 
-describe swift-library "nothing" "a package outside the checkout that depends on the library by a git URL"
-step_swift_library() {
-  [ "$full" = yes ] || { echo "left out: only --full and --step swift-library run it"; return; }
-  tests Tests/PackageTests/swift-library $bin
+describe load slow processes "real nodes under steady load: kill -9, SIGTERM" "changes of members, full disks"
+step_load() { swift_tests load; }
+
+describe processes slow processes "real nodes with damaged bytes, renewed certificates, workers and operations" \
+  "a flipped byte in every class of file"
+step_processes() { swift_tests processes; }
+
+describe commands slow processes "real nodes without load: starts, refusals, and the commands of the manual"
+step_commands() { swift_tests commands; }
+
+describe failpoints slow processes "a fault in each of the 15 scenarios that reach failpoints" \
+  "16 more faults, and every failpoint must be reached"
+step_failpoints() {
+  [ "$full" = yes ] || export CARILLON_FAILPOINTS=sample CARILLON_SEED=$sample
+  swift_tests failpoints
 }
 
-describe rest "the REST API of real nodes, and schemathesis against its OpenAPI document"
-step_rest() { tests Tests/InteropTests/rest/run --bin $bin; }
+describe power-cuts slow processes "as root: file systems shut down under load, and at 2 failpoints" "6 failpoints"
+step_power_cuts() {
+  local points=2
+  [ "$full" = no ] || points=6
+  tests tools/powercut --no-build --seed 1 --points $points
+}
 
-describe handlers "handlers in TypeScript, JavaScript and Python on real nodes"
-step_handlers() { tests Tests/InteropTests/handlers/run --bin $bin; }
+describe python slow clients "a stock Python gRPC client through every node"
+step_python() { python_tests grpc; }
 
-describe notices "notices from three nodes to a real SMTP server and to webhooks"
-step_notices() { tests Tests/InteropTests/notices/run --bin $bin; }
+describe py-library slow clients "the Python library: its wheel, the guide's programs, TLS, a killed leader" \
+  "a silent leader, and the oldest and the newest grpcio"
+step_py_library() {
+  python_tests library
+  [ "$full" = no ] || python_tests library test_faults.Silence test_versions
+}
 
-describe console "each page in Chromium, and a third of the actions on jobs, events, modules, members and access" \
-  "all actions, forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
+describe rest slow clients "the REST API of real nodes, and schemathesis against its OpenAPI document"
+step_rest() { python_tests rest; }
+
+describe handlers slow clients "handlers in TypeScript, JavaScript and Python on real nodes"
+step_handlers() { python_tests handlers; }
+
+describe notices slow clients "notifications from three nodes to a real SMTP server and to webhooks"
+step_notices() { python_tests notices; }
+
+describe console slow console "each page in Chromium, and the actions on jobs, events, modules, members and access" \
+  "forms, search, schedules, logs, bad input, axe, and screenshots in .build/screenshots"
 step_console() {
-  local cases=()
-  if [ "$full" = no ]; then
-    cases=(test_jobs test_access test_cluster test_proxy test_overview test_events)
-    cases+=(test_notices test_budget test_commands)
-    take_a_third cases
-    cases+=(test_pages.Routes test_pages.Pages.test_without_scripts)
-  fi
-  tests Tests/InteropTests/console/run --bin $bin "${cases[@]}"
+  local cases=(test_jobs test_access test_cluster test_proxy test_overview test_events test_notices test_budget)
+  cases+=(test_commands test_pages.Routes test_pages.Pages.test_without_scripts)
+  [ "$full" = no ] || cases=()
+  python_tests console "${cases[@]}"
 }
 
-describe alarms "the rules and the dashboard, with promtool" "a real Prometheus, and a real fault for each rule"
+describe alarms slow console "the rules and the dashboard, with promtool" \
+  "a real Prometheus, and a real fault for each rule"
 step_alarms() {
   local cases=(test_files)
   [ "$full" = no ] || cases=()
-  tests Tests/InteropTests/monitoring/run --bin $bin "${cases[@]}"
+  python_tests monitoring "${cases[@]}"
 }
 
-describe package "as root: the package's contents, and one machine under systemd" \
+describe package slow package "as root: the package's contents, the tar, and one machine under systemd" \
   "upgrades, three machines, Debian 13, the container, tools/build"
 step_package() {
-  local cases=(test_contents test_service.OneMachine)
+  local cases=(test_contents test_tar test_service.OneMachine)
   is_root || { echo "the package is not tested: that needs root"; return; }
   [ "$full" = no ] || cases=()
   tests Tests/PackageTests/run --bin $bin "${cases[@]}"
+}
+
+describe hosts slow hosts "as root: jobs and their limits on Debian's kernel with cgroup v2, under QEMU" \
+  "the same with systemd and the package"
+step_hosts() {
+  is_root || { echo "the emulated host is not tested: that needs root"; return; }
+  tests Tests/HostTests/run --bin $bin
+  [ "$full" = no ] || tests Tests/HostTests/run --bin $bin --systemd
 }
 
 has_namespaces() { is_root && unshare --net ip link set lo up 2>/dev/null; }
@@ -213,7 +227,7 @@ own_network() {
 }
 
 for kit in "${kits[@]}"; do
-  describe "kit-${kit##*/}" "an earlier release: its data, clients and commands, and its kit's upgrade"
+  describe "kit-${kit##*/}" slow releases "an earlier release: its data, clients and commands, and its kit's upgrade"
 done
 step_kit() {
   local kit=../shared/released/$1
@@ -221,7 +235,8 @@ step_kit() {
   tests own_network "$kit/rolling" $bin
 }
 
-describe upgrade "tools/rolling from the newest release: node by node under every write" "from every release"
+describe upgrade slow releases "tools/rolling from the newest release: node by node under every write" \
+  "from every release"
 step_upgrade() {
   local kit from=("${kits[@]}")
   [ ${#kits[@]} -gt 0 ] || { echo "earlier releases are not tested: no kit in ../shared/released"; return; }
@@ -232,7 +247,7 @@ step_upgrade() {
   done
 }
 
-describe failover "what clients see if the leader is killed, or all nodes" \
+describe failover slow failover "what clients see if the leader is killed, or all nodes" \
   "altered bytes, SIGTERM of all nodes, a failed sync, consumers; as root: power, clocks, a partition"
 step_failover() {
   local scenarios=(leader-kill-mixed all-down)
@@ -241,30 +256,16 @@ step_failover() {
   CARILLON_BIN=$PWD/$bin tests tools/failover --build none run "${scenarios[@]}" --tries 1 --quiet
 }
 
-describe simulator "simulated clusters in the debug build: 20 seeds that the commit selects, or CARILLON_SEED" \
-  "2,000 seeds in a release build, and equal traces in release and debug for 24"
-step_simulator() {
-  local first=$(($(sample_below 100) * 20))
-  echo "seed $sample_seed selects $first..$((first + 19)) for the debug build"
-  if [ "$full" = yes ]; then
-    tests tools/simulate --seeds 0..1999
-    tests tools/simulate --determinism --seeds 0..23
-  else
-    tests tools/simulate --debug --no-build --determinism --seeds $first..$((first + 1))
-  fi
-  # With freed memory overwritten, a use of it crashes at once and not by chance.
-  tests env GLIBC_TUNABLES=glibc.malloc.tcache_count=0 MALLOC_PERTURB_=165 \
-    tools/simulate --debug --no-build --seeds $first..$((first + 19))
-}
+# The steps that only --full and --step run
 
-describe cost "nothing" "the budgets of instructions and allocations, on a release build"
-step_cost() {
-  [ "$full" = yes ] || { echo "left out: only --full and --step cost run it"; return; }
-  tests tools/cost --check
-}
+describe languages full clients "the examples in Go and Java, while the leader is killed"
+step_languages() { python_tests library test_languages; }
 
-describe neighbours "nothing" "one client beside the large requests of others, on a release build"
-step_neighbours() {
-  [ "$full" = yes ] || { echo "left out: only --full and --step neighbours run it"; return; }
-  tests tools/soak neighbours --short
-}
+describe swift-library full library "a package outside the checkout that depends on the library by a git URL"
+step_swift_library() { tests Tests/PackageTests/swift-library $bin; }
+
+describe cost full performance "the budgets of instructions and allocations, on a release build"
+step_cost() { tests tools/cost --check; }
+
+describe neighbours full performance "one client beside the large requests of others, on a release build"
+step_neighbours() { tests tools/soak neighbours --short; }

@@ -1,0 +1,33 @@
+import Glibc
+import Testing
+
+// A small test program for test_swift_tests.py. It is not part of the package.
+
+extension Tag {
+  @Tag static var timingSensitive: Self
+  @Tag static var waits: Self
+}
+
+/// Returns false on the first call in a working directory, and true afterwards.
+func hasRun(_ name: String = #function) -> Bool { mkdir(name, 0o700) != 0 }
+
+@Suite struct Plain {
+  @Test func passes() {}
+  @Test func passesToo() {}
+  @Test(.disabled()) func isDisabled() {}
+  @Test func failsOnce() { #expect(hasRun()) }
+  @Test("a display name", .tags(.timingSensitive), arguments: [1])
+  func isSlowOnce(_: Int) { #expect(hasRun()) }
+  @Test(.tags(.timingSensitive)) func isAlwaysSlow() { Issue.record() }
+  @Test(.tags(.timingSensitive)) func crashesOnce() { if !hasRun() { _exit(1) } }
+}
+
+@Suite(.tags(.waits)) struct Outer {
+  @Suite struct Inner {
+    @Test func inheritsTheTag() {}
+  }
+}
+
+@main struct Main {
+  static func main() async { await __swiftPMEntryPoint() as Never }
+}

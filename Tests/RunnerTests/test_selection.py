@@ -1,0 +1,151 @@
+"""Tests which steps tools/test selects, and how .ci/run continues after a failure."""
+
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PREPARATION = {"libraries", "setup", "build"}
+
+
+class Clone(unittest.TestCase):
+    """Each test gets a fresh clone of a repository that holds only the scripts."""
+
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.root = folder / "upstream"
+        shutil.copytree(ROOT / "tools", self.root / "tools")
+        shutil.copytree(ROOT / ".ci", self.root / ".ci")
+        self.git("init", "--initial-branch=main")
+        self.commit("Sources/Raft/Election.swift")
+        self.git("clone", ".", folder / "clone")
+        self.root = folder / "clone"
+        for kit in ("one", "two", "three"):
+            self.write(f"../shared/released/{kit}/check").chmod(0o755)
+
+    def run_command(self, *command, **variables):
+        inherited = {k: v for k, v in os.environ.items() if not k.startswith(("CARILLON_", "GIT_"))}
+        return subprocess.run(
+            command, cwd=self.root, env=inherited | variables, capture_output=True, text=True
+        )
+
+    def output(self, *command, **variables):
+        result = self.run_command(*command, **variables)
+        self.assertEqual(result.returncode, 0, result.stderr)
+        return result.stdout
+
+    def git(self, *arguments):
+        settings = ["-c", "user.name=test", "-c", "user.email=test@example.org"]
+        self.output("git", *settings, *arguments, GIT_CONFIG_GLOBAL=os.devnull)
+
+    def write(self, name, text="changed\n"):
+        path = self.root / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        with path.open("a") as file:
+            file.write(text)
+        return path
+
+    def commit(self, name):
+        self.write(name)
+        self.git("add", ".")
+        self.git("commit", "-m", name)
+
+    def steps(self, *arguments):
+        plan = self.output("tools/test", "--dry-run", *arguments)
+        return [step for step in re.findall(r"[\w-]+", plan) if step not in PREPARATION]
+
+
+class Selection(Clone):
+    def test_full_runs_every_listed_step_once(self):
+        listed = re.findall(r"^[a-z][\w-]+", self.output("tools/test", "--list-steps"), re.M)
+        self.assertCountEqual(self.steps("--full"), set(listed) - PREPARATION)
+
+    def test_the_parts_together_are_the_full_run(self):
+        parts = self.output("tools/test", "--list-parts").split()
+        together = [step for part in parts for step in self.steps("--full", "--part", part)]
+        self.assertCountEqual(together, self.steps("--full"))
+
+    def test_ci_is_the_first_level_and_the_slow_steps(self):
+        self.assertCountEqual(
+            self.steps(), ["check", "unit", "unit-io", "latency", "smoke", "seeds"]
+        )
+        self.assertCountEqual(self.steps() + self.steps("--slow"), self.steps("--ci"))
+        self.assertLessEqual(
+            {"simulator", "kit-one", "kit-two", "kit-three"}, set(self.steps("--ci"))
+        )
+
+    def test_changes_add_their_steps(self):
+        first = set(self.steps())
+        self.commit("Sources/Console/Page.swift")
+        self.commit("README.md")
+        self.assertEqual(set(self.steps()) - first, {"console"})
+        self.write("Sources/Raft/Election.swift")
+        self.write("Sources/Storage/Untracked.swift")
+        added = {"console", "simulator", "failpoints", "power-cuts"}
+        self.assertEqual(set(self.steps()) - first, added)
+        self.git("remote", "remove", "origin")
+        self.assertEqual(set(self.steps()), first)
+
+    def test_watched_paths_and_their_steps_exist(self):
+        script = '. tools/steps/changes.sh; printf "%s\\n" "${watched_paths[@]}"'
+        slow = set(self.steps("--slow"))
+        for row in self.output("bash", "-c", script).splitlines():
+            steps, path = row.split(": ")
+            self.assertLessEqual(set(steps.split()), slow)
+            self.assertTrue((ROOT / path).exists(), path)
+
+    def test_conflicting_options_are_refused(self):
+        for line in (
+            "--slow --full",
+            "--ci --quick",
+            "--part unit",
+            "--full --part nothing",
+            "--full --part unit --step unit",
+            "--slow --step unit",
+            "--short",
+        ):
+            result = self.run_command("tools/test", "--dry-run", *line.split())
+            self.assertEqual(result.returncode, 64, line)
+
+
+class Continuation(Clone):
+    def run_ci(self, **bodies):
+        """Runs .ci/run with steps that each count one passed test, except for those in `bodies`."""
+        (self.root / "tools/setup").write_text("#!/bin/sh\n")
+        bodies = (
+            {step.replace("-", "_"): "count 1 0" for step in [*self.steps("--ci"), "kit"]}
+            | dict.fromkeys(PREPARATION, ":")
+            | bodies
+        )
+        self.write(
+            "tools/steps/steps.sh", "".join(f"step_{k}() {{ {v}; }}\n" for k, v in bodies.items())
+        )
+        result = self.run_command(".ci/run")
+        ran = [
+            step
+            for step in re.findall(r"^-- (\S+) took", result.stdout, re.M)
+            if step not in PREPARATION
+        ]
+        return result.returncode, ran, result.stdout.splitlines()[-1]
+
+    def test_every_step_runs_once_even_if_a_change_adds_it(self):
+        self.write("Sources/Console/Page.swift")
+        status, ran, last = self.run_ci()
+        self.assertCountEqual(ran, self.steps("--ci"))
+        self.assertEqual((status, last), (0, f"{len(ran)} passed, 0 failed"))
+
+    def test_slow_steps_run_after_a_failed_test(self):
+        status, ran, last = self.run_ci(unit="tests false", smoke="false")
+        self.assertCountEqual(ran, self.steps("--ci"))
+        self.assertEqual((status, last), (1, f"{len(ran) - 2} passed, 2 failed"))
+
+    def test_a_failure_in_idle_time_counts(self):
+        status, ran, last = self.run_ci(simulator="sleep 1; tests false")
+        self.assertEqual((status, last), (1, f"{len(ran) - 1} passed, 1 failed"))
+
+    def test_no_test_runs_after_a_failed_build(self):
+        self.assertEqual(self.run_ci(build="false"), (1, ["check"], "1 passed, 1 failed"))

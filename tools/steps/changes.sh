@@ -1,0 +1,35 @@
+# shellcheck shell=bash
+# Finds the slow steps whose subject differs from the upstream branch, so that a plain tools/test runs them too.
+
+# Each row lists steps, and after the colon the files and folders that they test.
+watched_paths=(
+  'simulator: Sources/'{Raft,StateMachine,Replica,Scheduler,Journal,Cron,Simulator,Checkers,Workload,simulate}
+  'failpoints power-cuts: '{Sources/{Storage,Journal},Tests/ProcessTests/Failpoints}
+  'fuzz: '{Sources/{HTTP2,JSONSchema,JobImport,Cron},Tests/Fuzz}
+  'load processes: '{Sources/Node,Tests/ProcessTests}
+  'commands: '{Sources/{Control,clusterd},Tests/ProcessTests}
+  'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
+  'py-library: '{proto/python,Tests/InteropTests/library}
+  'rest: '{Sources/Gateway,Tests/InteropTests/rest}
+  'handlers: '{Sources/{Functions,Worker},Tests/InteropTests/handlers}
+  'notices: '{Sources/Notices,Tests/InteropTests/notices}
+  'console: '{Sources/Console,Tests/InteropTests/console}
+  'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
+  'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
+  'hosts: '{Sources/{Sandbox,CLinux},Tests/HostTests}
+  'failover: '{Sources/{FaultLab,failover},cluster/scenarios}
+  'upgrade: '{tools/{rolling,upgrade},proto/carillon}
+)
+
+# Prints the steps whose paths have changed, committed or not, since this branch left the upstream branch. In a
+# fresh clone origin/HEAD is the commit that is checked out, so nothing has changed.
+changed_steps() {
+  local base row path
+  base=$(git merge-base HEAD origin/HEAD 2>/dev/null || git merge-base HEAD origin/main 2>/dev/null) || return 0
+  for row in "${watched_paths[@]}"; do
+    path=${row#*: }
+    if ! git diff --quiet "$base" -- "$path" || [ -n "$(git ls-files --others --exclude-standard -- "$path")" ]; then
+      tr ' ' '\n' <<<"${row%%:*}"
+    fi
+  done | sort -u
+}
