@@ -123,8 +123,7 @@ extension Leader {
   @discardableResult
   mutating func offer(_ execution: RecordID, to session: RecordID) -> Grant? {
     propose(.grant, GrantCommand(pairs: [.init(execution: execution, session: session)]).encoded())
-    for case .granted(let grant) in recording.output.notices { return grant }
-    return nil
+    return grants.first
   }
 
   /// One pass of retention over all that has ended.

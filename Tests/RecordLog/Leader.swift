@@ -16,6 +16,8 @@ struct Leader {
   var unexpected: [String] = []
   /// Who sends the requests.
   var principal = "ann"
+  /// One of so many requests is sent twice, as after a lost answer.
+  var repeatInterval = 4
 
   var machine: StateMachine { recording.machine }
   /// Whether the frozen code of versions 1 and 2 applies the commands.
@@ -73,7 +75,7 @@ struct Leader {
     send(kind, bytes: message.encoded(), session: session)
   }
 
-  /// Sends every fourth request twice, as after a lost answer.
+  /// Sends a request under a new idempotency key.
   @discardableResult
   mutating func send(
     _ kind: CommandKind, bytes: Bytes, session: RecordID = .none
@@ -82,7 +84,7 @@ struct Leader {
       kind, bytes, principal: principal, session: session, key: nextKey())
     if machine.access.isOn { command.header.origin = "10.0.0.9" }
     let outcome = apply([command])[0]
-    if keys % 4 == 0 { apply([command]) }
+    if keys % repeatInterval == 0 { apply([command]) }
     return outcome
   }
 
@@ -141,8 +143,9 @@ struct Leader {
 
   /// From machine version 3 on, the state keeps the release that raised the version.
   static func raise(to version: UInt32) -> Command {
-    Command(
-      CommandHeader(.raiseVersion, principal: version > 2 ? "0.2.0" : ""),
+    let release = version > 8 ? "0.3.0" : version > 2 ? "0.2.0" : ""
+    return Command(
+      CommandHeader(.raiseVersion, principal: release),
       body: RaiseVersionCommand(version).encoded())
   }
 
@@ -153,9 +156,12 @@ struct Leader {
     let pairs = machine.readyWork(for: free)
     if pairs.isEmpty { return [] }
     propose(.grant, GrantCommand(pairs: pairs).encoded())
-    return recording.output.notices.compactMap {
-      if case .granted(let grant) = $0 { grant } else { nil }
-    }
+    return grants
+  }
+
+  /// The grants of the last entry.
+  var grants: [Grant] {
+    recording.output.notices.compactMap { if case .granted(let grant) = $0 { grant } else { nil } }
   }
 
   // MARK: Shorthands

@@ -76,6 +76,10 @@ struct RecordLog {
       print("machine version \(version):")
       print("  \(kinds.count) kinds accepted: \(kinds.joined(separator: " "))")
       print("  \(refusals.count) refusals: \(refusals.joined(separator: " "))")
+      let records = counts.records.map { "\($0)" }.sorted()
+      print("  \(records.count) kinds of records written: \(records.joined(separator: " "))")
+      let events = counts.events.sorted()
+      print("  \(events.count) runtime events: \(events.joined(separator: " "))")
     }
   }
 

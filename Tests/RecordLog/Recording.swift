@@ -20,7 +20,7 @@ struct Recording {
       machine.advance(index: index, term: term)
     }
     let kinds = ReleasedLog.kinds(in: batch)
-    coverage.add(kinds, output.outcomes, operations: operations, machine)
+    coverage.add(kinds, output, operations: operations, machine)
     log.entries.append(
       ReleasedLog.Entry(
         index: index, term: term, commands: Recording.text(kinds), batch: batch,

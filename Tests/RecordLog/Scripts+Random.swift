@@ -9,7 +9,7 @@ extension Scripts {
     for _ in 0..<steps { step(&leader, &random) }
   }
 
-  private static func pick<Item>(_ items: [Item], _ random: inout SeededGenerator) -> Item? {
+  static func pick<Item>(_ items: [Item], _ random: inout SeededGenerator) -> Item? {
     items.isEmpty ? nil : items[Int(random.below(UInt64(items.count)))]
   }
 

@@ -292,7 +292,9 @@ extension Scripts {
     }
     expectRefused { $0.events = Array(repeating: EventDraft(), count: 1_001) }
     expectRefused { $0.enqueues = Array(repeating: EnqueueRequest(), count: 1_001) }
-    expectRefused { $0.enqueues = [EnqueueRequest(job: "told", priority: 1)] }
+    if leader.machine.version < .functions {
+      expectRefused { $0.enqueues = [EnqueueRequest(job: "told", priority: 1)] }
+    }
     expectRefused { $0.enqueues = [EnqueueRequest(job: "nobody")] }
     expectRefused { $0.enqueues = [EnqueueRequest(job: "told", payload: bytes(1 << 20 | 1))] }
     leader.job("leaving")
@@ -315,6 +317,9 @@ extension Scripts {
     for change in bad {
       var report = Fail(execution: grant.execution.text, token: grant.token.rawValue, error: "no")
       change(&report)
+      // From version 9 on, a failure may have a result and events. It would end the attempt here.
+      let hasOutput = !report.result.isEmpty || !report.events.isEmpty
+      if hasOutput, leader.machine.version >= .functions { continue }
       leader.expectRefused(.fail, FailExecutionRequest(fail: report), session: grant.session)
     }
   }

@@ -15,7 +15,7 @@ enum Scripts {
   typealias Change<Message> = @Sendable (inout Message) -> Void
 
   /// The scripts of each release. Its logs are in a folder of that name, except those of 0.1.0.
-  static let byRelease = ["0.1.0": version2, "0.2.0": version8]
+  static let byRelease = ["0.1.0": version2, "0.2.0": version8, "0.3.0": version9]
 
   private static let version2 = [
     Script(name: "version-1") { leader in
@@ -75,7 +75,8 @@ enum Scripts {
   // MARK: Requests that cannot be read
 
   private static func unreadable(_ leader: inout Leader) {
-    let known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
+    var known = leader.isVersion2 ? ReleasedKinds.version2 : ReleasedKinds.version8
+    if leader.machine.version >= .functions { known = ReleasedKinds.version9 }
     for kind in known where kind != .tick && kind != .claimSession {
       leader.expectRefused(kind, bytes: [0xFF])
     }

@@ -1,13 +1,19 @@
-import Messages
+public import Messages
 public import StateMachine
 public import Units
 
-/// Counts the commands of logs by kind, and their refusals by rule.
+/// Counts the commands of logs by kind and their refusals by rule, and notes what they store.
 public struct Coverage: Sendable {
   public struct Counts: Sendable {
     public var accepted: [CommandKind: Int] = [:]
     /// By `Coverage.rule`. Machine versions 1 and 2 have no rules, so theirs are by reason.
     public var refusals: [String: Int] = [:]
+    /// The kinds of the records that were written.
+    public var records: Set<Keys.Kind> = []
+    /// The names of the events that the runtime published.
+    public var events: Set<String> = []
+    /// What became of the accepted `enqueue` commands.
+    public var dispositions: Set<EnqueueResponse.Disposition> = []
   }
 
   /// By the machine version after each entry.
@@ -20,14 +26,18 @@ public struct Coverage: Sendable {
   /// - Parameter operations: those that ran before the entry. A step is accepted even if it fails
   ///   its operation, which then keeps the refusal.
   public mutating func add(
-    _ kinds: [CommandKind], _ outcomes: [CommandOutcome], operations: [RecordID],
+    _ kinds: [CommandKind], _ output: ApplyOutput, operations: [RecordID],
     _ machine: StateMachine
   ) {
-    let version = machine.version
+    var counts = versions.removeValue(forKey: machine.version) ?? Counts()
     var refusals: [String] = []
-    for (kind, outcome) in zip(kinds, outcomes) {
+    for (kind, outcome) in zip(kinds, output.outcomes) {
       switch outcome {
-      case .success: versions[version, default: Counts()].accepted[kind, default: 0] += 1
+      case .success(let answer):
+        counts.accepted[kind, default: 0] += 1
+        if kind == .enqueue, let response = try? EnqueueResponse(decoding: answer) {
+          counts.dispositions.insert(response.disposition)
+        }
       case .failure(let failure): refusals.append(failure.reason.rawValue)
       case .refused(let refusal): refusals.append(Coverage.rule(refusal))
       case .deferred: break
@@ -36,14 +46,31 @@ public struct Coverage: Sendable {
     for id in operations where kinds.contains(.operationStep) {
       if let refusal = machine.operations[id]?.error { refusals.append(Coverage.rule(refusal)) }
     }
-    for name in refusals { versions[version, default: Counts()].refusals[name, default: 0] += 1 }
+    for name in refusals { counts.refusals[name, default: 0] += 1 }
+    for change in output.changes {
+      guard let value = change.value, let kind = Keys.Kind(rawValue: change.key[0]) else {
+        continue
+      }
+      counts.records.insert(kind)
+      if kind == .event, let event = EventRecord(offset: 0, value), event.source == "carillon" {
+        counts.events.insert(event.name)
+      }
+    }
+    versions[machine.version] = counts
   }
 
-  /// The name of the case. Two cases stand for several rules: `signIn.ticketUsed`, `quota.job`.
+  /// The name of the case. Some cases stand for several rules: `signIn.ticketUsed`, `quota.job`.
   public static func rule(_ refusal: Refusal) -> String {
     switch refusal {
     case .signIn(let rule): "signIn.\(rule)"
     case .quota(let kind, _): "quota.\(kind)"
+    case .badLaunch(_, let rule, _): "badLaunch.\(rule)"
+    case .approval(let refusal): "approval.\(refusal.rule)"
+    case .calendar(let refusal): "calendar.\(refusal.rule)"
+    case .flow(let refusal): "flow.\(refusal.rule)"
+    case .gate(let refusal): "gate.\(refusal.rule)"
+    case .pool(let refusal): "pool.\(refusal.rule)"
+    case .secret(let refusal): "secret.\(refusal.rule)"
     default: Mirror(reflecting: refusal).children.first?.label ?? "\(refusal)"
     }
   }

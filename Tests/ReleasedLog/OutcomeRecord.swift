@@ -36,7 +36,7 @@ public enum OutcomeRecord {
   private static func answerRules(of kind: CommandKind) -> MessageRules? {
     switch kind {
     case .createJob, .updateJob, .enableJob, .disableJob: Job.rules
-    case .executeJob, .cancelExecution: Execution.rules
+    case .executeJob, .cancelExecution, .approveExecution, .refuseExecution: Execution.rules
     case .applyJobs: ApplyJobsResponse.rules
     case .createSchedule, .updateSchedule, .pauseSchedule, .resumeSchedule, .skipDueTimes:
       Schedule.rules
@@ -45,7 +45,8 @@ public enum OutcomeRecord {
     case .enqueueBatch: EnqueueBatchResponse.rules
     case .requeue: RequeueExecutionsResponse.rules
     case .discardExecutions, .startCancel, .startDiscard, .startRequeue, .startPurge,
-      .startReprioritize, .startBackfill, .cancelOperation:
+      .startReprioritize, .startBackfill, .startReplay, .startRequeueEvents, .startDiscardEvents,
+      .cancelOperation:
       Operation.rules
     case .openSession: OpenSessionResponse.rules
     case .complete: CompleteExecutionResponse.rules
@@ -54,7 +55,7 @@ public enum OutcomeRecord {
     case .reportProgress: ReportProgressResponse.rules
     case .extendLease: ExtendLeaseResponse.rules
     case .drainWorker: Worker.rules
-    case .publishEvents: PublishEventsResponse.rules
+    case .publishEvents, .callHook: PublishEventsResponse.rules
     case .putBundleChunk: UploadBundleResponse.rules
     case .applyModule: ApplyModuleResponse.rules
     case .enableModule, .disableModule: Module.rules
@@ -66,6 +67,21 @@ public enum OutcomeRecord {
     case .signIn: Token.rules
     case .createBinding: Binding.rules
     case .enableAccess, .disableAccess: AccessStatus.rules
+    case .createEventType, .updateEventType: EventType.rules
+    case .createConsumer, .updateConsumer, .pauseConsumer, .resumeConsumer, .seekConsumer:
+      Consumer.rules
+    case .acknowledge: AcknowledgeResponse.rules
+    case .reject: RejectResponse.rules
+    case .createSecret, .updateSecret: Secret.rules
+    case .deleteSecret: DeleteSecretResponse.rules
+    case .resolveSecrets: ResolveSecretsResponse.rules
+    case .resealSecrets: RotateSecretKeyResponse.rules
+    case .updateNoticeSettings: NoticeSettings.rules
+    case .createNoticeChannel, .updateNoticeChannel: NoticeChannel.rules
+    case .discardNotices: DiscardNoticesResponse.rules
+    case .createCalendar, .updateCalendar: Calendar.rules
+    case .createPool, .updatePool: Pool.rules
+    case .releaseHold: HoldRecord.rules
     default: nil
     }
   }

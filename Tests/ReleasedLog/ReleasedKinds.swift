@@ -13,6 +13,22 @@ public enum ReleasedKinds {
     180...189, 200...207,
   ])
 
+  public static let version9 =
+    version8
+    + kinds([
+      90...90, 101...103, 110...111, 208...210, 220...220, 230...244, 250...256, 280...283,
+      290...291, 300...303,
+    ])
+
+  /// The kinds of records that apply writes under version 9.
+  public static let recordsOfVersion9: [Keys.Kind] = {
+    let numbers: [ClosedRange<UInt8>] = [
+      0x10...0x34, 0x36...0x36, 0x39...0x39, 0x3F...0x42, 0x44...0x4D, 0x50...0x53, 0x80...0x8E,
+      0x90...0x93, 0x98...0x98, 0xA0...0xA0, 0xB0...0xB1, 0xC0...0xC1, 0xC8...0xC9,
+    ]
+    return numbers.joined().compactMap { Keys.Kind(rawValue: $0) }
+  }()
+
   private static func kinds(_ numbers: [ClosedRange<UInt16>]) -> [CommandKind] {
     numbers.joined().compactMap { CommandKind(rawValue: $0) }
   }

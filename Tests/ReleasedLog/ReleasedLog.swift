@@ -161,7 +161,10 @@ public struct ReleasedLog: Sendable {
       guard count > 0, count <= Int(size) - batch.count else { return nil }
       if mark & 1 == 1 {
         guard let byte = reader.littleEndian(UInt8.self) else { return nil }
-        batch.append(contentsOf: repeatElement(byte, count: count))
+        // Without optimization, appending megabytes byte by byte takes seconds.
+        var run = [byte]
+        while run.count < count { run += run }
+        batch += run.prefix(count)
       } else {
         guard let piece = reader.take(count) else { return nil }
         batch.append(contentsOf: piece)

@@ -22,7 +22,7 @@ extension ReleasedLog {
       } else {
         machine.advance(index: entry.index, term: entry.term)
       }
-      coverage.add(kinds, output.outcomes, operations: operations, machine)
+      coverage.add(kinds, output, operations: operations, machine)
       if let difference = ReleasedLog.difference(entry, kinds, machine, output) {
         found.append("loaded last after entry \(loaded): \(difference)")
         // Every later digest would differ too.

@@ -5,58 +5,119 @@ import Units
 
 @testable import StateMachine
 
-/// The logs of release 0.2.0 pin a rule only if they reach it. Kinds and refusals are listed by the
-/// numbers of that release, so that later ones do not count.
+/// The logs of a release pin a rule only if they reach it. Kinds and refusals are listed by the
+/// numbers of that release, so that later ones do not count. One replay serves all checks of a
+/// release, because it takes several seconds.
 @Suite struct ReleasedLogCoverageTests {
-  static let refusalNumbers: [ClosedRange<UInt8>] = [
-    1...18, 20...27, 30...38, 50...66, 80...87, 90...92, 100...103, 110...115,
-  ]
-
   /// Rules of version 8 that are in no log, each with the reason.
-  static let unrecorded = [
+  static let unrecordedAt8 = [
     "noModuleVersion": "only the query before a rollback gives it",
     "sessionExpired": "its only check in apply follows one that has found the session",
     "quota.token": "it takes 10,000 tokens, and each of them copies the table",
     "quota.binding": "it takes 10,000 bindings, and each of them copies the table",
   ]
 
-  static func rules() throws -> Set<String> {
-    // These two have no number, because they are never stored.
-    var refusals: [Refusal] = [
-      .foreignSession, .denied(Denial("", .nothing, method: "", needs: .admin)),
-    ]
-    for number in refusalNumbers.joined() {
-      var record = RecordReader([number] + Bytes(repeating: 1, count: 200))
-      refusals.append(try #require(Refusal(from: &record), "refusal \(number)"))
+  /// Further rules that no log has under version 9.
+  static let unrecordedAt9 = [
+    "tooManyPlacements": "it takes 10,000 different placements",
+    "gate.tooManyHolds": "it takes 10,000 holds",
+    "hookCallsFull": "it takes 100,000 calls of hooks",
+    "delayedEventsFull": "it takes 100,000 delayed events, or 64 MiB of them",
+    "flow.memoryFull": "it takes 512 MiB of flows",
+    "quota.secret": "it takes 2,000 secrets",
+    "quota.eventType": "it takes 10,000 event types",
+  ]
+
+  /// Rules that take a large log. Only the logs of 0.2.0 have them.
+  static let recordedAt8Only = [
+    "quota.bundle", "quota.member", "quota.module", "quota.queue",
+  ]
+
+  static func refusals(_ numbers: [ClosedRange<UInt64>], filledWith byte: UInt8 = 1) throws
+    -> [Refusal]
+  {
+    try numbers.joined().map { number in
+      var written = RecordWriter()
+      written.number(number)
+      var record = RecordReader(written.bytes + Bytes(repeating: byte, count: 200))
+      return try #require(Refusal(from: &record), "refusal \(number)")
     }
-    refusals += (1...7).compactMap { Refusal.SignInRule(rawValue: $0) }.map { .signIn($0) }
+  }
+
+  static func rulesOfVersion8() throws -> Set<String> {
+    var all = try refusals([
+      1...18, 20...27, 30...38, 50...66, 80...87, 90...92, 100...103, 110...115,
+    ])
+    // These two have no number, because they are never stored.
+    all += [.foreignSession, .denied(Denial("", .nothing, method: "", needs: .admin))]
+    all += (1...7).compactMap { Refusal.SignInRule(rawValue: $0) }.map { .signIn($0) }
     let limited: [Refusal.ResourceKind] = [
       .job, .schedule, .queue, .module, .bundle, .member, .session, .token, .binding, .operation,
       .freeze,
     ]
-    refusals += limited.map { .quota($0, count: 0) }
-    return Set(refusals.map(Coverage.rule))
+    all += limited.map { .quota($0, count: 0) }
+    return Set(all.map(Coverage.rule))
   }
 
-  /// One replay serves both checks, because it takes several seconds.
-  @Test func logsOfVersion8GiveTheirResultsAndHoldEveryKindAndRefusal() throws {
-    var coverage = Coverage()
-    let different = try ReleasedLogTests.ofRelease020.filter {
-      try !ReleasedLogTests.replay($0, adding: &coverage)
+  static func rulesOfVersion9() throws -> Set<String> {
+    var all = try refusals([120...124, 130...136, 140...143, 165...165, 180...181])
+    // These refusals stand for several rules. The number of the rule follows that of the refusal.
+    let groups: [UInt64: UInt8] = [155: 6, 190: 8, 191: 3, 192: 6, 194: 3, 196: 4]
+    for (number, count) in groups {
+      for rule in 1...count { all += try refusals([number...number], filledWith: rule) }
     }
-    // A replay stops at a different digest, so its counts are incomplete.
-    guard different.isEmpty else { return }
-    #expect(coverage.versions.keys.sorted() == Array(1...8))
-    let counts = try #require(coverage.versions[8])
+    all += (1...8).compactMap { LaunchRule(rawValue: $0) }.map {
+      .badLaunch("", rule: $0, text: "")
+    }
+    let limited: [Refusal.ResourceKind] = [
+      .eventType, .consumer, .secret, .noticeChannel, .pool, .calendar,
+    ]
+    all += limited.map { .quota($0, count: 0) }
+    return try rulesOfVersion8().union(all.map(Coverage.rule))
+  }
 
-    #expect(ReleasedKinds.version8.count == 74)
-    let missingKinds = ReleasedKinds.version8.filter { counts.accepted[$0] == nil }
-    #expect(missingKinds.isEmpty, "never accepted under version 8")
+  /// Returns nil if a log gives other results. Its replay stops there, so the counts are incomplete.
+  private func replay(_ names: [String]) throws -> Coverage? {
+    var coverage = Coverage()
+    let different = try names.filter { try !ReleasedLogTests.replay($0, adding: &coverage) }
+    return different.isEmpty ? coverage : nil
+  }
 
-    let rules = try Self.rules()
+  private func expect(
+    _ counts: Coverage.Counts, kinds: [CommandKind], rules: Set<String>, except unrecorded: [String]
+  ) {
+    let missingKinds = kinds.filter { counts.accepted[$0] == nil }
+    #expect(missingKinds.isEmpty, "never accepted")
     let missingRules = rules.subtracting(counts.refusals.keys).sorted()
-    #expect(missingRules == Self.unrecorded.keys.sorted())
+    #expect(missingRules == unrecorded.sorted())
     let unlisted = counts.refusals.keys.filter { !rules.contains($0) }
-    #expect(unlisted.isEmpty, "version 8 gives refusals that release 0.2.0 did not know")
+    #expect(unlisted.isEmpty, "the version gives refusals that its release did not know")
+  }
+
+  @Test func logsOfVersion8GiveTheirResultsAndHoldEveryKindAndRefusal() throws {
+    guard let coverage = try replay(ReleasedLogTests.ofRelease020) else { return }
+    #expect(coverage.versions.keys.sorted() == Array(1...8))
+    #expect(ReleasedKinds.version8.count == 74)
+    expect(
+      try #require(coverage.versions[8]), kinds: ReleasedKinds.version8,
+      rules: try Self.rulesOfVersion8(), except: Array(Self.unrecordedAt8.keys))
+  }
+
+  @Test func logsOfVersion9GiveTheirResultsAndHoldEveryKindRefusalRecordAndEvent() throws {
+    guard let coverage = try replay(ReleasedLogTests.ofRelease030) else { return }
+    #expect(coverage.versions.keys.sorted() == [2, 8, 9])
+    let counts = try #require(coverage.versions[9])
+    #expect(ReleasedKinds.version9.count == 116)
+    expect(
+      counts, kinds: ReleasedKinds.version9, rules: try Self.rulesOfVersion9(),
+      except: Self.recordedAt8Only + Self.unrecordedAt8.keys + Self.unrecordedAt9.keys)
+
+    #expect(ReleasedKinds.recordsOfVersion9.count == 84)
+    let missingRecords = ReleasedKinds.recordsOfVersion9.filter { !counts.records.contains($0) }
+    #expect(missingRecords.isEmpty, "never written")
+    // Release 0.3.0 has 60 events of its own. The names that are missing include later ones.
+    let missingEvents = RuntimeEvents.names.filter { !counts.events.contains($0) }
+    #expect(RuntimeEvents.names.count - missingEvents.count == 60, "missing: \(missingEvents)")
+    #expect(counts.dispositions.map(\.rawValue).sorted().suffix(6) == [1, 2, 3, 4, 5, 6])
   }
 }

@@ -16,6 +16,7 @@ import Units
 
   static let ofRelease010 = names.filter { !$0.contains("/") }
   static let ofRelease020 = names.filter { $0.hasPrefix("0.2.0/") }
+  static let ofRelease030 = names.filter { $0.hasPrefix("0.3.0/") }
 
   /// Records an issue for each difference, and returns whether there was none.
   @discardableResult
@@ -29,10 +30,11 @@ import Units
   @Test func releasedLogsAreFound() {
     #expect(Self.ofRelease010.count == 8, "in \(Self.folder.path)")
     #expect(Self.ofRelease020.count == 8, "in \(Self.folder.path)")
+    #expect(Self.ofRelease030.count == 15, "in \(Self.folder.path)")
   }
 
-  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0.
-  @Test(arguments: names.filter { !ofRelease020.contains($0) })
+  /// `ReleasedLogCoverageTests` replays the logs of 0.2.0 and 0.3.0.
+  @Test(arguments: names.filter { !ofRelease020.contains($0) && !ofRelease030.contains($0) })
   func everyReleasedEntryGivesItsRecordedResult(name: String) throws {
     var coverage = Coverage()
     try Self.replay(name, adding: &coverage)
