@@ -27,6 +27,8 @@ public final class WorkerLoop {
   private var scratch: ScratchSpace?
   /// The trial attempt while it runs, and the supervisor's report that is held back until it ends.
   private var trial: (attempt: TrialAttempt, ready: SupervisorReport)?
+  /// Why the latest trial attempt failed. Each cause is logged once.
+  private var trialFailure: String?
   private var state: WorkerState
   private var hello: Hello
   private var traces: AttemptTraces
@@ -216,9 +218,19 @@ public final class WorkerLoop {
   }
 
   private func trialEnded(_ result: Result<Void, any Error>, _ ready: SupervisorReport) {
-    onTrial.take()?(result)
-    guard case .failure(let error) = result else { return feed(.report(ready)) }
-    logger.error("\(error); the worker takes no jobs, and tries again in five seconds")
+    if let report = onTrial.take() {
+      report(result)
+      // The caller reports this failure.
+      if case .failure(let error) = result { trialFailure = "\(error)" }
+    }
+    guard case .failure(let error) = result else {
+      if trialFailure.take() != nil { logger.notice("a trial attempt succeeded; taking jobs") }
+      return feed(.report(ready))
+    }
+    if trialFailure != "\(error)" {
+      logger.error("\(error); the worker takes no jobs, and tries again every five seconds")
+    }
+    trialFailure = "\(error)"
     eventLoop.assumeIsolated().scheduleTask(in: .seconds(5)) {
       [weak self, generation = supervisorGeneration] in
       if generation == self?.supervisorGeneration { self?.clearScratch(ready, generation) }
