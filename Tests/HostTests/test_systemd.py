@@ -72,11 +72,17 @@ class Services(HostTest):
             f"""mkdir {DROP_INS}
             printf '[Service]\\nNoExecPaths=/usr/bin/dash /usr/bin/true\\n' >{DROP_INS}/broken.conf"""
         )
-        output = self.sh(
-            f"if {{ {cluster().join_command('bad1', '--service')}\n}}; then exit 1; fi"
-        )
+        output = self.sh(cluster().join_command("bad1", "--service"), 69)
         self.assertRegex(output, r"trial attempt.*Permission denied")
         self.assertIn("the worker did not start", output)
         self.assertEqual(self.show("UnitFileState"), "disabled")
         self.assertIn(self.show("ActiveState"), ("inactive", "failed"))
         self.assertEqual(cluster().sessions("bad1"), set())
+
+    def test_joining_changes_nothing_if_the_trial_attempt_of_its_check_fails(self):
+        self.addCleanup(self.sh, "chmod o+x /usr/bin/dash")
+        self.sh("chmod o-x /usr/bin/dash")
+        output = self.sh(cluster().join_command("bad2", "--service --user ann"), 69)
+        self.assertRegex(output, r"trial attempt.*Permission denied")
+        self.assertIn("nothing was started or stopped", output)
+        self.sh(f"test ! -e {DROP_INS}")
