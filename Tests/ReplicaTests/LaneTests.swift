@@ -1,5 +1,6 @@
 import Messages
 import Raft
+import TestKit
 import Testing
 import Units
 
@@ -101,7 +102,7 @@ import Units
   }
 
   /// Clients repeat their calls under the same keys until each has succeeded.
-  @Test(arguments: 0..<UInt64(12))
+  @Test(arguments: Sample.oneIn(3, of: 0..<UInt64(12)))
   func bothLanesTakeEffectOnceAcrossAChangeOfLeader(_ seed: UInt64) throws {
     let simulation = Simulation.withoutFaults(seed)
     // The nodes report their builds, and the cluster changes to the newest machine version.

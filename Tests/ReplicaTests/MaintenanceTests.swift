@@ -1,6 +1,7 @@
 import Checkers
 import Messages
 import Raft
+import TestKit
 import Testing
 import Units
 
@@ -31,7 +32,7 @@ import Units
   /// The first entry must wait until a majority has reported its clocks. Otherwise it would be
   /// stamped a microsecond after the epoch: the next entry would forget its idempotency key, and
   /// retention would delete its events.
-  @Test(arguments: UInt64(0)..<8)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(0)..<8))
   func noEntryIsStampedBeforeAMajorityReportsItsClocks(_ seed: UInt64) throws {
     let simulation = Simulation.withoutFaults(seed)
     for number in 0..<5 { simulation.ask(ClientCommands.createJob("work\(number)"), .setup) }

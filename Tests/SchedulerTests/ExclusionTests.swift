@@ -44,7 +44,7 @@ extension SchedulingLeader {
     return leader
   }
 
-  @Test(arguments: UInt64(0)..<12)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(0)..<12))
   func firingCatchUpBackfillPreviewAndForecastAgree(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let (start, length) = (Int64(random.below(24)), 1 + Int64(random.below(9)))

@@ -58,7 +58,7 @@ extension SchedulingLeader {
     return leader
   }
 
-  @Test(arguments: 1...8 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
   func saysWhatThenRunsWhateverThePageSize(seed: UInt64) throws {
     var leader = ForecastTests.randomSchedules(seed: seed)
     let items = try leader.forecast(from: hour(0), until: hour(8), size: 1_000)

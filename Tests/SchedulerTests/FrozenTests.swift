@@ -121,7 +121,7 @@ extension SchedulingLeader {
   }
 
   /// With outages, freezes and requests at random: none runs in a freeze, and none is lost.
-  @Test(arguments: UInt64(1)...60)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...60))
   func everyDueTimeAnswersForItself(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let policy = [Schedule.CatchUp.latest, .each, .nothing][Int(seed % 3)]

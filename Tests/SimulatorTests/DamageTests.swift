@@ -8,7 +8,11 @@ import Units
 @Suite struct DamageTests {
   @Test func damagedBodiesAreFetched() {
     var flips = 0
-    for seed in Sample.oneIn(3, of: UInt64(1_000)..<1_006) {
+    let seeds = UInt64(1_000)..<1_006
+    let sample = Sample.oneIn(3, of: seeds)
+    // Not every seed damages a body, so further seeds run until one has.
+    let others = seeds.filter { !sample.contains($0) }
+    for seed in sample + others where flips == 0 || sample.contains(seed) {
       var options = SimulatorOptions()
       options.with = FaultKinds([.flippedBody, .kill])
       let outcome = Simulation(seed: seed, options: options).run()

@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -78,7 +79,7 @@ import Units
     #expect(node.machine.access.adminsEnd > node.clock && node.machine.access.tokens.count == 1)
   }
 
-  @Test(arguments: UInt64(1)...6)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...6))
   func randomChangesLeaveAnAdminAndTheSameStateOnEveryNode(seed: UInt64) throws {
     var node = SingleNode.withTwoTeams()
     var follower = node

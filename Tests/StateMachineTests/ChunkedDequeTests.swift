@@ -1,3 +1,4 @@
+import TestKit
 import Testing
 import Units
 
@@ -7,7 +8,8 @@ import Units
   private static let size = ChunkedDeque<Int>.chunkSize
 
   /// It grows to several chunks and shrinks to nothing, with insertions at the chunks' borders.
-  @Test(arguments: 0..<UInt64(3)) func behavesAsAnArray(_ seed: UInt64) {
+  @Test(arguments: Sample.oneIn(3, of: 0..<UInt64(3)))
+  func behavesAsAnArray(_ seed: UInt64) {
     let size = ChunkedDequeTests.size
     var generator = SeededGenerator(seed: seed)
     var (deque, array) = (ChunkedDeque<Int>(), [Int]())

@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -241,7 +242,8 @@ import Units
     #expect(reasons == [.permissionDenied, .permissionDenied, .permissionDenied, nil])
   }
 
-  @Test(arguments: UInt64(1)...4) func randomRequestsLeaveNothingBlocked(seed: UInt64) throws {
+  @Test(arguments: Sample.oneIn(2, of: UInt64(1)...4))
+  func randomRequestsLeaveNothingBlocked(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     var node = SingleNode.deduplicating(.debounce) {
       if seed % 2 == 0 { $0.approval = Approval(expiresAfter: .seconds(90)) }

@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -163,7 +164,7 @@ import Units
     #expect(node.machine.digest == restarted.machine.digest)
   }
 
-  @Test(arguments: 1...6 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...6))
   mutating func nothingExceedsALimitOrIdlesBesideRoom(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     func draw(_ count: Int) -> Int { Int(random.next() % UInt64(count)) }

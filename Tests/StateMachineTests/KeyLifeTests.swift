@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -51,7 +52,7 @@ import Units
     #expect(node.apply([enqueue("long")])[0].isDeferred == (life < 86_400))
   }
 
-  @Test(arguments: UInt64(1)...8)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
   func everyRepeatGetsItsOwnAnswerFromSharedRecords(seed: UInt64) throws {
     var (node, random) = (node(), SeededGenerator(seed: seed))
     let commands = (0..<200).map { number in

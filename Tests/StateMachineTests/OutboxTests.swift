@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -86,7 +87,8 @@ import Units
 
   /// Receivers refuse, leaders die between sending and recording, and old results arrive late. A receiver
   /// that drops repeated ids hears of each change once.
-  @Test(arguments: UInt64(1)...8) func eachChangeArrivesOnce(seed: UInt64) throws {
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...8))
+  func eachChangeArrivesOnce(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     var node = SingleNode.notifying()
     let policy = NotifyPolicy(

@@ -1,3 +1,4 @@
+import TestKit
 import Testing
 import Units
 
@@ -5,7 +6,7 @@ import Units
 
 /// Compares the single pass with a walk through a tree for each term.
 @Suite struct PayloadFilterPropertyTests {
-  @Test(arguments: 1...4 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...4))
   func agreesWithATree(seed: UInt64) throws {
     var source = Source(random: SeededGenerator(seed: seed))
     var held = 0

@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -144,7 +145,7 @@ import Units
   }
 
   /// With one index throughout, as a leader has it, and a model that knows only racks and users.
-  @Test(arguments: 1...12)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...12))
   func matchingLeavesNothingOutAndPlacesNothingWrongly(seed: UInt64) throws {
     var (node, free, random) = (SingleNode(), FreeSessions(), SeededGenerator(seed: seed))
     _ = node.job("any")

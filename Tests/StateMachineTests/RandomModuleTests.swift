@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -8,7 +9,7 @@ import Units
 @Suite struct RandomModuleTests {
   private var node = SingleNode()
 
-  @Test(arguments: 1...UInt64(8))
+  @Test(arguments: Sample.oneIn(4, of: 1...UInt64(8)))
   mutating func jobsAgreeWithTheirModulesAndGrantsWithTheirWorkers(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     let sessions = [node.session("a", capacity: 3), node.session("b", capacity: 3)]

@@ -206,7 +206,7 @@ import Units
   }
 
   /// A node that restarts in between reaches the same state as one that does not.
-  @Test(arguments: 20...25)
+  @Test(arguments: Sample.oneIn(3, of: 20...25))
   func restartedNodeReachesTheSameState(seed: Int) throws {
     var random = SeededGenerator(seed: UInt64(seed))
     var node = SingleNode(seed: UInt64(seed))

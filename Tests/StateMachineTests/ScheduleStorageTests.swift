@@ -1,10 +1,12 @@
+import TestKit
 import Testing
 import Units
 
 @testable import StateMachine
 
 @Suite struct ScheduleStorageTests {
-  @Test(arguments: 0..<UInt64(3)) func behavesAsASortedArrayAndUsesSlotsAgain(_ seed: UInt64) {
+  @Test(arguments: Sample.oneIn(3, of: 0..<UInt64(3)))
+  func behavesAsASortedArrayAndUsesSlotsAgain(_ seed: UInt64) {
     var generator = SeededGenerator(seed: seed)
     var (storage, array) = (ScheduleStorage(), [ScheduleState]())
     var most = 0

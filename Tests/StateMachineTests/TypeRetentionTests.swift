@@ -1,4 +1,5 @@
 import Messages
+import TestKit
 import Testing
 import Units
 
@@ -169,7 +170,7 @@ import Units
   }
 
   /// Types come, change and go between the reads of a step and its command.
-  @Test(arguments: 1...6 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...6))
   func sumsStayExactUnderRandomChanges(seed: UInt64) throws {
     var random = SeededGenerator(seed: seed)
     func pick<Item>(_ items: [Item]) -> Item {

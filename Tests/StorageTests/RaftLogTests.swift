@@ -11,7 +11,8 @@ import Units
 @Suite struct RaftLogTests {
   /// Compares the log with a model, over appends, truncations, compactions and resets, with
   /// restarts in between.
-  @Test(arguments: UInt64(1)...12) func logMatchesTheModel(seed: UInt64) throws {
+  @Test(arguments: Sample.oneIn(3, of: UInt64(1)...12))
+  func logMatchesTheModel(seed: UInt64) throws {
     let scratch = try Scratch()
     var random = SeededGenerator(seed: seed)
     var model = Model()

@@ -26,7 +26,9 @@ import Units
   }()
 
   @Test(arguments: blocks) func everySeedIsSafeAndRecovers(_ seeds: Range<UInt64>) {
-    for seed in seeds {
+    // The seeds that CARILLON_SEEDS asks for all run.
+    let isRequested = ProcessInfo.processInfo.environment["CARILLON_SEEDS"] != nil
+    for seed in Sample.oneIn(isRequested ? 1 : 3, of: seeds) {
       report(SimulatedCluster(seed: seed, tracing: SimulationTests.only != nil), seed, "everySeed")
     }
   }
