@@ -11,8 +11,8 @@ let strict: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
 ]
 
-/// The unoptimized build of `tools/build` uses the release configuration, because only that one compiles each
-/// module as a whole. The script sets this variable so that the settings below still treat it as a debug build.
+/// The unoptimized build of `tools/build` uses the release configuration, because only that one
+/// compiles each module as a whole. With this variable, the settings below treat it as a debug build.
 let isUnoptimized = Context.environment["CARILLON_UNOPTIMIZED"] != nil
 
 /// For a target whose `_read` accessors yield large structs. Without optimization, this pass of Swift 6.3

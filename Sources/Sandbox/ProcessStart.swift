@@ -81,7 +81,8 @@ extension ProcessStart.Subject {
     case ENOENT: "\(directory) does not exist on \(host)"
     case ENOTDIR: "\(directory) is a file on \(host)"
     default:
-      "\(directory) on \(host) cannot be entered by \(user ?? "the worker's user") (\(Kernel.describe(number)))"
+      "\(directory) on \(host) cannot be entered by \(user ?? "the worker's user") "
+        + "(\(Kernel.describe(number)))"
     }
   }
 

@@ -1,8 +1,8 @@
-import ArgumentParser
 import GRPC
 import TestKit
 import Testing
 
+@testable import ArgumentParser
 @testable import Control
 
 /// Command lines: every command explains itself, and the exit status tells a usage error from a
@@ -21,6 +21,11 @@ import Testing
   }()
 
   @Test func thereAreCommands() { #expect(CommandTests.leaves.count > 35) }
+
+  /// ArgumentParser checks this by itself only in SwiftPM's debug configuration.
+  @Test func noCommandDeclaresConflictingArguments() throws {
+    for leaf in CommandTests.leaves { try leaf.command._validate(parent: nil) }
+  }
 
   @Test(arguments: leaves.map(\.words))
   func helpShowsTwoExamples(_ words: [String]) throws {

@@ -42,7 +42,7 @@ import Units
     #expect(end.reason == .memory)
   }
 
-  @Test func endsAHandlerOverItsProcessorTime() throws {
+  @Test(.tags(.timingSensitive)) func endsAHandlerOverItsProcessorTime() throws {
     let fixture = try SupervisorFixture()
     let end = try fixture.run("while :; do :; done") { $0.limits.cpuSeconds = 1 }
     #expect(end.reason == .cpu)

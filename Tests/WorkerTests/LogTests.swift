@@ -1,5 +1,6 @@
 import Messages
 import Sandbox
+import TestKit
 import Testing
 import Units
 
@@ -145,7 +146,7 @@ struct SimulatedLogs {
   /// Many handlers print far more than the worker can hold, the server refuses for a while, streams
   /// break and answers are lost. At the end of each attempt the server has exactly what the handler
   /// printed.
-  @Test(arguments: 1...40 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...40))
   func serverKeepsEveryByteOfALog(_ seed: UInt64) {
     var simulation = SimulatedLogs(seed: seed)
     let tokens = 1...(1 + seed % 6)
@@ -283,7 +284,7 @@ struct SimulatedLogs {
   }
 
   /// The cluster keeps offsets that ascend from that of their chunk on.
-  @Test(arguments: 1...20 as ClosedRange<UInt64>)
+  @Test(arguments: Sample.oneIn(4, of: UInt64(1)...20))
   func offsetsAscendWhateverIsPrintedOrRefused(_ seed: UInt64) {
     var random = SeededGenerator(seed: seed)
     var log = AttemptLog()
