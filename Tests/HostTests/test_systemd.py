@@ -56,6 +56,24 @@ class Services(HostTest):
         )
         self.assertEqual(controllers.split(), [])
 
+    def test_a_sandbox_reaches_the_automounted_directories_that_its_job_names(self):
+        # systemd looks for autofs only when it starts.
+        self.sh(
+            """/opt/emulator/busybox modprobe autofs4; systemctl daemon-reexec
+            for name in start written read other; do
+              systemd-mount --automount=yes --type=tmpfs --options=mode=1777 none /srv/$name
+            done"""
+        )
+        self.new_session("auto", cluster().join_command("auto", "--service"))
+        flags = "--isolation sandbox --directory /srv/start --writable /srv/written"
+        command = "ls . /srv/read && touch /srv/written/file"
+        cluster().ctl(f"job create named {flags}", "--command", command)
+        self.complete("named", "auto")
+        self.sh("test -e /srv/written/file")
+
+        cluster().ctl("job create unnamed --isolation sandbox", "--command", "cd /srv; ls other/")
+        self.assertIn("automounted", cluster().execute("unnamed", "auto")["error"])
+
     def test_the_slots_of_a_node_have_kernel_limits(self):
         self.addCleanup(self.sh, "systemctl disable --now carillon")
         show = "cat /sys/fs/cgroup$(cut -d: -f3 /proc/self/cgroup)/memory.max"
