@@ -30,7 +30,8 @@ extension FileView {
       show(path, isWritable: false)
     }
     for path in writablePaths { show(path, isWritable: true, refusesLinks: true) }
-    let home = start.user?.home ?? FileView.ownHome
+    // The supervisor's trial of the host runs no program, and must not wait for a home on a share.
+    let home = start.arguments.isEmpty ? nil : start.user?.home ?? FileView.ownHome
     let logins = home.map { home in FileView.logins.map { home + $0 } } ?? []
     for path in logins + (Kernel.isRoot ? ["/etc/shadow", "/etc/shadow-"] : [])
     where !writablePaths.contains(path) {

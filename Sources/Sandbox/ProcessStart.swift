@@ -98,7 +98,7 @@ extension ProcessStart.Subject {
     case CARILLON_STAGE_DESCRIPTORS: what = "cannot hand over descriptors"
     case CARILLON_STAGE_LIMIT: what = "cannot set a resource limit"
     case CARILLON_STAGE_EXEC where number == EACCES:
-      what = "\(path) is not executable (chmod +x it)"
+      what = "\(path) is not executable\(user.map { " for \($0)" } ?? "") (chmod +x it)"
     case CARILLON_STAGE_EXEC where number == ENOEXEC:
       what = "\(path) is neither a program nor a script with a first line such as #!/bin/sh"
     case CARILLON_STAGE_EXEC where number == ENOENT:

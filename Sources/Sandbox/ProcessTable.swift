@@ -18,19 +18,23 @@ enum ProcessTable {
     var size: UInt64
     /// Whether it has not called `execve` since it was forked.
     var isFork: Bool
+    /// Whether it has begun to exit, and so never returns to its program.
+    var isExiting = false
     /// Its CPU time and that of the children that it waited for.
     var cpu: Timeout
 
     var hasMainThread: Bool { state != UInt8(ascii: "Z") && state != UInt8(ascii: "X") }
     /// The state is that of the main thread, which may end before the others.
     var isAlive: Bool { hasMainThread || threads > 1 }
-    /// Whether it waits in the kernel where no signal reaches it, or only such threads of it can be
-    /// left after SIGKILL.
-    var isUninterruptible: Bool { state == UInt8(ascii: "D") || !hasMainThread }
+    /// Whether SIGKILL can do no more: the process waits where no signal reaches it, or it is exiting
+    /// and waits for such a thread, or for such a process in its PID namespace.
+    var isBeyondSignals: Bool { state == UInt8(ascii: "D") || isExiting || !hasMainThread }
   }
 
   /// The kernel's `PF_FORKNOEXEC`.
   private static let forkFlag: UInt64 = 0x40
+  /// The kernel's `PF_EXITING`.
+  private static let exitingFlag: UInt64 = 0x4
 
   /// The entry of one process, or nil if it does not exist.
   static func entry(_ pid: Int32) -> Entry? {
@@ -50,7 +54,7 @@ enum ProcessTable {
     return Entry(
       pid: pid, parent: parent, session: session, state: state, start: start, threads: threads,
       resident: UInt64(max(0, resident)), size: size, isFork: flags & forkFlag != 0,
-      cpu: Kernel.clockTick * ticks)
+      isExiting: flags & exitingFlag != 0, cpu: Kernel.clockTick * ticks)
   }
 
   /// The name that a process gave itself, at most 15 bytes.

@@ -217,9 +217,11 @@ extension SupervisorLoop {
     }
     let start = attempts[place].start
     if attempts[place].starting != nil, Kernel.now() >= attempts[place].began + .seconds(1) {
+      let paths = [start.directory, start.arguments[0]] + (start.sandbox?.writablePaths ?? [])
       let message =
         "the attempt ended before its program had started: check whether a file system hangs on "
-        + "\(Kernel.hostName), such as that of \(start.directory) or \(start.arguments[0])"
+        + "\(Kernel.hostName). The start needs \(paths.joined(separator: ", "))"
+        + (start.sandbox == nil ? "" : ", the directories of PATH and the user's home")
       report(.warning(attempt: start.attempt, message: message))
     }
     attempts[place].phase = .killed
@@ -293,7 +295,7 @@ extension SupervisorLoop {
     if abandoned.contains(attempts[place].keeper) { return true }
     let stuck = remainingProcesses(place)
     guard !stuck.isEmpty, stuck.isSubset(of: attempts[place].survivors),
-      stuck.allSatisfy({ ProcessTable.entry($0)?.isUninterruptible ?? true })
+      stuck.allSatisfy({ ProcessTable.entry($0)?.isBeyondSignals ?? true })
     else { return false }
     abandoned.formUnion(stuck)
     if attempts[place].keeper > 0 { abandoned.insert(attempts[place].keeper) }

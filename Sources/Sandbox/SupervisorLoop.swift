@@ -51,6 +51,8 @@ struct SupervisorLoop {
     timer = Kernel.timerDescriptor()
     precondition(signals >= 0 && timer >= 0, "no descriptors for signals and time at the start")
     groups = ControlGroups(supervisor: identity, wanted: controlGroups)
+    // These are trials of the host that did not start in time, and have been killed.
+    abandoned = Set(ProcessTable.children(of: identity.pid))
     Kernel.setNonblocking(commands)
     Kernel.setNonblocking(reports)
   }
@@ -254,7 +256,10 @@ struct SupervisorLoop {
     for place in attempts.indices.reversed()
     where attempts[place].phase == .cleaningUp && now >= attempts[place].sampleAt {
       guard killRemaining(place) || abandonStuckProcesses(place, now) else {
-        attempts[place].sampleAt = now + RunningAttempt.cleanUpInterval
+        // Most processes die at once. One that is stuck must not keep this process busy.
+        let isSlow = now - (attempts[place].killedAt ?? now) > .milliseconds(250)
+        attempts[place].sampleAt =
+          now + (isSlow ? RunningAttempt.samplingInterval : RunningAttempt.cleanUpInterval)
         continue
       }
       attempts[place].goneAt = attempts[place].goneAt ?? Kernel.now()

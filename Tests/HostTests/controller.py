@@ -1,12 +1,10 @@
 """The node that the emulated workers join. It runs on this machine, where programs start much faster."""
 
-import atexit
 import functools
 import json
-import socket
-import subprocess
 import time
 
+import nodes
 from machine import BIN, ENVIRONMENT, WORK, run, until
 
 # QEMU forwards this address of the emulated machine to the node.
@@ -21,32 +19,18 @@ class Cluster:
     def __init__(self):
         self.folder = WORK / "cluster"
         self.folder.mkdir()
-        with socket.create_server(("127.0.0.1", 0)) as listener:
-            self.port = listener.getsockname()[1]
+        flags = "--workers", 0, "--tls-directory", "pki/n1"
+        node = nodes.Cluster(1, *flags, directory=self.folder, programs=BIN).nodes["n1"]
+        self.port = node.port
         self.environment = {**ENVIRONMENT, "HOME": str(self.folder)}
         self.ctl("cert init pki", "--node", f"n1=127.0.0.1,{GUEST_ENDPOINT.split(':')[0]}")
-        address = f"127.0.0.1:{self.port}"
-        with open(self.folder / "log", "w") as log:
-            self.process = subprocess.Popen(
-                ["setpriv", "--pdeathsig=KILL", BIN / "clusterd", "--listen", address]
-                + "--name n1 --data data --found --workers 0 --tls-directory pki/n1".split(),
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-                cwd=self.folder,
-                env=self.environment,
-            )
-        atexit.register(self.stop)
-        self.environment["CARILLON_ENDPOINTS"] = address
+        node.start()
+        self.environment["CARILLON_ENDPOINTS"] = node.address
         self.environment["CARILLON_TLS_AUTHORITY"] = "pki/authority.pem"
         self.ctl("member list --wait-voters 1")
         self.ctl("access enable")
         # An emulated worker on a busy host can be silent for longer than the default allows.
         self.ctl("settings set session_ttl=2m")
-
-    def stop(self) -> None:
-        self.process.kill()
-        self.process.wait()
 
     def ctl(self, words: str, *arguments: str, status: int | None = 0) -> str:
         """Runs clusterctl with the words, split at blanks, and then the arguments as they are."""

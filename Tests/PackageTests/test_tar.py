@@ -5,14 +5,13 @@ import http.server
 import json
 import os
 import shutil
-import socket
 import ssl
-import subprocess
 import threading
 import unittest
 from pathlib import Path
 
 from machine import ALL, BIN, ENVIRONMENT, REPOSITORY, WORK, run
+from nodes import Cluster, free_port
 
 PROGRAMS = ["clusterd", "clusterctl", "failover"]
 JOB = {"name": "greet", "handler": "greet.sh"}
@@ -66,14 +65,11 @@ class OnGlibc234(unittest.TestCase):
         run("tar", "-xf", cls.tar, "-C", cls.tree, "--strip-components=1")
         (cls.root / "etc/passwd").write_text("root:x:0:0::/root:/bin/sh\n")
 
-        with socket.create_server(("127.0.0.1", 0)) as listener:
-            cls.address = f"127.0.0.1:{listener.getsockname()[1]}"
+        cls.address = f"127.0.0.1:{free_port()}"
         node = f"clusterd --name n1 --listen {cls.address} --data /data --found --workers 1"
-        process = subprocess.Popen(
-            cls.inside(f"{node} >/log 2>&1"), stdin=subprocess.DEVNULL, env=ENVIRONMENT
-        )
-        cls.addClassCleanup(process.wait)
-        cls.addClassCleanup(process.kill)
+        cluster = cls.enterClassContext(Cluster(0))
+        cluster.environment = ENVIRONMENT
+        cluster.spawn("n1", *cls.inside(f"{node} >/log 2>&1"))
         cls.sh("clusterctl member list --wait-voters 1 --timeout 90s")
 
     @classmethod

@@ -11,12 +11,12 @@ watched_paths=(
   'python: '{Sources/{GRPC,HTTP2,Services},proto/carillon}
   'py-library: '{proto/python,Tests/InteropTests/library}
   'rest: '{Sources/Gateway,Tests/InteropTests/rest}
-  'handlers: '{Sources/{Functions,Worker},Tests/InteropTests/handlers}
+  'handlers: '{Sources/{Functions,Worker,Sandbox,CLinux},Tests/InteropTests/handlers}
   'notices: '{Sources/Notices,Tests/InteropTests/notices}
   'console: '{Sources/Console,Tests/InteropTests/console}
   'alarms: '{cluster/monitoring,Tests/InteropTests/monitoring}
   'package: '{cluster/{package,container},tools/package,Tests/PackageTests}
-  'hosts: '{Sources/{Sandbox,CLinux},Tests/HostTests}
+  'hosts: '{Sources/{Sandbox,CLinux,Worker},Tests/HostTests}
   'failover: '{Sources/{FaultLab,failover},cluster/scenarios}
   'upgrade: '{tools/{rolling,upgrade},proto/carillon}
 )

@@ -35,7 +35,7 @@ extension HandlerPlan {
 
   private func check(program: String, as role: String) throws(HandlerProgram.Refusal) {
     guard program.hasPrefix("/") else {
-      throw .init(description: "the \(role) \(program) is no absolute path")
+      throw .init(description: "the \(role) \(program) is not an absolute path")
     }
   }
 

@@ -95,6 +95,7 @@ class Shares(Host):
             ("true", {"directory": None, "environment": {"HOME": data}}, start),
             ("true", {"shell": f"{data}/sh"}, start),
             (f"ls {data}", {}, stuck),
+            (f"unshare --pid --fork sh -c 'ls {data}; true'", {}, stuck),
             (None, {"directory": None, "handler": "a.sh", "retries": 0}, ""),
         ]
         if "sandbox" in self.features():
@@ -112,6 +113,14 @@ class Shares(Host):
         (self.backing / "down").unlink()
         self.assertEqual(self.printed("pwd", directory=data), data)
         self.printed(None, directory=None, handler="a.sh")
+
+    def test_a_worker_starts_while_its_users_home_hangs(self):
+        passwd = self.folder / "passwd"
+        passwd.write_text(f"daemon:x:1:1::{self.share}/data:/bin/sh\n")
+        self.shell(f"mount --bind {passwd} /etc/passwd")
+        (self.backing / "down").touch()
+        self.start_worker(plain=True)
+        self.assertEqual(self.printed("echo done"), "done")
 
     def test_a_job_reaches_what_its_user_reaches_and_root_does_not(self):
         self.start_worker("--worker-users", "nobody,root")
