@@ -8,7 +8,7 @@ public struct HandlerStart: Hashable, Sendable {
   public var arguments: [String]
   /// `NAME=value`; nothing is inherited.
   public var environment: [String]
-  /// What error messages call the program, such as "shell". Empty names only its path.
+  /// The program's role in error messages, such as "shell". If it is empty, they give only the path.
   public var programRole = ""
   /// The directory to run in. The handler enters it as its own user.
   public var directory: String

@@ -11,7 +11,7 @@ extension Kernel {
     var directory: String?
     /// Whether the process starts in `/` if it cannot enter `directory`.
     var directoryIsOptional = false
-    /// What messages call the program, such as "shell".
+    /// The program's role in error messages, such as "shell".
     var programRole = ""
     /// They become descriptors 0 to 9; -1 leaves one closed.
     var descriptors: [Int32]

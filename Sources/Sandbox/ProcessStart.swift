@@ -27,7 +27,7 @@ struct ProcessStart {
 
   /// The child of this process: the keeper if there is one.
   let child: Int32
-  /// The pipe with the records. `read` closes it when the start is no longer pending.
+  /// The pipe on which the process reports its start. `read` closes it after success or failure.
   let descriptor: Int32
   private let subject: Subject
   private var received: Bytes = []

@@ -50,6 +50,7 @@ class Cluster:
 
     def wait_for_new_session(self, host: str, known: set[str]) -> None:
         def has_joined() -> bool:
+            # Each poll starts clusterctl, which takes processor time from the emulator.
             time.sleep(1)
             return bool(self.sessions(host) - known)
 

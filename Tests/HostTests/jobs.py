@@ -72,6 +72,7 @@ class HostTest(unittest.TestCase):
         ended = []
 
         def has_ended() -> bool:
+            # Each poll starts clusterctl, which takes processor time from the emulator.
             time.sleep(2)
             executions = cluster().objects(f"execution list --job {job['name']}")
             ended.extend(one for one in executions if "endTime" in one)
