@@ -9,7 +9,7 @@ NONE, UNKNOWN = 0xFFFF, 0xFFFE
 PRESENT, NUMBER, TEXT, ENUMERATION, NESTED = range(5)
 REPEATED, EXPLICIT, WORDING, OUTPUT_ONLY, MAP, FIRST_RELEASE = 1, 2, 4, 8, 16, 32
 # An update's mask holds a bit for each field of its resource.
-MOST_MASKED = 64
+MOST_MASKED = 128
 
 
 def deprecation(name, docs):

@@ -84,6 +84,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__isolation(void) { return &carillon__v1__isolation__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__masking_policy(void) { return &carillon__v1__masking_policy__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__notify_policy(void) { return &carillon__v1__notify_policy__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__job_health(void) { return &carillon__v1__job_health__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__log_policy(void) { return &carillon__v1__log_policy__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__exclusion_window(void) { return &carillon__v1__exclusion_window__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__trace_context(void) { return &carillon__v1__trace_context__descriptor; }

@@ -64,12 +64,20 @@ enum Comments {
     carillon.v1.MaskingPolicy What a worker replaces in an attempt's log, beside the values of its secrets.
     carillon.v1.MaskingPolicy.defaults Bearer tokens, passwords in URLs and assignments, private keys. Absent is true.
     carillon.v1.MaskingPolicy.rules Regular expressions.
-    carillon.v1.NotifyPolicy Who hears of a job's trouble, and of which.
+    carillon.v1.NotifyPolicy Who is notified when a job becomes unhealthy, and about what.
     carillon.v1.NotifyPolicy.to Mail addresses, and names of channels.
-    carillon.v1.NotifyPolicy.on Empty is all.
-    carillon.v1.NotifyPolicy.longer_than For RAN_TOO_LONG: how long an attempt may run. Absent is never.
-    carillon.v1.NotifyPolicy.start_within For DID_NOT_START: how long an execution may wait after it was due. Absent is 15 minutes.
-    carillon.v1.NotifyPolicy.success_within For NO_SUCCESS: how old the last success may be. Absent is never.
+    carillon.v1.NotifyPolicy.on If it is empty, every kind except OUTPUT is sent.
+    carillon.v1.NotifyPolicy.longer_than How long an attempt may run before the job is overdue. By default, the limit follows from its recent runs.
+    carillon.v1.NotifyPolicy.start_within How long an execution may wait after it was due before DID_NOT_START is sent. The default is 15 minutes.
+    carillon.v1.NotifyPolicy.success_within How old the last success may be before the job is stale. By default there is no limit.
+    carillon.v1.NotifyPolicy.remind_every Repeats a notification at this interval while the job stays unhealthy. By default there are no reminders.
+    carillon.v1.JobHealth Whether a job does its work. If it has several problems, this is the most urgent one.
+    carillon.v1.JobHealth.message The reason as a sentence. It is empty for a healthy job.
+    carillon.v1.JobHealth.next_step What an operator can do about it, as a sentence.
+    carillon.v1.JobHealth.since_time When the failures, the run, the wait or the time without a success began.
+    carillon.v1.JobHealth.execution The execution to look at, if there is one.
+    carillon.v1.JobHealth.detail A code that narrows the reason down.
+    carillon.v1.JobHealth.step The step of a flow that is waiting or has lost its worker.
     carillon.v1.LogPolicy What happens to log lines beyond the limit.
     carillon.v1.LogPolicy.limit_bytes Of each attempt, 1 KiB or more. The setting `log_bytes_per_attempt` applies beside it.
     carillon.v1.ExclusionWindow A wall-clock window, in a zone, when nothing starts.
@@ -569,6 +577,8 @@ enum Comments {
     carillon.v1.Job.at_boot Runs once on each host that may run it, when that host has booted: cron's `@reboot`.
     carillon.v1.Job.writable_paths What a handler in a sandbox may write beside its own directory: absolute paths.
     carillon.v1.Job.steps Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
+    carillon.v1.Job.keep_background The attempt ends when its command exits, and the processes that it started in the background keep running, as they do under cron. It cannot be combined with `wait_for_background` or a sandbox.
+    carillon.v1.Job.success_exit_codes Exit codes from 1 to 255 that count as success, in addition to 0.
     carillon.v1.Job.next_run_time Output only.
     carillon.v1.Job.bundle Of the bundle that the newest executions use.
     carillon.v1.Job.usual_duration The median of the last five attempts that completed.
@@ -578,6 +588,7 @@ enum Comments {
     carillon.v1.Job.runtime What a worker needs to call the handler, if that is a function: `typescript`, `javascript` or `python`.
     carillon.v1.Job.next_run_skipped The due time in `next_run_time` will be left out: SkipDueTimes.
     carillon.v1.Job.owner The `owner` of the ApplyJobs that made it.
+    carillon.v1.Job.health Set by GetJob and ListJobs.
     carillon.v1.FlowStep.job A job's name; empty is `name`.
     carillon.v1.FlowStep.needs Names of steps. Their results are in its lease.
     carillon.v1.FlowStep.payload JSON; empty is the payload of the flow.
@@ -589,9 +600,9 @@ enum Comments {
     carillon.v1.SummarizeJobsRequest.order_by `name` (the default), `module`, `last_run_time`, `next_run_time`, `usual_duration`, `failing_since` or `urgency`, each also with ` desc`. Jobs without the value come last.
     carillon.v1.SummarizeJobsRequest.module By name.
     carillon.v1.SummarizeJobsRequest.words Each word is in the name, module, description, handler or command, in any case of ASCII letters.
-    carillon.v1.SummarizeJobsRequest.only Only the jobs of this count: FAILING, STUCK, NEEDS_ATTENTION or DISABLED.
+    carillon.v1.SummarizeJobsRequest.only Only the jobs of this count: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.
     carillon.v1.SummarizeJobsResponse.total Of all pages.
-    carillon.v1.SummarizeJobsResponse.counts Whatever `only` says. Of jobs: JOBS, FAILING, STUCK, NEEDS_ATTENTION (one of these two, or it has dead letters), DISABLED. Of their executions: RUNNING, WAITING, DEAD_LETTERS.
+    carillon.v1.SummarizeJobsResponse.counts These counts ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE, UNHEALTHY (in any of those four), NEEDS_ATTENTION (unhealthy, or with dead letters) and DISABLED. A job with several problems is counted for each. Executions are counted as RUNNING, WAITING and DEAD_LETTERS.
     carillon.v1.SummarizeJobsResponse.note Set if there were too many jobs to examine. The counts are lower bounds then.
     carillon.v1.JobSummary.runs The last twelve that ended, oldest first. Retention may have removed their executions.
     carillon.v1.JobSummary.failing_since The first failure after the last success; absent unless it is failing.
@@ -699,6 +710,8 @@ enum Comments {
     carillon.v1.JobNotice.reason For FAILED: FAILED, TIMEOUT, ATTEMPT_LOST or POISONED. For DID_NOT_START: WAITING, EXPIRED, MISSED or QUEUE_FULL.
     carillon.v1.JobNotice.error What the attempt reported, or why the execution waits.
     carillon.v1.JobNotice.limit The `longer_than`, `start_within` or `success_within` that has passed.
+    carillon.v1.JobNotice.health The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
+    carillon.v1.JobNotice.reminder Whether the recipient has been notified of this problem before: see `NotifyPolicy.remind_every`.
     carillon.v1.JobNotice.recipient A mail address, or the name of a channel.
     carillon.v1.JobNotice.last_error Why its recipient's last message was not delivered, or what is missing to send one.
     carillon.v1.JobNotice.end_time When it was delivered or discarded.

@@ -501,7 +501,7 @@ public struct ListAuditEventsResponse: WireMessage {
 extension Token: @unsafe Carried {
   typealias Carrier = Carillon__V1__Token
   public static var typeName: String { "carillon.v1.Token" }
-  public static var rules: MessageRules { MessageRules(27) }
+  public static var rules: MessageRules { MessageRules(28) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__token()
   }
@@ -611,7 +611,7 @@ extension Token: @unsafe Carried {
 extension CreateTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateTokenRequest
   public static var typeName: String { "carillon.v1.CreateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(28) }
+  public static var rules: MessageRules { MessageRules(29) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_request()
   }
@@ -671,7 +671,7 @@ extension CreateTokenRequest: @unsafe Carried {
 extension CreateTokenResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateTokenResponse
   public static var typeName: String { "carillon.v1.CreateTokenResponse" }
-  public static var rules: MessageRules { MessageRules(29) }
+  public static var rules: MessageRules { MessageRules(30) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_token_response()
   }
@@ -724,7 +724,7 @@ extension CreateTokenResponse: @unsafe Carried {
 extension ListTokensRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListTokensRequest
   public static var typeName: String { "carillon.v1.ListTokensRequest" }
-  public static var rules: MessageRules { MessageRules(30) }
+  public static var rules: MessageRules { MessageRules(31) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_request()
   }
@@ -776,7 +776,7 @@ extension ListTokensRequest: @unsafe Carried {
 extension ListTokensResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListTokensResponse
   public static var typeName: String { "carillon.v1.ListTokensResponse" }
-  public static var rules: MessageRules { MessageRules(31) }
+  public static var rules: MessageRules { MessageRules(32) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_tokens_response()
   }
@@ -823,7 +823,7 @@ extension ListTokensResponse: @unsafe Carried {
 extension RotateTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RotateTokenRequest
   public static var typeName: String { "carillon.v1.RotateTokenRequest" }
-  public static var rules: MessageRules { MessageRules(32) }
+  public static var rules: MessageRules { MessageRules(33) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rotate_token_request()
   }
@@ -876,7 +876,7 @@ extension RotateTokenRequest: @unsafe Carried {
 extension RevokeTokenRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RevokeTokenRequest
   public static var typeName: String { "carillon.v1.RevokeTokenRequest" }
-  public static var rules: MessageRules { MessageRules(33) }
+  public static var rules: MessageRules { MessageRules(34) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__revoke_token_request()
   }
@@ -920,7 +920,7 @@ extension RevokeTokenRequest: @unsafe Carried {
 extension Binding: @unsafe Carried {
   typealias Carrier = Carillon__V1__Binding
   public static var typeName: String { "carillon.v1.Binding" }
-  public static var rules: MessageRules { MessageRules(34) }
+  public static var rules: MessageRules { MessageRules(35) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding()
   }
@@ -1033,7 +1033,7 @@ extension Binding: @unsafe Carried {
 extension Binding.Quota: @unsafe Carried {
   typealias Carrier = Carillon__V1__Binding__Quota
   public static var typeName: String { "carillon.v1.Binding.Quota" }
-  public static var rules: MessageRules { MessageRules(35) }
+  public static var rules: MessageRules { MessageRules(36) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__binding__quota()
   }
@@ -1076,7 +1076,7 @@ extension Binding.Quota: @unsafe Carried {
 extension CreateBindingRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateBindingRequest
   public static var typeName: String { "carillon.v1.CreateBindingRequest" }
-  public static var rules: MessageRules { MessageRules(36) }
+  public static var rules: MessageRules { MessageRules(37) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_binding_request()
   }
@@ -1120,7 +1120,7 @@ extension CreateBindingRequest: @unsafe Carried {
 extension ListBindingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListBindingsRequest
   public static var typeName: String { "carillon.v1.ListBindingsRequest" }
-  public static var rules: MessageRules { MessageRules(37) }
+  public static var rules: MessageRules { MessageRules(38) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_request()
   }
@@ -1172,7 +1172,7 @@ extension ListBindingsRequest: @unsafe Carried {
 extension ListBindingsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListBindingsResponse
   public static var typeName: String { "carillon.v1.ListBindingsResponse" }
-  public static var rules: MessageRules { MessageRules(38) }
+  public static var rules: MessageRules { MessageRules(39) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_bindings_response()
   }
@@ -1219,7 +1219,7 @@ extension ListBindingsResponse: @unsafe Carried {
 extension DeleteBindingRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteBindingRequest
   public static var typeName: String { "carillon.v1.DeleteBindingRequest" }
-  public static var rules: MessageRules { MessageRules(39) }
+  public static var rules: MessageRules { MessageRules(40) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_binding_request()
   }
@@ -1261,7 +1261,7 @@ extension DeleteBindingRequest: @unsafe Carried {
 extension SignInRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SignInRequest
   public static var typeName: String { "carillon.v1.SignInRequest" }
-  public static var rules: MessageRules { MessageRules(40) }
+  public static var rules: MessageRules { MessageRules(41) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_in_request()
   }
@@ -1302,7 +1302,7 @@ extension SignInRequest: @unsafe Carried {
 extension SignOutRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SignOutRequest
   public static var typeName: String { "carillon.v1.SignOutRequest" }
-  public static var rules: MessageRules { MessageRules(41) }
+  public static var rules: MessageRules { MessageRules(42) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__sign_out_request()
   }
@@ -1336,7 +1336,7 @@ extension SignOutRequest: @unsafe Carried {
 extension WhoAmIRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIRequest
   public static var typeName: String { "carillon.v1.WhoAmIRequest" }
-  public static var rules: MessageRules { MessageRules(42) }
+  public static var rules: MessageRules { MessageRules(43) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_irequest()
   }
@@ -1370,7 +1370,7 @@ extension WhoAmIRequest: @unsafe Carried {
 extension WhoAmIResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__WhoAmIResponse
   public static var typeName: String { "carillon.v1.WhoAmIResponse" }
-  public static var rules: MessageRules { MessageRules(43) }
+  public static var rules: MessageRules { MessageRules(44) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__who_am_iresponse()
   }
@@ -1433,7 +1433,7 @@ extension WhoAmIResponse: @unsafe Carried {
 extension EnableAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableAccessRequest
   public static var typeName: String { "carillon.v1.EnableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(44) }
+  public static var rules: MessageRules { MessageRules(45) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_access_request()
   }
@@ -1481,7 +1481,7 @@ extension EnableAccessRequest: @unsafe Carried {
 extension DisableAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableAccessRequest
   public static var typeName: String { "carillon.v1.DisableAccessRequest" }
-  public static var rules: MessageRules { MessageRules(45) }
+  public static var rules: MessageRules { MessageRules(46) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_access_request()
   }
@@ -1515,7 +1515,7 @@ extension DisableAccessRequest: @unsafe Carried {
 extension AccessStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessStatus
   public static var typeName: String { "carillon.v1.AccessStatus" }
-  public static var rules: MessageRules { MessageRules(46) }
+  public static var rules: MessageRules { MessageRules(47) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_status()
   }
@@ -1559,7 +1559,7 @@ extension AccessStatus: @unsafe Carried {
 extension CheckAccessRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckAccessRequest
   public static var typeName: String { "carillon.v1.CheckAccessRequest" }
-  public static var rules: MessageRules { MessageRules(47) }
+  public static var rules: MessageRules { MessageRules(48) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_request()
   }
@@ -1608,7 +1608,7 @@ extension CheckAccessRequest: @unsafe Carried {
 extension CheckAccessResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckAccessResponse
   public static var typeName: String { "carillon.v1.CheckAccessResponse" }
-  public static var rules: MessageRules { MessageRules(48) }
+  public static var rules: MessageRules { MessageRules(49) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_access_response()
   }
@@ -1658,7 +1658,7 @@ extension CheckAccessResponse: @unsafe Carried {
 extension GetAccessReportRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetAccessReportRequest
   public static var typeName: String { "carillon.v1.GetAccessReportRequest" }
-  public static var rules: MessageRules { MessageRules(49) }
+  public static var rules: MessageRules { MessageRules(50) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_access_report_request()
   }
@@ -1692,7 +1692,7 @@ extension GetAccessReportRequest: @unsafe Carried {
 extension AccessReport: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport
   public static var typeName: String { "carillon.v1.AccessReport" }
-  public static var rules: MessageRules { MessageRules(50) }
+  public static var rules: MessageRules { MessageRules(51) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report()
   }
@@ -1761,7 +1761,7 @@ extension AccessReport: @unsafe Carried {
 extension AccessReport.Caller: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport__Caller
   public static var typeName: String { "carillon.v1.AccessReport.Caller" }
-  public static var rules: MessageRules { MessageRules(51) }
+  public static var rules: MessageRules { MessageRules(52) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__caller()
   }
@@ -1819,7 +1819,7 @@ extension AccessReport.Caller: @unsafe Carried {
 extension AccessReport.Session: @unsafe Carried {
   typealias Carrier = Carillon__V1__AccessReport__Session
   public static var typeName: String { "carillon.v1.AccessReport.Session" }
-  public static var rules: MessageRules { MessageRules(52) }
+  public static var rules: MessageRules { MessageRules(53) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__access_report__session()
   }
@@ -1868,7 +1868,7 @@ extension AccessReport.Session: @unsafe Carried {
 extension AuditEvent: @unsafe Carried {
   typealias Carrier = Carillon__V1__AuditEvent
   public static var typeName: String { "carillon.v1.AuditEvent" }
-  public static var rules: MessageRules { MessageRules(53) }
+  public static var rules: MessageRules { MessageRules(54) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__audit_event()
   }
@@ -1948,7 +1948,7 @@ extension AuditEvent: @unsafe Carried {
 extension ListAuditEventsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsRequest
   public static var typeName: String { "carillon.v1.ListAuditEventsRequest" }
-  public static var rules: MessageRules { MessageRules(54) }
+  public static var rules: MessageRules { MessageRules(55) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_request()
   }
@@ -2000,7 +2000,7 @@ extension ListAuditEventsRequest: @unsafe Carried {
 extension ListAuditEventsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListAuditEventsResponse
   public static var typeName: String { "carillon.v1.ListAuditEventsResponse" }
-  public static var rules: MessageRules { MessageRules(55) }
+  public static var rules: MessageRules { MessageRules(56) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_audit_events_response()
   }

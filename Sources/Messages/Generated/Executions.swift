@@ -1418,7 +1418,7 @@ public struct RefuseExecutionRequest: WireMessage {
 extension Execution: @unsafe Carried {
   typealias Carrier = Carillon__V1__Execution
   public static var typeName: String { "carillon.v1.Execution" }
-  public static var rules: MessageRules { MessageRules(62) }
+  public static var rules: MessageRules { MessageRules(63) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution()
   }
@@ -1788,7 +1788,7 @@ extension Execution: @unsafe Carried {
 extension Waiting: @unsafe Carried {
   typealias Carrier = Carillon__V1__Waiting
   public static var typeName: String { "carillon.v1.Waiting" }
-  public static var rules: MessageRules { MessageRules(63) }
+  public static var rules: MessageRules { MessageRules(64) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__waiting()
   }
@@ -1851,7 +1851,7 @@ extension Waiting: @unsafe Carried {
 extension Attempt: @unsafe Carried {
   typealias Carrier = Carillon__V1__Attempt
   public static var typeName: String { "carillon.v1.Attempt" }
-  public static var rules: MessageRules { MessageRules(64) }
+  public static var rules: MessageRules { MessageRules(65) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__attempt()
   }
@@ -1988,7 +1988,7 @@ extension Attempt: @unsafe Carried {
 extension DueTime: @unsafe Carried {
   typealias Carrier = Carillon__V1__DueTime
   public static var typeName: String { "carillon.v1.DueTime" }
-  public static var rules: MessageRules { MessageRules(65) }
+  public static var rules: MessageRules { MessageRules(66) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__due_time()
   }
@@ -2073,7 +2073,7 @@ extension DueTime: @unsafe Carried {
 extension ExecutionProgress: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecutionProgress
   public static var typeName: String { "carillon.v1.ExecutionProgress" }
-  public static var rules: MessageRules { MessageRules(66) }
+  public static var rules: MessageRules { MessageRules(67) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execution_progress()
   }
@@ -2120,7 +2120,7 @@ extension ExecutionProgress: @unsafe Carried {
 extension ApprovalState: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApprovalState
   public static var typeName: String { "carillon.v1.ApprovalState" }
-  public static var rules: MessageRules { MessageRules(67) }
+  public static var rules: MessageRules { MessageRules(68) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approval_state()
   }
@@ -2194,7 +2194,7 @@ extension ApprovalState: @unsafe Carried {
 extension EnqueueRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueRequest
   public static var typeName: String { "carillon.v1.EnqueueRequest" }
-  public static var rules: MessageRules { MessageRules(68) }
+  public static var rules: MessageRules { MessageRules(69) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_request()
@@ -2374,7 +2374,7 @@ extension EnqueueRequest: @unsafe Carried {
 extension EnqueueResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueResponse
   public static var typeName: String { "carillon.v1.EnqueueResponse" }
-  public static var rules: MessageRules { MessageRules(69) }
+  public static var rules: MessageRules { MessageRules(70) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_response()
@@ -2436,7 +2436,7 @@ extension EnqueueResponse: @unsafe Carried {
 extension EnqueueBatchRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchRequest
   public static var typeName: String { "carillon.v1.EnqueueBatchRequest" }
-  public static var rules: MessageRules { MessageRules(70) }
+  public static var rules: MessageRules { MessageRules(71) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_request()
@@ -2479,7 +2479,7 @@ extension EnqueueBatchRequest: @unsafe Carried {
 extension EnqueueBatchResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnqueueBatchResponse
   public static var typeName: String { "carillon.v1.EnqueueBatchResponse" }
-  public static var rules: MessageRules { MessageRules(71) }
+  public static var rules: MessageRules { MessageRules(72) }
   static var mayNest: Bool { true }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enqueue_batch_response()
@@ -2522,7 +2522,7 @@ extension EnqueueBatchResponse: @unsafe Carried {
 extension GetExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetExecutionRequest
   public static var typeName: String { "carillon.v1.GetExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(72) }
+  public static var rules: MessageRules { MessageRules(73) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_execution_request()
   }
@@ -2567,7 +2567,7 @@ extension GetExecutionRequest: @unsafe Carried {
 extension ListExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsRequest
   public static var typeName: String { "carillon.v1.ListExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(73) }
+  public static var rules: MessageRules { MessageRules(74) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_request()
   }
@@ -2643,7 +2643,7 @@ extension ListExecutionsRequest: @unsafe Carried {
 extension ListExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListExecutionsResponse
   public static var typeName: String { "carillon.v1.ListExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(74) }
+  public static var rules: MessageRules { MessageRules(75) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_executions_response()
   }
@@ -2705,7 +2705,7 @@ extension ListExecutionsResponse: @unsafe Carried {
 extension AwaitExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AwaitExecutionRequest
   public static var typeName: String { "carillon.v1.AwaitExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(75) }
+  public static var rules: MessageRules { MessageRules(76) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__await_execution_request()
   }
@@ -2744,7 +2744,7 @@ extension AwaitExecutionRequest: @unsafe Carried {
 extension CancelExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionRequest
   public static var typeName: String { "carillon.v1.CancelExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(76) }
+  public static var rules: MessageRules { MessageRules(77) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_execution_request()
   }
@@ -2796,7 +2796,7 @@ extension CancelExecutionRequest: @unsafe Carried {
 extension DeleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(77) }
+  public static var rules: MessageRules { MessageRules(78) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -2838,7 +2838,7 @@ extension DeleteExecutionRequest: @unsafe Carried {
 extension RequeueExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -2898,7 +2898,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
 extension RequeueExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -2958,7 +2958,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
 extension RequeueExecutionsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -3020,7 +3020,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
 extension DiscardExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -3064,7 +3064,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
 extension CancelExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -3118,7 +3118,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
 extension LogLine: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -3174,7 +3174,7 @@ extension LogLine: @unsafe Carried {
 extension ListLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -3230,7 +3230,7 @@ extension ListLogsRequest: @unsafe Carried {
 extension ListLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3296,7 +3296,7 @@ extension ListLogsResponse: @unsafe Carried {
 extension FollowExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3346,7 +3346,7 @@ extension FollowExecutionRequest: @unsafe Carried {
 extension FollowExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3428,7 +3428,7 @@ extension FollowExecutionResponse: @unsafe Carried {
 extension ListOutcomesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -3472,7 +3472,7 @@ extension ListOutcomesRequest: @unsafe Carried {
 extension ListOutcomesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -3514,7 +3514,7 @@ extension ListOutcomesResponse: @unsafe Carried {
 extension ListOutcomesResponse.Minute: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -3568,7 +3568,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
 extension GetFlowRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3618,7 +3618,7 @@ extension GetFlowRequest: @unsafe Carried {
 extension FlowNode: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3700,7 +3700,7 @@ extension FlowNode: @unsafe Carried {
 extension GetFlowResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3747,7 +3747,7 @@ extension GetFlowResponse: @unsafe Carried {
 extension ApproveExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3794,7 +3794,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
 extension RefuseExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

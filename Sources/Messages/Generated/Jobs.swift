@@ -100,6 +100,11 @@ public struct Job: WireMessage {
   private var notifyBox: Box<NotifyPolicy>?
   /// Instead of `handler`: other jobs, each of which runs after those that it needs. At most 100.
   public var steps: [FlowStep] = []
+  /// The attempt ends when its command exits, and the processes that it started in the background keep
+  /// running, as they do under cron. It cannot be combined with `wait_for_background` or a sandbox.
+  public var keepBackground: Bool = false
+  /// Exit codes from 1 to 255 that count as success, in addition to 0.
+  public var successExitCodes: [Int32] = []
   /// Output only.
   public var nextRunTime: Instant?
   public var lastRunTime: Instant?
@@ -127,8 +132,14 @@ public struct Job: WireMessage {
   public var nextRunSkipped: Bool = false
   /// The `owner` of the ApplyJobs that made it.
   public var owner: String = ""
+  /// Set by GetJob and ListJobs.
+  public var health: JobHealth? {
+    get { healthBox?.value }
+    set { healthBox = newValue.map { Box($0) } }
+  }
+  private var healthBox: Box<JobHealth>?
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, module: String = "", handler: String = "", enabled: Bool? = nil, description: String = "", queue: String = "", priority: UInt32 = 0, config: Bytes = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, concurrency: Concurrency? = nil, schedule: String = "", zone: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", rate: RateLimit? = nil, deduplication: Deduplication? = nil, placement: Placement? = nil, target: Target? = nil, resources: ResourceLimits? = nil, payloadSchema: Bytes = [], approval: Approval? = nil, retention: Retention? = nil, secrets: [SecretReference] = [], pools: [PoolClaim] = [], fairnessPointer: String = "", fairnessWeight: UInt32 = 0, logs: LogPolicy? = nil, childPolicy: Execution.ChildPolicy = .unspecified, indexedLabels: [IndexedLabel] = [], command: String = "", shell: String = "", input: String = "", environment: [Label] = [], directory: String = "", user: String = "", waitForBackground: Bool = false, atBoot: Bool = false, isolation: Isolation.Mode = .unspecified, writablePaths: [String] = [], masking: MaskingPolicy? = nil, notify: NotifyPolicy? = nil, steps: [FlowStep] = [], keepBackground: Bool = false, successExitCodes: [Int32] = [], nextRunTime: Instant? = nil, lastRunTime: Instant? = nil, lastState: Execution.State = .unspecified, lastExecution: String = "", bundle: String = "", counts: [Count] = [], usualDuration: Timeout? = nil, warnings: [String] = [], disabled: Pause? = nil, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, runtime: String = "", nextRunSkipped: Bool = false, owner: String = "", health: JobHealth? = nil) {
     self.name = name
     self.id = id
     self.version = version
@@ -171,6 +182,8 @@ public struct Job: WireMessage {
     self.writablePaths = writablePaths
     self.masking = masking
     self.steps = steps
+    self.keepBackground = keepBackground
+    self.successExitCodes = successExitCodes
     self.nextRunTime = nextRunTime
     self.lastRunTime = lastRunTime
     self.lastState = lastState
@@ -190,6 +203,7 @@ public struct Job: WireMessage {
     self.retentionBox = retention.map { Box($0) }
     self.notifyBox = notify.map { Box($0) }
     self.disabledBox = disabled.map { Box($0) }
+    self.healthBox = health.map { Box($0) }
   }
 
   public init() {}
@@ -311,7 +325,7 @@ public struct SummarizeJobsRequest: WireMessage {
   public var module: String = ""
   /// Each word is in the name, module, description, handler or command, in any case of ASCII letters.
   public var words: String = ""
-  /// Only the jobs of this count: FAILING, STUCK, NEEDS_ATTENTION or DISABLED.
+  /// Only the jobs of this count: FAILING, OVERDUE, STUCK, STALE, UNHEALTHY, NEEDS_ATTENTION or DISABLED.
   public var only: String = ""
 
   public init(pageSize: UInt32 = 0, skip: UInt32 = 0, filter: String = "", orderBy: String = "", module: String = "", words: String = "", only: String = "") {
@@ -331,8 +345,9 @@ public struct SummarizeJobsResponse: WireMessage {
   public var jobs: [JobSummary] = []
   /// Of all pages.
   public var total: UInt64 = 0
-  /// Whatever `only` says. Of jobs: JOBS, FAILING, STUCK, NEEDS_ATTENTION (one of these two, or it has dead
-  /// letters), DISABLED. Of their executions: RUNNING, WAITING, DEAD_LETTERS.
+  /// These counts ignore `only`. Jobs are counted as JOBS, FAILING, OVERDUE, STUCK, STALE, UNHEALTHY (in any of
+  /// those four), NEEDS_ATTENTION (unhealthy, or with dead letters) and DISABLED. A job with several problems is
+  /// counted for each. Executions are counted as RUNNING, WAITING and DEAD_LETTERS.
   public var counts: [Count] = []
   /// Set if there were too many jobs to examine. The counts are lower bounds then.
   public var note: ListNote?
@@ -392,8 +407,13 @@ public struct JobSummary: WireMessage {
   /// The patterns of the events for which it is a listener.
   public var events: [String] = []
   public var atBoot: Bool = false
+  public var health: JobHealth? {
+    get { healthBox?.value }
+    set { healthBox = newValue.map { Box($0) } }
+  }
+  private var healthBox: Box<JobHealth>?
 
-  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: Timeout? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false) {
+  public init(name: String = "", module: String = "", queue: String = "", description: String = "", disabled: Bool = false, runs: [JobSummary.Run] = [], failingSince: Instant? = nil, failuresInARow: UInt64 = 0, lastSuccess: EndedExecution? = nil, lastFailure: EndedExecution? = nil, deadLetters: UInt64 = 0, running: UInt64 = 0, waiting: UInt64 = 0, stuck: Execution? = nil, usualDuration: Timeout? = nil, lastRunTime: Instant? = nil, nextRunTime: Instant? = nil, nextRunSkipped: Bool = false, schedules: [Schedule] = [], scheduleCount: UInt32 = 0, events: [String] = [], atBoot: Bool = false, health: JobHealth? = nil) {
     self.name = name
     self.module = module
     self.queue = queue
@@ -416,6 +436,7 @@ public struct JobSummary: WireMessage {
     self.scheduleCount = scheduleCount
     self.events = events
     self.atBoot = atBoot
+    self.healthBox = health.map { Box($0) }
   }
 
   public init() {}
@@ -703,7 +724,7 @@ public struct ApplyJobsResponse: WireMessage {
 extension Job: @unsafe Carried {
   typealias Carrier = Carillon__V1__Job
   public static var typeName: String { "carillon.v1.Job" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job()
   }
@@ -810,6 +831,10 @@ extension Job: @unsafe Carried {
     if unsafe c.pointee.n_steps > 0 {
       self.steps = try unsafe Reading.messages(c.pointee.n_steps, c.pointee.steps, "steps")
     }
+    self.keepBackground = unsafe c.pointee.keep_background != 0
+    if unsafe c.pointee.n_success_exit_codes > 0 {
+      self.successExitCodes = unsafe Reading.numbers(c.pointee.n_success_exit_codes, c.pointee.success_exit_codes)
+    }
     if unsafe c.pointee.next_run_time != nil { self.nextRunTime = try unsafe Reading.instant(c.pointee.next_run_time, "next_run_time") }
     if unsafe c.pointee.last_run_time != nil { self.lastRunTime = try unsafe Reading.instant(c.pointee.last_run_time, "last_run_time") }
     self.lastState = Execution.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.last_state.rawValue))
@@ -834,6 +859,9 @@ extension Job: @unsafe Carried {
     if unsafe c.pointee.runtime.len > 0 { self.runtime = try unsafe Reading.text(c.pointee.runtime, "runtime") }
     self.nextRunSkipped = unsafe c.pointee.next_run_skipped != 0
     if unsafe c.pointee.owner.len > 0 { self.owner = try unsafe Reading.text(c.pointee.owner, "owner") }
+    if unsafe c.pointee.health != nil {
+      self.health = try unsafe Reading.message(c.pointee.health, "health")
+    }
   }
 
   @inline(never)
@@ -982,6 +1010,11 @@ extension Job: @unsafe Carried {
       unsafe c.pointee.n_steps = steps.count
       unsafe c.pointee.steps = Writing.messages(steps)
     }
+    unsafe c.pointee.keep_background = keepBackground ? 1 : 0
+    if !successExitCodes.isEmpty {
+      unsafe c.pointee.n_success_exit_codes = successExitCodes.count
+      unsafe c.pointee.success_exit_codes = Writing.numbers(successExitCodes)
+    }
     if let nextRunTime {
       unsafe c.pointee.next_run_time = Writing.instant(nextRunTime)
     }
@@ -1021,6 +1054,9 @@ extension Job: @unsafe Carried {
     unsafe c.pointee.next_run_skipped = nextRunSkipped ? 1 : 0
     if !owner.isEmpty {
       unsafe c.pointee.owner = Writing.bytes(owner)
+    }
+    if let health {
+      unsafe c.pointee.health = Writing.message(health)
     }
   }
 
@@ -1073,6 +1109,8 @@ extension Job: @unsafe Carried {
     writer.field("masking", masking)
     writer.field("notify", notify)
     writer.field("steps", steps)
+    writer.field("keepBackground", keepBackground)
+    writer.field("successExitCodes", successExitCodes)
     writer.field("nextRunTime", nextRunTime)
     writer.field("lastRunTime", lastRunTime)
     writer.field("lastState", lastState)
@@ -1087,6 +1125,7 @@ extension Job: @unsafe Carried {
     writer.field("runtime", runtime)
     writer.field("nextRunSkipped", nextRunSkipped)
     writer.field("owner", owner)
+    writer.field("health", health)
     writer.endObject()
   }
 }
@@ -1094,7 +1133,7 @@ extension Job: @unsafe Carried {
 extension FlowStep: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowStep
   public static var typeName: String { "carillon.v1.FlowStep" }
-  public static var rules: MessageRules { MessageRules(285) }
+  public static var rules: MessageRules { MessageRules(286) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_step()
   }
@@ -1151,7 +1190,7 @@ extension FlowStep: @unsafe Carried {
 extension IndexedLabel: @unsafe Carried {
   typealias Carrier = Carillon__V1__IndexedLabel
   public static var typeName: String { "carillon.v1.IndexedLabel" }
-  public static var rules: MessageRules { MessageRules(286) }
+  public static var rules: MessageRules { MessageRules(287) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__indexed_label()
   }
@@ -1195,7 +1234,7 @@ extension IndexedLabel: @unsafe Carried {
 extension EndedExecution: @unsafe Carried {
   typealias Carrier = Carillon__V1__EndedExecution
   public static var typeName: String { "carillon.v1.EndedExecution" }
-  public static var rules: MessageRules { MessageRules(287) }
+  public static var rules: MessageRules { MessageRules(288) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__ended_execution()
   }
@@ -1239,7 +1278,7 @@ extension EndedExecution: @unsafe Carried {
 extension CreateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateJobRequest
   public static var typeName: String { "carillon.v1.CreateJobRequest" }
-  public static var rules: MessageRules { MessageRules(288) }
+  public static var rules: MessageRules { MessageRules(289) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_job_request()
   }
@@ -1283,7 +1322,7 @@ extension CreateJobRequest: @unsafe Carried {
 extension GetJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetJobRequest
   public static var typeName: String { "carillon.v1.GetJobRequest" }
-  public static var rules: MessageRules { MessageRules(289) }
+  public static var rules: MessageRules { MessageRules(290) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_job_request()
   }
@@ -1322,7 +1361,7 @@ extension GetJobRequest: @unsafe Carried {
 extension ListJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsRequest
   public static var typeName: String { "carillon.v1.ListJobsRequest" }
-  public static var rules: MessageRules { MessageRules(290) }
+  public static var rules: MessageRules { MessageRules(291) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_request()
   }
@@ -1379,7 +1418,7 @@ extension ListJobsRequest: @unsafe Carried {
 extension ListJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobsResponse
   public static var typeName: String { "carillon.v1.ListJobsResponse" }
-  public static var rules: MessageRules { MessageRules(291) }
+  public static var rules: MessageRules { MessageRules(292) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_jobs_response()
   }
@@ -1441,7 +1480,7 @@ extension ListJobsResponse: @unsafe Carried {
 extension SummarizeJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SummarizeJobsRequest
   public static var typeName: String { "carillon.v1.SummarizeJobsRequest" }
-  public static var rules: MessageRules { MessageRules(292) }
+  public static var rules: MessageRules { MessageRules(293) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_request()
   }
@@ -1506,7 +1545,7 @@ extension SummarizeJobsRequest: @unsafe Carried {
 extension SummarizeJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__SummarizeJobsResponse
   public static var typeName: String { "carillon.v1.SummarizeJobsResponse" }
-  public static var rules: MessageRules { MessageRules(293) }
+  public static var rules: MessageRules { MessageRules(294) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__summarize_jobs_response()
   }
@@ -1566,7 +1605,7 @@ extension SummarizeJobsResponse: @unsafe Carried {
 extension JobSummary: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobSummary
   public static var typeName: String { "carillon.v1.JobSummary" }
-  public static var rules: MessageRules { MessageRules(294) }
+  public static var rules: MessageRules { MessageRules(295) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary()
   }
@@ -1618,6 +1657,9 @@ extension JobSummary: @unsafe Carried {
       self.events = try unsafe Reading.texts(c.pointee.n_events, c.pointee.events, "events")
     }
     self.atBoot = unsafe c.pointee.at_boot != 0
+    if unsafe c.pointee.health != nil {
+      self.health = try unsafe Reading.message(c.pointee.health, "health")
+    }
   }
 
   @inline(never)
@@ -1676,6 +1718,9 @@ extension JobSummary: @unsafe Carried {
       unsafe c.pointee.events = Writing.all(events)
     }
     unsafe c.pointee.at_boot = atBoot ? 1 : 0
+    if let health {
+      unsafe c.pointee.health = Writing.message(health)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1702,6 +1747,7 @@ extension JobSummary: @unsafe Carried {
     writer.field("scheduleCount", scheduleCount)
     writer.field("events", events)
     writer.field("atBoot", atBoot)
+    writer.field("health", health)
     writer.endObject()
   }
 }
@@ -1709,7 +1755,7 @@ extension JobSummary: @unsafe Carried {
 extension JobSummary.Run: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobSummary__Run
   public static var typeName: String { "carillon.v1.JobSummary.Run" }
-  public static var rules: MessageRules { MessageRules(295) }
+  public static var rules: MessageRules { MessageRules(296) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_summary__run()
   }
@@ -1761,7 +1807,7 @@ extension JobSummary.Run: @unsafe Carried {
 extension ListJobDaysRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysRequest
   public static var typeName: String { "carillon.v1.ListJobDaysRequest" }
-  public static var rules: MessageRules { MessageRules(296) }
+  public static var rules: MessageRules { MessageRules(297) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_request()
   }
@@ -1805,7 +1851,7 @@ extension ListJobDaysRequest: @unsafe Carried {
 extension ListJobDaysResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysResponse
   public static var typeName: String { "carillon.v1.ListJobDaysResponse" }
-  public static var rules: MessageRules { MessageRules(297) }
+  public static var rules: MessageRules { MessageRules(298) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response()
   }
@@ -1854,7 +1900,7 @@ extension ListJobDaysResponse: @unsafe Carried {
 extension ListJobDaysResponse.Day: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListJobDaysResponse__Day
   public static var typeName: String { "carillon.v1.ListJobDaysResponse.Day" }
-  public static var rules: MessageRules { MessageRules(298) }
+  public static var rules: MessageRules { MessageRules(299) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_job_days_response__day()
   }
@@ -1917,7 +1963,7 @@ extension ListJobDaysResponse.Day: @unsafe Carried {
 extension UpdateJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateJobRequest
   public static var typeName: String { "carillon.v1.UpdateJobRequest" }
-  public static var rules: MessageRules { MessageRules(299) }
+  public static var rules: MessageRules { MessageRules(300) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_job_request()
   }
@@ -1969,7 +2015,7 @@ extension UpdateJobRequest: @unsafe Carried {
 extension DeleteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteJobRequest
   public static var typeName: String { "carillon.v1.DeleteJobRequest" }
-  public static var rules: MessageRules { MessageRules(300) }
+  public static var rules: MessageRules { MessageRules(301) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_job_request()
   }
@@ -2017,7 +2063,7 @@ extension DeleteJobRequest: @unsafe Carried {
 extension EnableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableJobRequest
   public static var typeName: String { "carillon.v1.EnableJobRequest" }
-  public static var rules: MessageRules { MessageRules(301) }
+  public static var rules: MessageRules { MessageRules(302) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_job_request()
   }
@@ -2059,7 +2105,7 @@ extension EnableJobRequest: @unsafe Carried {
 extension DisableJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableJobRequest
   public static var typeName: String { "carillon.v1.DisableJobRequest" }
-  public static var rules: MessageRules { MessageRules(302) }
+  public static var rules: MessageRules { MessageRules(303) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_job_request()
   }
@@ -2106,7 +2152,7 @@ extension DisableJobRequest: @unsafe Carried {
 extension ExecuteJobRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExecuteJobRequest
   public static var typeName: String { "carillon.v1.ExecuteJobRequest" }
-  public static var rules: MessageRules { MessageRules(303) }
+  public static var rules: MessageRules { MessageRules(304) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__execute_job_request()
   }
@@ -2198,7 +2244,7 @@ extension ExecuteJobRequest: @unsafe Carried {
 extension ApplyJobsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsRequest
   public static var typeName: String { "carillon.v1.ApplyJobsRequest" }
-  public static var rules: MessageRules { MessageRules(304) }
+  public static var rules: MessageRules { MessageRules(305) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_request()
   }
@@ -2251,7 +2297,7 @@ extension ApplyJobsRequest: @unsafe Carried {
 extension ApplyJobsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse
   public static var typeName: String { "carillon.v1.ApplyJobsResponse" }
-  public static var rules: MessageRules { MessageRules(305) }
+  public static var rules: MessageRules { MessageRules(306) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response()
   }
@@ -2293,7 +2339,7 @@ extension ApplyJobsResponse: @unsafe Carried {
 extension ApplyJobsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyJobsResponse__Item
   public static var typeName: String { "carillon.v1.ApplyJobsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(306) }
+  public static var rules: MessageRules { MessageRules(307) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_jobs_response__item()
   }

@@ -205,6 +205,14 @@ public struct JobNotice: WireMessage {
   /// The `longer_than`, `start_within` or `success_within` that has passed.
   public var limit: Timeout?
   public var lastSuccessTime: Instant?
+  /// The problem that the notification is about. Absent for RECOVERED, APPROVAL_WANTED and OUTPUT.
+  public var health: JobHealth? {
+    get { healthBox?.value }
+    set { healthBox = newValue.map { Box($0) } }
+  }
+  private var healthBox: Box<JobHealth>?
+  /// Whether the recipient has been notified of this problem before: see `NotifyPolicy.remind_every`.
+  public var reminder: Bool = false
   /// A mail address, or the name of a channel.
   public var recipient: String = ""
   public var state: JobNotice.State = .unspecified
@@ -217,7 +225,7 @@ public struct JobNotice: WireMessage {
   public var endTime: Instant?
   public var jobId: String = ""
 
-  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: Timeout? = nil, lastSuccessTime: Instant? = nil, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "") {
+  public init(id: String = "", kind: NotifyPolicy.Kind = .unspecified, job: String = "", module: String = "", time: Instant? = nil, count: UInt64 = 0, firstTime: Instant? = nil, execution: String = "", attempt: UInt32 = 0, host: String = "", reason: String = "", error: String = "", exitCode: Int32 = 0, limit: Timeout? = nil, lastSuccessTime: Instant? = nil, health: JobHealth? = nil, reminder: Bool = false, recipient: String = "", state: JobNotice.State = .unspecified, messageId: String = "", tries: UInt32 = 0, lastError: String = "", nextTryTime: Instant? = nil, endTime: Instant? = nil, jobId: String = "") {
     self.id = id
     self.kind = kind
     self.job = job
@@ -233,6 +241,7 @@ public struct JobNotice: WireMessage {
     self.exitCode = exitCode
     self.limit = limit
     self.lastSuccessTime = lastSuccessTime
+    self.reminder = reminder
     self.recipient = recipient
     self.state = state
     self.messageId = messageId
@@ -241,6 +250,7 @@ public struct JobNotice: WireMessage {
     self.nextTryTime = nextTryTime
     self.endTime = endTime
     self.jobId = jobId
+    self.healthBox = health.map { Box($0) }
   }
 
   public init() {}
@@ -421,7 +431,7 @@ public struct TestNoticeResponse: WireMessage {
 extension NoticeSettings: @unsafe Carried {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -514,7 +524,7 @@ extension NoticeSettings: @unsafe Carried {
 extension NoticeChannel: @unsafe Carried {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -634,7 +644,7 @@ extension NoticeChannel: @unsafe Carried {
 extension JobNotice: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -667,6 +677,10 @@ extension JobNotice: @unsafe Carried {
     self.exitCode = unsafe c.pointee.exit_code
     if unsafe c.pointee.limit != nil { self.limit = try unsafe Reading.timeout(c.pointee.limit, "limit") }
     if unsafe c.pointee.last_success_time != nil { self.lastSuccessTime = try unsafe Reading.instant(c.pointee.last_success_time, "last_success_time") }
+    if unsafe c.pointee.health != nil {
+      self.health = try unsafe Reading.message(c.pointee.health, "health")
+    }
+    self.reminder = unsafe c.pointee.reminder != 0
     if unsafe c.pointee.recipient.len > 0 { self.recipient = try unsafe Reading.text(c.pointee.recipient, "recipient") }
     self.state = JobNotice.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
     if unsafe c.pointee.message_id.len > 0 { self.messageId = try unsafe Reading.text(c.pointee.message_id, "message_id") }
@@ -717,6 +731,10 @@ extension JobNotice: @unsafe Carried {
     if let lastSuccessTime {
       unsafe c.pointee.last_success_time = Writing.instant(lastSuccessTime)
     }
+    if let health {
+      unsafe c.pointee.health = Writing.message(health)
+    }
+    unsafe c.pointee.reminder = reminder ? 1 : 0
     if !recipient.isEmpty {
       unsafe c.pointee.recipient = Writing.bytes(recipient)
     }
@@ -756,6 +774,8 @@ extension JobNotice: @unsafe Carried {
     writer.field("exitCode", exitCode)
     writer.field("limit", limit)
     writer.field("lastSuccessTime", lastSuccessTime)
+    writer.field("health", health)
+    writer.field("reminder", reminder)
     writer.field("recipient", recipient)
     writer.field("state", state)
     writer.field("messageId", messageId)
@@ -771,7 +791,7 @@ extension JobNotice: @unsafe Carried {
 extension GetNoticeSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -805,7 +825,7 @@ extension GetNoticeSettingsRequest: @unsafe Carried {
 extension UpdateNoticeSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -857,7 +877,7 @@ extension UpdateNoticeSettingsRequest: @unsafe Carried {
 extension CreateNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -901,7 +921,7 @@ extension CreateNoticeChannelRequest: @unsafe Carried {
 extension GetNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -940,7 +960,7 @@ extension GetNoticeChannelRequest: @unsafe Carried {
 extension ListNoticeChannelsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -982,7 +1002,7 @@ extension ListNoticeChannelsRequest: @unsafe Carried {
 extension ListNoticeChannelsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1029,7 +1049,7 @@ extension ListNoticeChannelsResponse: @unsafe Carried {
 extension UpdateNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1081,7 +1101,7 @@ extension UpdateNoticeChannelRequest: @unsafe Carried {
 extension DeleteNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1126,7 +1146,7 @@ extension DeleteNoticeChannelRequest: @unsafe Carried {
 extension ListNoticesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1181,7 +1201,7 @@ extension ListNoticesRequest: @unsafe Carried {
 extension ListNoticesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1228,7 +1248,7 @@ extension ListNoticesResponse: @unsafe Carried {
 extension DiscardNoticesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1267,7 +1287,7 @@ extension DiscardNoticesRequest: @unsafe Carried {
 extension DiscardNoticesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1304,7 +1324,7 @@ extension DiscardNoticesResponse: @unsafe Carried {
 extension TestNoticeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1343,7 +1363,7 @@ extension TestNoticeRequest: @unsafe Carried {
 extension TestNoticeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }

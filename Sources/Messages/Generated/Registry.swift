@@ -203,6 +203,7 @@ public enum Registry {
     Isolation.self,
     ItemError.self,
     Job.self,
+    JobHealth.self,
     JobNotice.self,
     JobSummary.self,
     JobSummary.Run.self,

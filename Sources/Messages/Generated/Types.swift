@@ -568,17 +568,24 @@ public struct MaskingPolicy: WireMessage {
   public init() {}
 }
 
-/// Who hears of a job's trouble, and of which.
+/// Who is notified when a job becomes unhealthy, and about what.
 public struct NotifyPolicy: WireMessage {
   public enum Kind: WireEnum {
     case unspecified
     /// An execution ended FAILED or TIMEOUT, and the one before it did not.
     case failed
     case recovered
+    /// An attempt has run for longer than `longer_than`, or far longer than usual.
     case ranTooLong
+    /// An execution has waited too long or has expired, or scheduled runs were skipped.
     case didNotStart
     case noSuccess
     case approvalWanted
+    /// A run wrote to standard output or standard error. This kind is sent only if it is named, and naming it
+    /// does not turn off the other kinds.
+    case output
+    /// The cluster has lost contact with the worker that runs an attempt.
+    case workerLost
     /// A value that this version does not know; it survives as it is.
     case unrecognized(Int32)
 
@@ -591,6 +598,8 @@ public struct NotifyPolicy: WireMessage {
       case 4: self = .didNotStart
       case 5: self = .noSuccess
       case 6: self = .approvalWanted
+      case 7: self = .output
+      case 8: self = .workerLost
       default: self = .unrecognized(rawValue)
       }
     }
@@ -604,6 +613,8 @@ public struct NotifyPolicy: WireMessage {
       case .didNotStart: 4
       case .noSuccess: 5
       case .approvalWanted: 6
+      case .output: 7
+      case .workerLost: 8
       case .unrecognized(let value): value
       }
     }
@@ -617,30 +628,197 @@ public struct NotifyPolicy: WireMessage {
       case .didNotStart: "DID_NOT_START"
       case .noSuccess: "NO_SUCCESS"
       case .approvalWanted: "APPROVAL_WANTED"
+      case .output: "OUTPUT"
+      case .workerLost: "WORKER_LOST"
       case .unrecognized: nil
       }
     }
 
-    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted]
+    public static let allCases: [Self] = [.unspecified, .failed, .recovered, .ranTooLong, .didNotStart, .noSuccess, .approvalWanted, .output, .workerLost]
   }
 
   /// Mail addresses, and names of channels.
   public var to: [String] = []
-  /// Empty is all.
+  /// If it is empty, every kind except OUTPUT is sent.
   public var on: [NotifyPolicy.Kind] = []
-  /// For RAN_TOO_LONG: how long an attempt may run. Absent is never.
+  /// How long an attempt may run before the job is overdue. By default, the limit follows from its recent runs.
   public var longerThan: Timeout?
-  /// For DID_NOT_START: how long an execution may wait after it was due. Absent is 15 minutes.
+  /// How long an execution may wait after it was due before DID_NOT_START is sent. The default is 15 minutes.
   public var startWithin: Timeout?
-  /// For NO_SUCCESS: how old the last success may be. Absent is never.
+  /// How old the last success may be before the job is stale. By default there is no limit.
   public var successWithin: Timeout?
+  /// Repeats a notification at this interval while the job stays unhealthy. By default there are no reminders.
+  public var remindEvery: Timeout?
 
-  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: Timeout? = nil, startWithin: Timeout? = nil, successWithin: Timeout? = nil) {
+  public init(to: [String] = [], on: [NotifyPolicy.Kind] = [], longerThan: Timeout? = nil, startWithin: Timeout? = nil, successWithin: Timeout? = nil, remindEvery: Timeout? = nil) {
     self.to = to
     self.on = on
     self.longerThan = longerThan
     self.startWithin = startWithin
     self.successWithin = successWithin
+    self.remindEvery = remindEvery
+  }
+
+  public init() {}
+}
+
+/// Whether a job does its work. If it has several problems, this is the most urgent one.
+public struct JobHealth: WireMessage {
+  public enum State: WireEnum {
+    case unspecified
+    case healthy
+    /// Its last run failed.
+    case failing
+    /// It is running far longer than usual, or it is skipping scheduled runs.
+    case overdue
+    /// An execution is waiting and does not start.
+    case stuck
+    /// Its last success is older than `notify.success_within`.
+    case stale
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .healthy
+      case 2: self = .failing
+      case 3: self = .overdue
+      case 4: self = .stuck
+      case 5: self = .stale
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .healthy: 1
+      case .failing: 2
+      case .overdue: 3
+      case .stuck: 4
+      case .stale: 5
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "STATE_UNSPECIFIED"
+      case .healthy: "HEALTHY"
+      case .failing: "FAILING"
+      case .overdue: "OVERDUE"
+      case .stuck: "STUCK"
+      case .stale: "STALE"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .healthy, .failing, .overdue, .stuck, .stale]
+  }
+
+  public enum Reason: WireEnum {
+    case unspecified
+    /// FAILING: `count` runs in a row have failed.
+    case lastRunFailed
+    /// OVERDUE: `execution` has run for longer than `limit`.
+    case runningTooLong
+    /// OVERDUE: `count` scheduled runs in a row did not happen. `detail` says why: OVERLAP, MISSED, QUEUE_FULL,
+    /// REPLACED or WAITING.
+    case runsSkipped
+    /// OVERDUE: the worker that runs `execution` has stopped answering.
+    case workerLost
+    /// STUCK: no connected worker can run `execution`.
+    case noWorker
+    /// STUCK: `execution` has waited for longer than `limit`.
+    case waitingTooLong
+    /// STUCK: `execution` waits because somebody paused its queue or disabled its job. Nobody is notified.
+    case paused
+    /// STALE: no run has succeeded within `limit`.
+    case noRecentSuccess
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .lastRunFailed
+      case 2: self = .runningTooLong
+      case 3: self = .runsSkipped
+      case 4: self = .workerLost
+      case 5: self = .noWorker
+      case 6: self = .waitingTooLong
+      case 7: self = .paused
+      case 8: self = .noRecentSuccess
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .lastRunFailed: 1
+      case .runningTooLong: 2
+      case .runsSkipped: 3
+      case .workerLost: 4
+      case .noWorker: 5
+      case .waitingTooLong: 6
+      case .paused: 7
+      case .noRecentSuccess: 8
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "REASON_UNSPECIFIED"
+      case .lastRunFailed: "LAST_RUN_FAILED"
+      case .runningTooLong: "RUNNING_TOO_LONG"
+      case .runsSkipped: "RUNS_SKIPPED"
+      case .workerLost: "WORKER_LOST"
+      case .noWorker: "NO_WORKER"
+      case .waitingTooLong: "WAITING_TOO_LONG"
+      case .paused: "PAUSED"
+      case .noRecentSuccess: "NO_RECENT_SUCCESS"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .lastRunFailed, .runningTooLong, .runsSkipped, .workerLost, .noWorker, .waitingTooLong, .paused, .noRecentSuccess]
+  }
+
+  public var state: JobHealth.State = .unspecified
+  public var reason: JobHealth.Reason = .unspecified
+  /// The reason as a sentence. It is empty for a healthy job.
+  public var message: String = ""
+  /// What an operator can do about it, as a sentence.
+  public var nextStep: String = ""
+  /// When the failures, the run, the wait or the time without a success began.
+  public var sinceTime: Instant?
+  /// The execution to look at, if there is one.
+  public var execution: String = ""
+  public var host: String = ""
+  public var count: UInt64 = 0
+  public var limit: Timeout?
+  public var usualDuration: Timeout?
+  /// A code that narrows the reason down.
+  public var detail: String = ""
+  /// The step of a flow that is waiting or has lost its worker.
+  public var step: String = ""
+
+  public init(state: JobHealth.State = .unspecified, reason: JobHealth.Reason = .unspecified, message: String = "", nextStep: String = "", sinceTime: Instant? = nil, execution: String = "", host: String = "", count: UInt64 = 0, limit: Timeout? = nil, usualDuration: Timeout? = nil, detail: String = "", step: String = "") {
+    self.state = state
+    self.reason = reason
+    self.message = message
+    self.nextStep = nextStep
+    self.sinceTime = sinceTime
+    self.execution = execution
+    self.host = host
+    self.count = count
+    self.limit = limit
+    self.usualDuration = usualDuration
+    self.detail = detail
+    self.step = step
   }
 
   public init() {}
@@ -1787,6 +1965,7 @@ extension NotifyPolicy: @unsafe Carried {
     if unsafe c.pointee.longer_than != nil { self.longerThan = try unsafe Reading.timeout(c.pointee.longer_than, "longer_than") }
     if unsafe c.pointee.start_within != nil { self.startWithin = try unsafe Reading.timeout(c.pointee.start_within, "start_within") }
     if unsafe c.pointee.success_within != nil { self.successWithin = try unsafe Reading.timeout(c.pointee.success_within, "success_within") }
+    if unsafe c.pointee.remind_every != nil { self.remindEvery = try unsafe Reading.timeout(c.pointee.remind_every, "remind_every") }
   }
 
   @inline(never)
@@ -1809,6 +1988,9 @@ extension NotifyPolicy: @unsafe Carried {
     if let successWithin {
       unsafe c.pointee.success_within = Writing.timeout(successWithin)
     }
+    if let remindEvery {
+      unsafe c.pointee.remind_every = Writing.timeout(remindEvery)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1818,6 +2000,95 @@ extension NotifyPolicy: @unsafe Carried {
     writer.field("longerThan", longerThan)
     writer.field("startWithin", startWithin)
     writer.field("successWithin", successWithin)
+    writer.field("remindEvery", remindEvery)
+    writer.endObject()
+  }
+}
+
+extension JobHealth: @unsafe Carried {
+  typealias Carrier = Carillon__V1__JobHealth
+  public static var typeName: String { "carillon.v1.JobHealth" }
+  public static var rules: MessageRules { MessageRules(22) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__job_health()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.state = JobHealth.State(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.state.rawValue))
+    self.reason = JobHealth.Reason(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.reason.rawValue))
+    if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
+    if unsafe c.pointee.next_step.len > 0 { self.nextStep = try unsafe Reading.text(c.pointee.next_step, "next_step") }
+    if unsafe c.pointee.since_time != nil { self.sinceTime = try unsafe Reading.instant(c.pointee.since_time, "since_time") }
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.count = unsafe c.pointee.count
+    if unsafe c.pointee.limit != nil { self.limit = try unsafe Reading.timeout(c.pointee.limit, "limit") }
+    if unsafe c.pointee.usual_duration != nil { self.usualDuration = try unsafe Reading.timeout(c.pointee.usual_duration, "usual_duration") }
+    if unsafe c.pointee.detail.len > 0 { self.detail = try unsafe Reading.text(c.pointee.detail, "detail") }
+    if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__job_health__init(c)
+    unsafe c.pointee.state = .init(rawValue: .init(truncatingIfNeeded: state.rawValue))
+    unsafe c.pointee.reason = .init(rawValue: .init(truncatingIfNeeded: reason.rawValue))
+    if !message.isEmpty {
+      unsafe c.pointee.message = Writing.bytes(message)
+    }
+    if !nextStep.isEmpty {
+      unsafe c.pointee.next_step = Writing.bytes(nextStep)
+    }
+    if let sinceTime {
+      unsafe c.pointee.since_time = Writing.instant(sinceTime)
+    }
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    unsafe c.pointee.count = count
+    if let limit {
+      unsafe c.pointee.limit = Writing.timeout(limit)
+    }
+    if let usualDuration {
+      unsafe c.pointee.usual_duration = Writing.timeout(usualDuration)
+    }
+    if !detail.isEmpty {
+      unsafe c.pointee.detail = Writing.bytes(detail)
+    }
+    if !step.isEmpty {
+      unsafe c.pointee.step = Writing.bytes(step)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("state", state)
+    writer.field("reason", reason)
+    writer.field("message", message)
+    writer.field("nextStep", nextStep)
+    writer.field("sinceTime", sinceTime)
+    writer.field("execution", execution)
+    writer.field("host", host)
+    writer.field("count", count)
+    writer.field("limit", limit)
+    writer.field("usualDuration", usualDuration)
+    writer.field("detail", detail)
+    writer.field("step", step)
     writer.endObject()
   }
 }
@@ -1825,7 +2096,7 @@ extension NotifyPolicy: @unsafe Carried {
 extension LogPolicy: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogPolicy
   public static var typeName: String { "carillon.v1.LogPolicy" }
-  public static var rules: MessageRules { MessageRules(22) }
+  public static var rules: MessageRules { MessageRules(23) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_policy()
   }
@@ -1865,7 +2136,7 @@ extension LogPolicy: @unsafe Carried {
 extension ExclusionWindow: @unsafe Carried {
   typealias Carrier = Carillon__V1__ExclusionWindow
   public static var typeName: String { "carillon.v1.ExclusionWindow" }
-  public static var rules: MessageRules { MessageRules(23) }
+  public static var rules: MessageRules { MessageRules(24) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__exclusion_window()
   }
@@ -1919,7 +2190,7 @@ extension ExclusionWindow: @unsafe Carried {
 extension TraceContext: @unsafe Carried {
   typealias Carrier = Carillon__V1__TraceContext
   public static var typeName: String { "carillon.v1.TraceContext" }
-  public static var rules: MessageRules { MessageRules(24) }
+  public static var rules: MessageRules { MessageRules(25) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__trace_context()
   }
@@ -1963,7 +2234,7 @@ extension TraceContext: @unsafe Carried {
 extension EventDraft: @unsafe Carried {
   typealias Carrier = Carillon__V1__EventDraft
   public static var typeName: String { "carillon.v1.EventDraft" }
-  public static var rules: MessageRules { MessageRules(25) }
+  public static var rules: MessageRules { MessageRules(26) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__event_draft()
   }
@@ -2049,7 +2320,7 @@ extension EventDraft: @unsafe Carried {
 extension ItemError: @unsafe Carried {
   typealias Carrier = Carillon__V1__ItemError
   public static var typeName: String { "carillon.v1.ItemError" }
-  public static var rules: MessageRules { MessageRules(26) }
+  public static var rules: MessageRules { MessageRules(27) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__item_error()
   }

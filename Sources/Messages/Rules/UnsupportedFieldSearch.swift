@@ -18,7 +18,7 @@ struct UnsupportedFieldSearch {
 
   /// - Parameter only: one bit for each field of this message that is checked.
   mutating func checkMessage(
-    in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, only: UInt64, depth: Int
+    in bytes: Span<UInt8>, _ range: Range<Int>, _ message: UInt16, only: UInt128, depth: Int
   ) {
     guard depth <= Codec.depthLimit else {
       isMalformed = true
@@ -29,7 +29,7 @@ struct UnsupportedFieldSearch {
       let rule = carillon_rule_of_field(message, cursor.number)
       if rule.since <= version && rule.kind < CARILLON_FIELD_ENUM { continue }
       if rule.has(CARILLON_FIELD_OUTPUT_ONLY) { continue }
-      if only != .max && (cursor.number > 63 || only >> cursor.number & 1 == 0) { continue }
+      if only != .max && (cursor.number > 127 || only >> cursor.number & 1 == 0) { continue }
       if rule.since > version {
         reportField(rule, cursor, in: bytes, message)
       } else if rule.kind == CARILLON_FIELD_ENUM {

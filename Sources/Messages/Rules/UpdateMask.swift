@@ -5,7 +5,7 @@ internal import CMessages
 struct UpdateMask {
   private let resource: UInt64
   /// One bit for each field number.
-  private let fields: UInt64
+  private let fields: UInt128
 
   /// Nil if the message has no mask or an empty one, which stands for the whole resource.
   init?(of message: UInt16, in bytes: Span<UInt8>) {
@@ -13,7 +13,7 @@ struct UpdateMask {
     guard rule.mask != 0 else { return nil }
     resource = UInt64(rule.resource)
     let type = carillon_rule_of_field(message, resource).type
-    var fields: UInt64 = 0
+    var fields: UInt128 = 0
     var isEmpty = true
     var cursor = FieldCursor(0..<bytes.count)
     while cursor.next(in: bytes) {
@@ -29,10 +29,10 @@ struct UpdateMask {
     self.fields = fields
   }
 
-  func fields(of number: UInt64) -> UInt64? { number == resource ? fields : nil }
+  func fields(of number: UInt64) -> UInt128? { number == resource ? fields : nil }
 
   /// The bit of the first field in a path; 0 if there is no such field.
-  private static func bit(of path: Range<Int>, in bytes: Span<UInt8>, _ type: UInt16) -> UInt64 {
+  private static func bit(of path: Range<Int>, in bytes: Span<UInt8>, _ type: UInt16) -> UInt128 {
     let count = UInt64(carillon_rule_of_message(type).count)
     return (0..<count).first { begins(path, in: bytes, with: type, $0) }.map { 1 << $0 } ?? 0
   }

@@ -34,6 +34,9 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
   /// Handlers that are functions, the capabilities of workers, and jobs that follow their module.
   /// Release 0.3.0.
   case functions = 9
+  /// The health of jobs, hosts as resources, and notifications that cannot block each other.
+  /// Release 0.4.0.
+  case health = 10
 
   // The version in force is a number, since a log may name one that this build does not know.
 
@@ -49,7 +52,7 @@ public enum MachineVersion: UInt32, Sendable, CaseIterable {
 extension StateMachine {
   public static let firstVersion = MachineVersion.first.rawValue
   /// The newest version that this build knows.
-  public static let newestVersion = MachineVersion.functions.rawValue
+  public static let newestVersion = MachineVersion.health.rawValue
 
   /// Whether large batches are created, and schedules removed, in steps.
   var splitsLongWork: Bool { version >= .longWork }

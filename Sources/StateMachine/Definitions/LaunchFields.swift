@@ -27,6 +27,14 @@ extension FieldTable<Job> {
     row(
       "wait_for_background", \.waitForBackground, "waitForBackground", .flag, "false",
       "whether an attempt waits for its background processes instead of killing them"),
+    row(
+      "keep_background", \.keepBackground, "keepBackground", .flag, "false",
+      "whether background processes keep running after the command has exited, as under cron",
+      since: .health),
+    row(
+      "success_exit_codes", \.successExitCodes, "successExitCodes",
+      .numbers(AttemptCheck.exitCodes), "none", "exit codes that count as success, in addition to 0",
+      since: .health, check: AttemptCheck.check(exitCodes:_:)),
   ]
 
   private static let placement: [JobField] = [
@@ -86,7 +94,7 @@ extension FieldTable<Job> {
     row(
       "notify.longer_than", \.notify.orEmpty.longerThan, "notify/longerThan",
       .span(max: NotifyCheck.maxLimit),
-      "never", "for `ran-too-long`: how long an attempt may run"),
+      "from its recent runs", "for `ran-too-long`: how long an attempt may run"),
     row(
       "notify.start_within", \.notify.orEmpty.startWithin, "notify/startWithin",
       .span(max: NotifyCheck.maxLimit),
@@ -95,15 +103,20 @@ extension FieldTable<Job> {
       "notify.success_within", \.notify.orEmpty.successWithin, "notify/successWithin",
       .span(max: NotifyCheck.maxLimit), "never", "for `no-success`: how old the last success may be"
     ),
+    row(
+      "notify.remind_every", \.notify.orEmpty.remindEvery, "notify/remindEvery",
+      .span(max: NotifyCheck.maxLimit), "never",
+      "how often a notification is repeated while the job stays unhealthy", since: .health),
   ]
 
   static func row<Value: Equatable & Sendable>(
     _ path: String, _ member: any WritableKeyPath<Job, Value> & Sendable, _ key: String,
     _ value: ManifestValue<Value>, _ defaultValue: String, _ meaning: String,
+    since: MachineVersion = .functions,
     check: (@Sendable (Value, _ field: String) throws(Refusal) -> Void)? = nil
   ) -> JobField {
     JobField(
-      path, member, since: .functions,
-      manifest: ManifestEntry(key, value, defaultValue, meaning, since: .functions), check: check)
+      path, member, since: since,
+      manifest: ManifestEntry(key, value, defaultValue, meaning, since: since), check: check)
   }
 }

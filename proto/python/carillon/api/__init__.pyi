@@ -263,17 +263,65 @@ class NotifyPolicy(_Message):
     DID_NOT_START: _b.int
     NO_SUCCESS: _b.int
     APPROVAL_WANTED: _b.int
+    OUTPUT: _b.int
+    WORKER_LOST: _b.int
     to: _containers.RepeatedScalarFieldContainer[_b.str]
     on: _containers.RepeatedScalarFieldContainer[_b.int]
     longer_than: _duration.Duration
     start_within: _duration.Duration
     success_within: _duration.Duration
+    remind_every: _duration.Duration
     def __init__(_self, *,
         to: _t.Iterable[_b.str] | None = ...,
         on: _t.Iterable[_b.int | _b.str] | None = ...,
         longer_than: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         start_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         success_within: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        remind_every: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class JobHealth(_Message):
+    State: _Enum
+    STATE_UNSPECIFIED: _b.int
+    HEALTHY: _b.int
+    FAILING: _b.int
+    OVERDUE: _b.int
+    STUCK: _b.int
+    STALE: _b.int
+    Reason: _Enum
+    REASON_UNSPECIFIED: _b.int
+    LAST_RUN_FAILED: _b.int
+    RUNNING_TOO_LONG: _b.int
+    RUNS_SKIPPED: _b.int
+    WORKER_LOST: _b.int
+    NO_WORKER: _b.int
+    WAITING_TOO_LONG: _b.int
+    PAUSED: _b.int
+    NO_RECENT_SUCCESS: _b.int
+    state: _b.int
+    reason: _b.int
+    message: _b.str
+    next_step: _b.str
+    since_time: _timestamp.Timestamp
+    execution: _b.str
+    host: _b.str
+    count: _b.int
+    limit: _duration.Duration
+    usual_duration: _duration.Duration
+    detail: _b.str
+    step: _b.str
+    def __init__(_self, *,
+        state: _b.int | _b.str | None = ...,
+        reason: _b.int | _b.str | None = ...,
+        message: _b.str | None = ...,
+        next_step: _b.str | None = ...,
+        since_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        execution: _b.str | None = ...,
+        host: _b.str | None = ...,
+        count: _b.int | None = ...,
+        limit: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        usual_duration: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+        detail: _b.str | None = ...,
+        step: _b.str | None = ...,
     ) -> None: ...
 class LogPolicy(_Message):
     Overflow: _Enum
@@ -1934,6 +1982,8 @@ class Launch(_Message):
     wait_for_background: _b.bool
     isolation: _b.int
     writable_paths: _containers.RepeatedScalarFieldContainer[_b.str]
+    keep_background: _b.bool
+    success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
     def __init__(_self, *,
         command: _b.str | None = ...,
         shell: _b.str | None = ...,
@@ -1944,6 +1994,8 @@ class Launch(_Message):
         wait_for_background: _b.bool | None = ...,
         isolation: _b.int | _b.str | None = ...,
         writable_paths: _t.Iterable[_b.str] | None = ...,
+        keep_background: _b.bool | None = ...,
+        success_exit_codes: _t.Iterable[_b.int] | None = ...,
     ) -> None: ...
 class Welcome(_Message):
     session: _b.str
@@ -3937,6 +3989,8 @@ class Job(_Message):
     masking: _api.MaskingPolicy
     notify: _api.NotifyPolicy
     steps: _containers.RepeatedCompositeFieldContainer[_api.FlowStep]
+    keep_background: _b.bool
+    success_exit_codes: _containers.RepeatedScalarFieldContainer[_b.int]
     next_run_time: _timestamp.Timestamp
     last_run_time: _timestamp.Timestamp
     last_state: _b.int
@@ -3951,6 +4005,7 @@ class Job(_Message):
     runtime: _b.str
     next_run_skipped: _b.bool
     owner: _b.str
+    health: _api.JobHealth
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -3999,6 +4054,8 @@ class Job(_Message):
         masking: _api.MaskingPolicy | _b.dict[_b.str, _t.Any] | None = ...,
         notify: _api.NotifyPolicy | _b.dict[_b.str, _t.Any] | None = ...,
         steps: _t.Iterable[_api.FlowStep | _b.dict[_b.str, _t.Any]] | None = ...,
+        keep_background: _b.bool | None = ...,
+        success_exit_codes: _t.Iterable[_b.int] | None = ...,
         next_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_run_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         last_state: _b.int | _b.str | None = ...,
@@ -4013,6 +4070,7 @@ class Job(_Message):
         runtime: _b.str | None = ...,
         next_run_skipped: _b.bool | None = ...,
         owner: _b.str | None = ...,
+        health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class FlowStep(_Message):
     name: _b.str
@@ -4137,6 +4195,7 @@ class JobSummary(_Message):
     schedule_count: _b.int
     events: _containers.RepeatedScalarFieldContainer[_b.str]
     at_boot: _b.bool
+    health: _api.JobHealth
     def __init__(_self, *,
         name: _b.str | None = ...,
         module: _b.str | None = ...,
@@ -4160,6 +4219,7 @@ class JobSummary(_Message):
         schedule_count: _b.int | None = ...,
         events: _t.Iterable[_b.str] | None = ...,
         at_boot: _b.bool | None = ...,
+        health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ListJobDaysRequest(_Message):
     job: _b.str
@@ -4819,6 +4879,8 @@ class JobNotice(_Message):
     exit_code: _b.int
     limit: _duration.Duration
     last_success_time: _timestamp.Timestamp
+    health: _api.JobHealth
+    reminder: _b.bool
     recipient: _b.str
     state: _b.int
     message_id: _b.str
@@ -4843,6 +4905,8 @@ class JobNotice(_Message):
         exit_code: _b.int | None = ...,
         limit: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         last_success_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
+        reminder: _b.bool | None = ...,
         recipient: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
         message_id: _b.str | None = ...,

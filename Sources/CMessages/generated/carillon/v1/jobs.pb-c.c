@@ -265,7 +265,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__environment_entry__descripto
   (ProtobufCMessageInit) carillon__v1__job__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[61] =
+static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[64] =
 {
   {
     "name",
@@ -999,6 +999,42 @@ static const ProtobufCFieldDescriptor carillon__v1__job__field_descriptors[61] =
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "keep_background",
+    62,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, keep_background),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "success_exit_codes",
+    63,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(Carillon__V1__Job, n_success_exit_codes),
+    offsetof(Carillon__V1__Job, success_exit_codes),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "health",
+    64,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Job, health),
+    &carillon__v1__job_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job__field_indices_by_name[] = {
   25,   /* field[25] = approval */
@@ -1020,10 +1056,12 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   29,   /* field[29] = fairness_pointer */
   30,   /* field[30] = fairness_weight */
   4,   /* field[4] = handler */
+  63,   /* field[63] = health */
   1,   /* field[1] = id */
   33,   /* field[33] = indexed_labels */
   36,   /* field[36] = input */
   56,   /* field[56] = isolation */
+  61,   /* field[61] = keep_background */
   17,   /* field[17] = labels */
   42,   /* field[42] = last_execution */
   49,   /* field[49] = last_failure */
@@ -1052,6 +1090,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
   27,   /* field[27] = secrets */
   35,   /* field[35] = shell */
   60,   /* field[60] = steps */
+  62,   /* field[62] = success_exit_codes */
   22,   /* field[22] = target */
   11,   /* field[11] = timeouts */
   16,   /* field[16] = update_time */
@@ -1066,7 +1105,7 @@ static const unsigned carillon__v1__job__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 61 }
+  { 0, 64 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
 {
@@ -1076,7 +1115,7 @@ const ProtobufCMessageDescriptor carillon__v1__job__descriptor =
   "Carillon__V1__Job",
   "carillon.v1",
   sizeof(Carillon__V1__Job),
-  61,
+  64,
   carillon__v1__job__field_descriptors,
   carillon__v1__job__field_indices_by_name,
   1,  carillon__v1__job__number_ranges,
@@ -1788,7 +1827,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__run__descriptor =
   (ProtobufCMessageInit) carillon__v1__job_summary__run__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[22] =
+static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descriptors[23] =
 {
   {
     "name",
@@ -2054,6 +2093,18 @@ static const ProtobufCFieldDescriptor carillon__v1__job_summary__field_descripto
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "health",
+    23,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobSummary, health),
+    &carillon__v1__job_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   21,   /* field[21] = at_boot */
@@ -2063,6 +2114,7 @@ static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
   20,   /* field[20] = events */
   6,   /* field[6] = failing_since */
   7,   /* field[7] = failures_in_a_row */
+  22,   /* field[22] = health */
   9,   /* field[9] = last_failure */
   15,   /* field[15] = last_run_time */
   8,   /* field[8] = last_success */
@@ -2082,7 +2134,7 @@ static const unsigned carillon__v1__job_summary__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__job_summary__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 22 }
+  { 0, 23 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
 {
@@ -2092,7 +2144,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_summary__descriptor =
   "Carillon__V1__JobSummary",
   "carillon.v1",
   sizeof(Carillon__V1__JobSummary),
-  22,
+  23,
   carillon__v1__job_summary__field_descriptors,
   carillon__v1__job_summary__field_indices_by_name,
   1,  carillon__v1__job_summary__number_ranges,

@@ -589,7 +589,7 @@ const ProtobufCEnumDescriptor carillon__v1__job_notice__state__descriptor =
   carillon__v1__job_notice__state__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[23] =
+static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptors[25] =
 {
   {
     "id",
@@ -772,6 +772,30 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "health",
+    16,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, health),
+    &carillon__v1__job_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reminder",
+    17,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobNotice, reminder),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "recipient",
     20,
     PROTOBUF_C_LABEL_NONE,
@@ -871,33 +895,35 @@ static const ProtobufCFieldDescriptor carillon__v1__job_notice__field_descriptor
 static const unsigned carillon__v1__job_notice__field_indices_by_name[] = {
   8,   /* field[8] = attempt */
   5,   /* field[5] = count */
-  21,   /* field[21] = end_time */
+  23,   /* field[23] = end_time */
   11,   /* field[11] = error */
   7,   /* field[7] = execution */
   12,   /* field[12] = exit_code */
   6,   /* field[6] = first_time */
+  15,   /* field[15] = health */
   9,   /* field[9] = host */
   0,   /* field[0] = id */
   2,   /* field[2] = job */
-  22,   /* field[22] = job_id */
+  24,   /* field[24] = job_id */
   1,   /* field[1] = kind */
-  19,   /* field[19] = last_error */
+  21,   /* field[21] = last_error */
   14,   /* field[14] = last_success_time */
   13,   /* field[13] = limit */
-  17,   /* field[17] = message_id */
+  19,   /* field[19] = message_id */
   3,   /* field[3] = module */
-  20,   /* field[20] = next_try_time */
+  22,   /* field[22] = next_try_time */
   10,   /* field[10] = reason */
-  15,   /* field[15] = recipient */
-  16,   /* field[16] = state */
+  17,   /* field[17] = recipient */
+  16,   /* field[16] = reminder */
+  18,   /* field[18] = state */
   4,   /* field[4] = time */
-  18,   /* field[18] = tries */
+  20,   /* field[20] = tries */
 };
 static const ProtobufCIntRange carillon__v1__job_notice__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 20, 15 },
-  { 0, 23 }
+  { 20, 17 },
+  { 0, 25 }
 };
 const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
 {
@@ -907,7 +933,7 @@ const ProtobufCMessageDescriptor carillon__v1__job_notice__descriptor =
   "Carillon__V1__JobNotice",
   "carillon.v1",
   sizeof(Carillon__V1__JobNotice),
-  23,
+  25,
   carillon__v1__job_notice__field_descriptors,
   carillon__v1__job_notice__field_indices_by_name,
   2,  carillon__v1__job_notice__number_ranges,

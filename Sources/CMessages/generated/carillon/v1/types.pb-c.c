@@ -127,6 +127,12 @@ void   carillon__v1__notify_policy__init
   static const Carillon__V1__NotifyPolicy init_value = CARILLON__V1__NOTIFY_POLICY__INIT;
   *message = init_value;
 }
+void   carillon__v1__job_health__init
+                     (Carillon__V1__JobHealth         *message)
+{
+  static const Carillon__V1__JobHealth init_value = CARILLON__V1__JOB_HEALTH__INIT;
+  *message = init_value;
+}
 void   carillon__v1__log_policy__init
                      (Carillon__V1__LogPolicy         *message)
 {
@@ -1701,7 +1707,7 @@ const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor =
   (ProtobufCMessageInit) carillon__v1__masking_policy__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[7] =
+static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_by_number[9] =
 {
   { "KIND_UNSPECIFIED", "CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED", 0 },
   { "FAILED", "CARILLON__V1__NOTIFY_POLICY__KIND__FAILED", 1 },
@@ -1710,19 +1716,23 @@ static const ProtobufCEnumValue carillon__v1__notify_policy__kind__enum_values_b
   { "DID_NOT_START", "CARILLON__V1__NOTIFY_POLICY__KIND__DID_NOT_START", 4 },
   { "NO_SUCCESS", "CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS", 5 },
   { "APPROVAL_WANTED", "CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED", 6 },
+  { "OUTPUT", "CARILLON__V1__NOTIFY_POLICY__KIND__OUTPUT", 7 },
+  { "WORKER_LOST", "CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST", 8 },
 };
 static const ProtobufCIntRange carillon__v1__notify_policy__kind__value_ranges[] = {
-{0, 0},{0, 7}
+{0, 0},{0, 9}
 };
-static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[7] =
+static const ProtobufCEnumValueIndex carillon__v1__notify_policy__kind__enum_values_by_name[9] =
 {
   { "APPROVAL_WANTED", 6 },
   { "DID_NOT_START", 4 },
   { "FAILED", 1 },
   { "KIND_UNSPECIFIED", 0 },
   { "NO_SUCCESS", 5 },
+  { "OUTPUT", 7 },
   { "RAN_TOO_LONG", 3 },
   { "RECOVERED", 2 },
+  { "WORKER_LOST", 8 },
 };
 const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
 {
@@ -1731,15 +1741,15 @@ const ProtobufCEnumDescriptor carillon__v1__notify_policy__kind__descriptor =
   "Kind",
   "Carillon__V1__NotifyPolicy__Kind",
   "carillon.v1",
-  7,
+  9,
   carillon__v1__notify_policy__kind__enum_values_by_number,
-  7,
+  9,
   carillon__v1__notify_policy__kind__enum_values_by_name,
   1,
   carillon__v1__notify_policy__kind__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descriptors[5] =
+static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descriptors[6] =
 {
   {
     "to",
@@ -1801,10 +1811,23 @@ static const ProtobufCFieldDescriptor carillon__v1__notify_policy__field_descrip
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "remind_every",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__NotifyPolicy, remind_every),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__notify_policy__field_indices_by_name[] = {
   2,   /* field[2] = longer_than */
   1,   /* field[1] = on */
+  5,   /* field[5] = remind_every */
   3,   /* field[3] = start_within */
   4,   /* field[4] = success_within */
   0,   /* field[0] = to */
@@ -1812,7 +1835,7 @@ static const unsigned carillon__v1__notify_policy__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__notify_policy__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 5 }
+  { 0, 6 }
 };
 const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor =
 {
@@ -1822,11 +1845,270 @@ const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor =
   "Carillon__V1__NotifyPolicy",
   "carillon.v1",
   sizeof(Carillon__V1__NotifyPolicy),
-  5,
+  6,
   carillon__v1__notify_policy__field_descriptors,
   carillon__v1__notify_policy__field_indices_by_name,
   1,  carillon__v1__notify_policy__number_ranges,
   (ProtobufCMessageInit) carillon__v1__notify_policy__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__job_health__state__enum_values_by_number[6] =
+{
+  { "STATE_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED", 0 },
+  { "HEALTHY", "CARILLON__V1__JOB_HEALTH__STATE__HEALTHY", 1 },
+  { "FAILING", "CARILLON__V1__JOB_HEALTH__STATE__FAILING", 2 },
+  { "OVERDUE", "CARILLON__V1__JOB_HEALTH__STATE__OVERDUE", 3 },
+  { "STUCK", "CARILLON__V1__JOB_HEALTH__STATE__STUCK", 4 },
+  { "STALE", "CARILLON__V1__JOB_HEALTH__STATE__STALE", 5 },
+};
+static const ProtobufCIntRange carillon__v1__job_health__state__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex carillon__v1__job_health__state__enum_values_by_name[6] =
+{
+  { "FAILING", 2 },
+  { "HEALTHY", 1 },
+  { "OVERDUE", 3 },
+  { "STALE", 5 },
+  { "STATE_UNSPECIFIED", 0 },
+  { "STUCK", 4 },
+};
+const ProtobufCEnumDescriptor carillon__v1__job_health__state__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobHealth.State",
+  "State",
+  "Carillon__V1__JobHealth__State",
+  "carillon.v1",
+  6,
+  carillon__v1__job_health__state__enum_values_by_number,
+  6,
+  carillon__v1__job_health__state__enum_values_by_name,
+  1,
+  carillon__v1__job_health__state__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCEnumValue carillon__v1__job_health__reason__enum_values_by_number[9] =
+{
+  { "REASON_UNSPECIFIED", "CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED", 0 },
+  { "LAST_RUN_FAILED", "CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED", 1 },
+  { "RUNNING_TOO_LONG", "CARILLON__V1__JOB_HEALTH__REASON__RUNNING_TOO_LONG", 2 },
+  { "RUNS_SKIPPED", "CARILLON__V1__JOB_HEALTH__REASON__RUNS_SKIPPED", 3 },
+  { "WORKER_LOST", "CARILLON__V1__JOB_HEALTH__REASON__WORKER_LOST", 4 },
+  { "NO_WORKER", "CARILLON__V1__JOB_HEALTH__REASON__NO_WORKER", 5 },
+  { "WAITING_TOO_LONG", "CARILLON__V1__JOB_HEALTH__REASON__WAITING_TOO_LONG", 6 },
+  { "PAUSED", "CARILLON__V1__JOB_HEALTH__REASON__PAUSED", 7 },
+  { "NO_RECENT_SUCCESS", "CARILLON__V1__JOB_HEALTH__REASON__NO_RECENT_SUCCESS", 8 },
+};
+static const ProtobufCIntRange carillon__v1__job_health__reason__value_ranges[] = {
+{0, 0},{0, 9}
+};
+static const ProtobufCEnumValueIndex carillon__v1__job_health__reason__enum_values_by_name[9] =
+{
+  { "LAST_RUN_FAILED", 1 },
+  { "NO_RECENT_SUCCESS", 8 },
+  { "NO_WORKER", 5 },
+  { "PAUSED", 7 },
+  { "REASON_UNSPECIFIED", 0 },
+  { "RUNNING_TOO_LONG", 2 },
+  { "RUNS_SKIPPED", 3 },
+  { "WAITING_TOO_LONG", 6 },
+  { "WORKER_LOST", 4 },
+};
+const ProtobufCEnumDescriptor carillon__v1__job_health__reason__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobHealth.Reason",
+  "Reason",
+  "Carillon__V1__JobHealth__Reason",
+  "carillon.v1",
+  9,
+  carillon__v1__job_health__reason__enum_values_by_number,
+  9,
+  carillon__v1__job_health__reason__enum_values_by_name,
+  1,
+  carillon__v1__job_health__reason__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__job_health__field_descriptors[12] =
+{
+  {
+    "state",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, state),
+    &carillon__v1__job_health__state__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, reason),
+    &carillon__v1__job_health__reason__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, message),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_step",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, next_step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "since_time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, since_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "execution",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    7,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "count",
+    8,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT64,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, count),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "limit",
+    9,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, limit),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "usual_duration",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, usual_duration),
+    &google__protobuf__duration__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "detail",
+    11,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, detail),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "step",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__JobHealth, step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__job_health__field_indices_by_name[] = {
+  7,   /* field[7] = count */
+  10,   /* field[10] = detail */
+  5,   /* field[5] = execution */
+  6,   /* field[6] = host */
+  8,   /* field[8] = limit */
+  2,   /* field[2] = message */
+  3,   /* field[3] = next_step */
+  1,   /* field[1] = reason */
+  4,   /* field[4] = since_time */
+  0,   /* field[0] = state */
+  11,   /* field[11] = step */
+  9,   /* field[9] = usual_duration */
+};
+static const ProtobufCIntRange carillon__v1__job_health__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 12 }
+};
+const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.JobHealth",
+  "JobHealth",
+  "Carillon__V1__JobHealth",
+  "carillon.v1",
+  sizeof(Carillon__V1__JobHealth),
+  12,
+  carillon__v1__job_health__field_descriptors,
+  carillon__v1__job_health__field_indices_by_name,
+  1,  carillon__v1__job_health__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__job_health__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCEnumValue carillon__v1__log_policy__overflow__enum_values_by_number[3] =

@@ -903,7 +903,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__environment_entry__descri
   (ProtobufCMessageInit) carillon__v1__launch__environment_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[9] =
+static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[11] =
 {
   {
     "command",
@@ -1013,6 +1013,30 @@ static const ProtobufCFieldDescriptor carillon__v1__launch__field_descriptors[9]
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "keep_background",
+    10,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Launch, keep_background),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "success_exit_codes",
+    11,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_INT32,
+    offsetof(Carillon__V1__Launch, n_success_exit_codes),
+    offsetof(Carillon__V1__Launch, success_exit_codes),
+    NULL,
+    NULL,
+    0 | PROTOBUF_C_FIELD_FLAG_PACKED,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   0,   /* field[0] = command */
@@ -1020,7 +1044,9 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
   3,   /* field[3] = environment */
   2,   /* field[2] = input */
   7,   /* field[7] = isolation */
+  9,   /* field[9] = keep_background */
   1,   /* field[1] = shell */
+  10,   /* field[10] = success_exit_codes */
   5,   /* field[5] = user */
   6,   /* field[6] = wait_for_background */
   8,   /* field[8] = writable_paths */
@@ -1028,7 +1054,7 @@ static const unsigned carillon__v1__launch__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__launch__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 9 }
+  { 0, 11 }
 };
 const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
 {
@@ -1038,7 +1064,7 @@ const ProtobufCMessageDescriptor carillon__v1__launch__descriptor =
   "Carillon__V1__Launch",
   "carillon.v1",
   sizeof(Carillon__V1__Launch),
-  9,
+  11,
   carillon__v1__launch__field_descriptors,
   carillon__v1__launch__field_indices_by_name,
   1,  carillon__v1__launch__number_ranges,

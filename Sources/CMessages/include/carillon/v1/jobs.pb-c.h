@@ -155,6 +155,9 @@ struct  Carillon__V1__Job
   Carillon__V1__NotifyPolicy *notify;
   size_t n_steps;
   Carillon__V1__FlowStep **steps;
+  protobuf_c_boolean keep_background;
+  size_t n_success_exit_codes;
+  int32_t *success_exit_codes;
   Google__Protobuf__Timestamp *next_run_time;
   Google__Protobuf__Timestamp *last_run_time;
   Carillon__V1__Execution__State last_state;
@@ -171,6 +174,7 @@ struct  Carillon__V1__Job
   ProtobufCBinaryData runtime;
   protobuf_c_boolean next_run_skipped;
   ProtobufCBinaryData owner;
+  Carillon__V1__JobHealth *health;
   Carillon__V1__Job__EnabledPresenceCase enabled_presence_case;
   union {
     protobuf_c_boolean enabled;
@@ -178,7 +182,7 @@ struct  Carillon__V1__Job
 };
 #define CARILLON__V1__JOB__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, {0,NULL}, NULL, NULL, NULL, {0,NULL}, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL}, NULL, NULL, NULL, NULL, NULL, {0,NULL}, NULL, NULL, 0,NULL, 0,NULL, {0,NULL}, 0, NULL, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0,NULL, {0,NULL}, {0,NULL}, {0,NULL}, 0,NULL, {0,NULL}, {0,NULL}, 0, 0, CARILLON__V1__ISOLATION__MODE__MODE_UNSPECIFIED, 0,NULL, NULL, NULL, 0,NULL, 0, 0,NULL, NULL, NULL, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0,NULL, NULL, 0,NULL, NULL, NULL, NULL, {0,NULL}, 0, {0,NULL}, NULL, CARILLON__V1__JOB__ENABLED_PRESENCE__NOT_SET, {0} }
 
 
 struct  Carillon__V1__FlowStep
@@ -339,10 +343,11 @@ struct  Carillon__V1__JobSummary
   size_t n_events;
   ProtobufCBinaryData *events;
   protobuf_c_boolean at_boot;
+  Carillon__V1__JobHealth *health;
 };
 #define CARILLON__V1__JOB_SUMMARY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_summary__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, NULL, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, NULL, 0, 0,NULL, 0, 0,NULL, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, 0, 0,NULL, NULL, 0, NULL, NULL, 0, 0, 0, NULL, NULL, NULL, NULL, 0, 0,NULL, 0, 0,NULL, 0, NULL }
 
 
 struct  Carillon__V1__ListJobDaysRequest

@@ -128,6 +128,8 @@ struct  Carillon__V1__JobNotice
   int32_t exit_code;
   Google__Protobuf__Duration *limit;
   Google__Protobuf__Timestamp *last_success_time;
+  Carillon__V1__JobHealth *health;
+  protobuf_c_boolean reminder;
   ProtobufCBinaryData recipient;
   Carillon__V1__JobNotice__State state;
   ProtobufCBinaryData message_id;
@@ -139,7 +141,7 @@ struct  Carillon__V1__JobNotice
 };
 #define CARILLON__V1__JOB_NOTICE__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_notice__descriptor) \
-    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL} }
+    , {0,NULL}, CARILLON__V1__NOTIFY_POLICY__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, 0, NULL, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, NULL, NULL, 0, {0,NULL}, CARILLON__V1__JOB_NOTICE__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, NULL, NULL, {0,NULL} }
 
 
 struct  Carillon__V1__GetNoticeSettingsRequest

@@ -38,6 +38,7 @@ typedef struct Carillon__V1__SecretReference Carillon__V1__SecretReference;
 typedef struct Carillon__V1__Isolation Carillon__V1__Isolation;
 typedef struct Carillon__V1__MaskingPolicy Carillon__V1__MaskingPolicy;
 typedef struct Carillon__V1__NotifyPolicy Carillon__V1__NotifyPolicy;
+typedef struct Carillon__V1__JobHealth Carillon__V1__JobHealth;
 typedef struct Carillon__V1__LogPolicy Carillon__V1__LogPolicy;
 typedef struct Carillon__V1__ExclusionWindow Carillon__V1__ExclusionWindow;
 typedef struct Carillon__V1__TraceContext Carillon__V1__TraceContext;
@@ -90,9 +91,32 @@ typedef enum _Carillon__V1__NotifyPolicy__Kind {
   CARILLON__V1__NOTIFY_POLICY__KIND__RAN_TOO_LONG = 3,
   CARILLON__V1__NOTIFY_POLICY__KIND__DID_NOT_START = 4,
   CARILLON__V1__NOTIFY_POLICY__KIND__NO_SUCCESS = 5,
-  CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED = 6
+  CARILLON__V1__NOTIFY_POLICY__KIND__APPROVAL_WANTED = 6,
+  CARILLON__V1__NOTIFY_POLICY__KIND__OUTPUT = 7,
+  CARILLON__V1__NOTIFY_POLICY__KIND__WORKER_LOST = 8
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__NOTIFY_POLICY__KIND)
 } Carillon__V1__NotifyPolicy__Kind;
+typedef enum _Carillon__V1__JobHealth__State {
+  CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED = 0,
+  CARILLON__V1__JOB_HEALTH__STATE__HEALTHY = 1,
+  CARILLON__V1__JOB_HEALTH__STATE__FAILING = 2,
+  CARILLON__V1__JOB_HEALTH__STATE__OVERDUE = 3,
+  CARILLON__V1__JOB_HEALTH__STATE__STUCK = 4,
+  CARILLON__V1__JOB_HEALTH__STATE__STALE = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_HEALTH__STATE)
+} Carillon__V1__JobHealth__State;
+typedef enum _Carillon__V1__JobHealth__Reason {
+  CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED = 0,
+  CARILLON__V1__JOB_HEALTH__REASON__LAST_RUN_FAILED = 1,
+  CARILLON__V1__JOB_HEALTH__REASON__RUNNING_TOO_LONG = 2,
+  CARILLON__V1__JOB_HEALTH__REASON__RUNS_SKIPPED = 3,
+  CARILLON__V1__JOB_HEALTH__REASON__WORKER_LOST = 4,
+  CARILLON__V1__JOB_HEALTH__REASON__NO_WORKER = 5,
+  CARILLON__V1__JOB_HEALTH__REASON__WAITING_TOO_LONG = 6,
+  CARILLON__V1__JOB_HEALTH__REASON__PAUSED = 7,
+  CARILLON__V1__JOB_HEALTH__REASON__NO_RECENT_SUCCESS = 8
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__JOB_HEALTH__REASON)
+} Carillon__V1__JobHealth__Reason;
 typedef enum _Carillon__V1__LogPolicy__Overflow {
   CARILLON__V1__LOG_POLICY__OVERFLOW__OVERFLOW_UNSPECIFIED = 0,
   CARILLON__V1__LOG_POLICY__OVERFLOW__TRUNCATE = 1,
@@ -394,10 +418,32 @@ struct  Carillon__V1__NotifyPolicy
   Google__Protobuf__Duration *longer_than;
   Google__Protobuf__Duration *start_within;
   Google__Protobuf__Duration *success_within;
+  Google__Protobuf__Duration *remind_every;
 };
 #define CARILLON__V1__NOTIFY_POLICY__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__notify_policy__descriptor) \
-    , 0,NULL, 0,NULL, NULL, NULL, NULL }
+    , 0,NULL, 0,NULL, NULL, NULL, NULL, NULL }
+
+
+struct  Carillon__V1__JobHealth
+{
+  ProtobufCMessage base;
+  Carillon__V1__JobHealth__State state;
+  Carillon__V1__JobHealth__Reason reason;
+  ProtobufCBinaryData message;
+  ProtobufCBinaryData next_step;
+  Google__Protobuf__Timestamp *since_time;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData host;
+  uint64_t count;
+  Google__Protobuf__Duration *limit;
+  Google__Protobuf__Duration *usual_duration;
+  ProtobufCBinaryData detail;
+  ProtobufCBinaryData step;
+};
+#define CARILLON__V1__JOB_HEALTH__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__job_health__descriptor) \
+    , CARILLON__V1__JOB_HEALTH__STATE__STATE_UNSPECIFIED, CARILLON__V1__JOB_HEALTH__REASON__REASON_UNSPECIFIED, {0,NULL}, {0,NULL}, NULL, {0,NULL}, {0,NULL}, 0, NULL, NULL, {0,NULL}, {0,NULL} }
 
 
 struct  Carillon__V1__LogPolicy
@@ -539,6 +585,9 @@ void   carillon__v1__masking_policy__init
 /* Carillon__V1__NotifyPolicy methods */
 void   carillon__v1__notify_policy__init
                      (Carillon__V1__NotifyPolicy         *message);
+/* Carillon__V1__JobHealth methods */
+void   carillon__v1__job_health__init
+                     (Carillon__V1__JobHealth         *message);
 /* Carillon__V1__LogPolicy methods */
 void   carillon__v1__log_policy__init
                      (Carillon__V1__LogPolicy         *message);
@@ -619,6 +668,9 @@ typedef void (*Carillon__V1__MaskingPolicy_Closure)
 typedef void (*Carillon__V1__NotifyPolicy_Closure)
                  (const Carillon__V1__NotifyPolicy *message,
                   void *closure_data);
+typedef void (*Carillon__V1__JobHealth_Closure)
+                 (const Carillon__V1__JobHealth *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__LogPolicy_Closure)
                  (const Carillon__V1__LogPolicy *message,
                   void *closure_data);
@@ -669,6 +721,9 @@ extern const ProtobufCEnumDescriptor    carillon__v1__isolation__mode__descripto
 extern const ProtobufCMessageDescriptor carillon__v1__masking_policy__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__notify_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__notify_policy__kind__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__job_health__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__job_health__state__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__job_health__reason__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__log_policy__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__log_policy__overflow__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__exclusion_window__descriptor;
