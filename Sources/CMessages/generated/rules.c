@@ -1405,6 +1405,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 32, 3, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 4, 0},
+  {65535, 0, 2, 4, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 22, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1434,6 +1443,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
+  {65535, 209, 4, 1, 0},
+  {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 206, 4, 1, 0},
   {65535, 0, 1, 0, 0},
@@ -1465,7 +1476,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 32, 3, 0, 0},
+  {65535, 33, 3, 0, 0},
   {65535, 206, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1479,7 +1490,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 221, 4, 1, 0},
+  {65535, 222, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1488,7 +1499,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
-  {9, 33, 3, 32, 0},
+  {9, 34, 3, 32, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1501,8 +1512,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 228, 4, 0, 0},
-  {1, 226, 4, 1, 0},
+  {1, 229, 4, 0, 0},
+  {1, 227, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -1539,7 +1550,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 26, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 232, 4, 1, 0},
+  {1, 233, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1565,7 +1576,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 1, 0},
+  {65535, 230, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1575,13 +1586,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 235, 4, 0, 0},
+  {65535, 236, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 2, 1},
-  {65535, 240, 4, 2, 1},
+  {65535, 230, 4, 2, 1},
   {65535, 241, 4, 2, 1},
+  {65535, 242, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1595,14 +1606,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 244, 4, 1, 0},
+  {65535, 245, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 245, 4, 2, 1},
   {65535, 246, 4, 2, 1},
+  {65535, 247, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1621,7 +1632,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 5, 4, 0, 0},
-  {9, 235, 4, 0, 0},
+  {9, 236, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 9, 4, 0, 0},
@@ -1665,7 +1676,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 248, 4, 0, 0},
+  {9, 249, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1675,10 +1686,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 248, 4, 1, 0},
+  {65535, 249, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 248, 4, 0, 0},
+  {9, 249, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1690,8 +1701,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
-  {9, 34, 3, 0, 0},
-  {9, 235, 4, 0, 0},
+  {9, 35, 3, 0, 0},
+  {9, 236, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1701,7 +1712,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {10, 0, 0, 0, 0},
   {9, 0, 0, 8, 0},
   {9, 0, 0, 8, 0},
   {9, 0, 0, 17, 0},
@@ -1729,8 +1740,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
+  {10, 0, 0, 8, 0},
+  {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 255, 4, 0, 0},
+  {9, 256, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1740,10 +1753,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 255, 4, 1, 0},
+  {65535, 256, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 255, 4, 0, 0},
+  {9, 256, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1763,7 +1776,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 0, 0},
+  {65535, 230, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1772,54 +1785,54 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 265, 4, 1, 0},
-  {65535, 240, 4, 0, 0},
+  {65535, 266, 4, 1, 0},
+  {65535, 241, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 270, 4, 2, 1},
   {65535, 271, 4, 2, 1},
   {65535, 272, 4, 2, 1},
   {65535, 273, 4, 2, 1},
+  {65535, 274, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 268, 4, 1, 0},
+  {65535, 269, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 268, 4, 1, 0},
+  {65535, 269, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 265, 4, 2, 1},
-  {65535, 275, 4, 2, 1},
-  {65535, 240, 4, 2, 1},
+  {65535, 266, 4, 2, 1},
+  {65535, 276, 4, 2, 1},
   {65535, 241, 4, 2, 1},
+  {65535, 242, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 27, 4, 0, 0},
-  {65535, 268, 4, 1, 0},
+  {65535, 269, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 268, 4, 1, 0},
+  {9, 269, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 268, 4, 1, 0},
+  {9, 269, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 268, 4, 1, 0},
+  {9, 269, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 268, 4, 1, 0},
+  {9, 269, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 229, 4, 0, 0},
+  {65535, 230, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1830,7 +1843,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 280, 4, 1, 0},
+  {65535, 281, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1874,7 +1887,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 23, 4, 32, 0},
   {1, 13, 3, 0, 0},
-  {6, 287, 4, 1, 0},
+  {6, 288, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1889,8 +1902,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 99, 4, 8, 0},
-  {6, 288, 4, 8, 0},
-  {6, 288, 4, 8, 0},
+  {6, 289, 4, 8, 0},
+  {6, 289, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -1901,7 +1914,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 20, 4, 0, 0},
   {9, 21, 4, 0, 0},
-  {9, 286, 4, 1, 0},
+  {9, 287, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 22, 4, 8, 0},
@@ -1917,7 +1930,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 0, 0},
+  {1, 286, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1928,7 +1941,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 285, 4, 1, 0},
+  {65535, 286, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1941,21 +1954,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 295, 4, 1, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 3, 4, 1, 0},
-  {65535, 4, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
   {65535, 296, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 3, 4, 1, 0},
+  {65535, 4, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 297, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 288, 4, 0, 0},
-  {65535, 288, 4, 0, 0},
+  {65535, 289, 4, 0, 0},
+  {65535, 289, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1978,7 +1991,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 299, 4, 1, 0},
+  {65535, 300, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1989,13 +2002,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 0, 0},
+  {1, 286, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 35, 3, 0, 0},
+  {1, 36, 3, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2018,26 +2031,26 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 285, 4, 1, 0},
+  {1, 286, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 307, 4, 1, 0},
+  {1, 308, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 36, 3, 0, 0},
+  {1, 37, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 285, 4, 0, 0},
-  {1, 285, 4, 0, 0},
+  {1, 286, 4, 0, 0},
+  {1, 286, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 311, 4, 2, 1},
   {65535, 312, 4, 2, 1},
+  {65535, 313, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2049,7 +2062,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 310, 4, 1, 0},
+  {65535, 311, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2066,7 +2079,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 37, 3, 0, 0},
+  {65535, 38, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2092,7 +2105,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 318, 4, 0, 0},
+  {1, 319, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2107,15 +2120,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 38, 3, 0, 0},
+  {1, 39, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 325, 4, 1, 0},
   {1, 326, 4, 1, 0},
   {1, 327, 4, 1, 0},
-  {9, 328, 4, 1, 0},
+  {1, 328, 4, 1, 0},
+  {9, 329, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2123,9 +2136,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 329, 4, 1, 0},
+  {3, 330, 4, 1, 0},
   {3, 99, 4, 8, 0},
-  {3, 333, 4, 9, 0},
+  {3, 334, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2167,12 +2180,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 331, 4, 0, 0},
+  {9, 332, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 324, 4, 0, 0},
-  {1, 333, 4, 1, 0},
+  {1, 325, 4, 0, 0},
+  {1, 334, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2191,7 +2204,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 324, 4, 1, 0},
+  {65535, 325, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2214,8 +2227,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 343, 4, 1, 0},
-  {65535, 324, 4, 0, 0},
+  {65535, 344, 4, 1, 0},
+  {65535, 325, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2252,7 +2265,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 39, 3, 0, 0},
+  {9, 40, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
@@ -2286,7 +2299,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 40, 3, 0, 0},
+  {65535, 41, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2294,12 +2307,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 345, 4, 0, 0},
+  {9, 346, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 346, 4, 0, 0},
+  {9, 347, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2307,10 +2320,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 346, 4, 1, 0},
+  {65535, 347, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 346, 4, 0, 0},
+  {9, 347, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2325,7 +2338,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 347, 4, 1, 0},
+  {65535, 348, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2357,7 +2370,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 362, 4, 0, 0},
+  {9, 363, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2367,10 +2380,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 362, 4, 1, 0},
+  {65535, 363, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 362, 4, 0, 0},
+  {9, 363, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2383,8 +2396,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 372, 4, 1, 0},
   {65535, 373, 4, 1, 0},
+  {65535, 374, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2408,7 +2421,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 378, 4, 1, 0},
+  {9, 379, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2459,7 +2472,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 379, 4, 0, 0},
+  {1, 380, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2467,7 +2480,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 379, 4, 1, 0},
+  {65535, 380, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -3875,6 +3888,15 @@ const char *const carillon_field_names[] = {
   "end_time",
   NULL,
   "local",
+  "alerts",
+  "omit_jobs",
+  NULL,
+  "kind",
+  "subject",
+  "message",
+  "next_step",
+  "time",
+  "health",
   NULL,
   "cluster",
   "cluster_name",
@@ -3904,6 +3926,8 @@ const char *const carillon_field_names[] = {
   "events",
   "idempotency_keys",
   "max_idempotency_keys",
+  "alerts",
+  "alert_counts",
   NULL,
   "members",
   "configuration_index",
@@ -4171,7 +4195,7 @@ const char *const carillon_field_names[] = {
   "job",
   "coalesce",
   "reenter",
-  NULL,
+  "lagging_after",
   "create_time",
   "update_time",
   "labels",
@@ -4199,6 +4223,8 @@ const char *const carillon_field_names[] = {
   "acknowledged",
   "coalesced",
   "waiting",
+  "last_delivery_time",
+  "lagging",
   NULL,
   "consumer",
   "validate_only",
@@ -5150,182 +5176,183 @@ const carillon_message_rule carillon_message_rules[] = {
   {1346, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
   {1349, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
   {1396, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1401, 2, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1403, 29, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1432, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1432, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1436, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1445, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1449, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1454, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1462, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1466, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1468, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1472, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1474, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1478, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1484, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1488, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1494, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1498, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1501, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1505, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1505, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1511, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1533, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1536, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1538, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1543, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1545, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1547, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1553, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1562, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1570, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1576, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1580, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1585, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1588, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1592, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1595, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1602, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1607, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1615, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1624, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1662, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1665, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1667, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1672, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1675, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1680, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1684, 43, 9, 0, 0}, /* carillon.v1.Consumer */
-  {1727, 3, 9, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1730, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1732, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1737, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1740, 5, 9, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1745, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1749, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1753, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1755, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1760, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1765, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1769, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1772, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1775, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1781, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1783, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1785, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1787, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1792, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1797, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1801, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1805, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1808, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1814, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1816, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1821, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1827, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1830, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1834, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1838, 65, 65535, 0, 0}, /* carillon.v1.Job */
-  {1903, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1908, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1911, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1914, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1917, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1919, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1925, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1930, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1938, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {1943, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {1967, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {1972, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {1975, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {1978, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {1986, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {1991, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {1996, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {1999, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2003, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2015, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2020, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2022, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2028, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2033, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2036, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2040, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2054, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2059, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2061, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2068, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2072, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2074, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2077, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2083, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2089, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2091, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2093, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2096, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2101, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2124, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2132, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2139, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2143, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2153, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2158, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2166, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2168, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2172, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2181, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2183, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2188, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2192, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2195, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2199, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2204, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2208, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2211, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2214, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2221, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2227, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2242, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2263, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2291, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2291, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2296, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2299, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2301, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2304, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2307, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2312, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2316, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2322, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2325, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2327, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2329, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2331, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2333, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2354, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2357, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2359, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2364, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2367, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2372, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2376, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2378, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2380, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2384, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2388, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2393, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2396, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2400, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2405, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2407, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2411, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2456, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2456, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2461, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2464, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1401, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1405, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1412, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1443, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1443, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1447, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1456, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1460, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1465, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1473, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1477, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1479, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1483, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1485, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1489, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1495, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1499, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1505, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1509, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1512, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1516, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1516, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1522, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1544, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1547, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1549, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1554, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1556, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1558, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1564, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1573, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1581, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1587, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1591, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1596, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1599, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1603, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1606, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1613, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1618, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1626, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1635, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1673, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1676, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1678, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1683, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1686, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1691, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1695, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1740, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1743, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1745, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1750, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1753, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1758, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1762, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1766, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1768, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1773, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1778, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1782, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1785, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1788, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1794, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1796, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1798, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1800, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1805, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1810, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1814, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1818, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1821, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1827, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1829, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1834, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1840, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1843, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1847, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1851, 65, 65535, 0, 0}, /* carillon.v1.Job */
+  {1916, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1921, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1924, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1927, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1930, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1932, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1938, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1943, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1951, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {1956, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {1980, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {1985, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {1988, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {1991, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {1999, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2004, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2009, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2012, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2016, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2028, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2033, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2035, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2041, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2046, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2049, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2053, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2067, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2072, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2074, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2081, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2085, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2087, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2090, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2096, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2102, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2104, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2106, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2109, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2114, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2137, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2145, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2152, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2156, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2166, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2171, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2179, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2181, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2185, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2194, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2196, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2201, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2205, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2208, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2212, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2217, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2221, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2224, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2227, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2234, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2240, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2255, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2276, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2304, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2304, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2309, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2312, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2314, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2317, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2320, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2325, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2329, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2335, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2338, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2340, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2342, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2344, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2346, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2367, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2370, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2372, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2380, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2385, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2389, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2391, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2393, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2397, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2401, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2406, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2409, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2413, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2418, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2420, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2424, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2469, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2469, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2474, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2477, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5533,6 +5560,12 @@ const uint16_t carillon_value_rules[] = {
   65535,
   65535,
   0,
+  65535,
+  65535,
+  65535,
+  0,
+  65535,
+  65535,
   65535,
   65535,
   65535,
@@ -5794,6 +5827,12 @@ const char *const carillon_value_names[] = {
   "AUTHORITY",
   "CONSOLE",
   "CONSOLE_INTERMEDIATE",
+  "KIND_UNSPECIFIED",
+  "UNHEALTHY_JOB",
+  "ABSENT_HOST",
+  "UNREACHABLE_RECIPIENT",
+  "LAGGING_CONSUMER",
+  "EXPIRING_TOKEN",
   "STEP_UNSPECIFIED",
   "EXPECTED",
   "CATCHING_UP",
@@ -5865,15 +5904,16 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {199, 4}, /* carillon.v1.ClusterMember.DiskLevel */
   {203, 4}, /* carillon.v1.ClusterMember.Transport */
   {207, 6}, /* carillon.v1.CertificateTerm.Use */
-  {213, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {217, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {221, 4}, /* carillon.v1.Consumer.Mode */
-  {225, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {229, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {234, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {238, 3}, /* carillon.v1.Module.State */
-  {241, 3}, /* carillon.v1.NoticeChannel.Format */
-  {244, 5}, /* carillon.v1.JobNotice.State */
+  {213, 6}, /* carillon.v1.Alert.Kind */
+  {219, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {223, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {227, 4}, /* carillon.v1.Consumer.Mode */
+  {231, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {235, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {240, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {244, 3}, /* carillon.v1.Module.State */
+  {247, 3}, /* carillon.v1.NoticeChannel.Format */
+  {250, 5}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -5924,27 +5964,27 @@ const char *const carillon_field_deprecations[] = {
   [1376] = "Use the node's metrics.",
   [1377] = "Use the node's metrics.",
   [1378] = "Use `log_bytes` for the length of the log.",
-  [1405] = "A cluster is known by its id in `cluster`.",
-  [1509] = "The event `zones.updated` has the time.",
-  [1530] = "Each stop is an event `listener.stopped`.",
-  [2114] = "Use `Job.isolation`.",
-  [2119] = "Use `Job.labels`.",
-  [2127] = "Use `Job.description`.",
-  [2418] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2419] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2420] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2421] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2435] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2440] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2441] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2442] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2444] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2445] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2446] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2447] = "Use `retention`.",
-  [2448] = "Use `retention`.",
-  [2452] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2467] = NULL,
+  [1414] = "A cluster is known by its id in `cluster`.",
+  [1520] = "The event `zones.updated` has the time.",
+  [1541] = "Each stop is an event `listener.stopped`.",
+  [2127] = "Use `Job.isolation`.",
+  [2132] = "Use `Job.labels`.",
+  [2140] = "Use `Job.description`.",
+  [2431] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2432] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2433] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2434] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2448] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2453] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2454] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2455] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2457] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2458] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2459] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2460] = "Use `retention`.",
+  [2461] = "Use `retention`.",
+  [2465] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2480] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -5956,5 +5996,5 @@ const char *const carillon_value_deprecations[] = {
   [184] = "The cluster does not judge workers: use DrainWorker.",
   [185] = "A lost session is deleted, with an event.",
   [196] = "A node outside the configuration is not listed.",
-  [249] = NULL,
+  [255] = NULL,
 };

@@ -287,6 +287,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cluster_member(void) { return &carillon__v1__cluster_member__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__certificate_term(void) { return &carillon__v1__certificate_term__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_status_request(void) { return &carillon__v1__get_status_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__alert(void) { return &carillon__v1__alert__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cluster_status(void) { return &carillon__v1__cluster_status__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_members_request(void) { return &carillon__v1__list_members_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_members_response(void) { return &carillon__v1__list_members_response__descriptor; }

@@ -441,6 +441,12 @@ enum Comments {
     carillon.v1.ClusterMember.certificates The certificates that it serves or trusts, the one that ends first at the front.
     carillon.v1.CertificateTerm When a certificate is valid.
     carillon.v1.GetStatusRequest.local Only what this node knows, without asking the others.
+    carillon.v1.GetStatusRequest.alerts Also fill `alerts` and `alert_counts`, from the state of the node that answers.
+    carillon.v1.GetStatusRequest.omit_jobs With `alerts`: leave out jobs, which saves a pass over all of them.
+    carillon.v1.Alert Something that needs a person. A caller gets only the alerts about records that it may see.
+    carillon.v1.Alert.message What is wrong, as a sentence.
+    carillon.v1.Alert.next_step What an operator can do about it, as a sentence.
+    carillon.v1.Alert.time When the problem began, or when the token expires.
     carillon.v1.ClusterStatus.cluster_name A cluster is known by its id in `cluster`.
     carillon.v1.ClusterStatus.leader Empty where none is known.
     carillon.v1.ClusterStatus.tolerates Voters that may still be lost.
@@ -448,6 +454,8 @@ enum Comments {
     carillon.v1.ClusterStatus.held After a restore, until released.
     carillon.v1.ClusterStatus.node The node that answered.
     carillon.v1.ClusterStatus.idempotency_keys How many idempotency keys are remembered, and how many may be.
+    carillon.v1.ClusterStatus.alerts At most ten of each kind, if the request asks for them.
+    carillon.v1.ClusterStatus.alert_counts The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if the request does not ask for alerts, or if the node's release is older than 0.4.0.
     carillon.v1.AddMemberRequest.learner It stays without a vote until it is promoted by hand.
     carillon.v1.AddMemberRequest.expected_configuration_index Refused where another configuration is in force; zero asks for none.
     carillon.v1.PromoteMemberRequest.member By name, or `#4`.
@@ -523,6 +531,7 @@ enum Comments {
     carillon.v1.Consumer.job Enqueue this job for each event, instead of waiting for `Fetch`. A completed execution acknowledges its event.
     carillon.v1.Consumer.coalesce Of the events of a key that wait for their first delivery, only the newest is delivered. KEYED only.
     carillon.v1.Consumer.reenter With a job: how often the same chain may come by here again.
+    carillon.v1.Consumer.lagging_after The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
     carillon.v1.Consumer.start_offset 0 is from now, 1 from the oldest event that is stored.
     carillon.v1.Consumer.start_time Where a new one begins.
     carillon.v1.Consumer.acknowledged_offset Output only. Nothing up to this offset is pending, apart from what was replayed or requeued.
@@ -532,6 +541,8 @@ enum Comments {
     carillon.v1.Consumer.counting `lag` is not counted up to the newest event yet, and may be higher.
     carillon.v1.Consumer.coalesced Events that a newer one of their key has replaced.
     carillon.v1.Consumer.waiting Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
+    carillon.v1.Consumer.last_delivery_time When a client last fetched an event, or its job was last enqueued. A fetch that finds nothing does not count.
+    carillon.v1.Consumer.lagging It is not paused, and its oldest pending event is older than `lagging_after`. Set by GetConsumer and ListConsumers.
     carillon.v1.SeekConsumerRequest.offset The next to be delivered; 0 and 1 are the oldest that is stored.
     carillon.v1.Delivery An event on its way to a consumer.
     carillon.v1.Delivery.token Names this delivery; grows.

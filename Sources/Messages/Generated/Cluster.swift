@@ -331,9 +331,93 @@ public struct CertificateTerm: WireMessage {
 public struct GetStatusRequest: WireMessage {
   /// Only what this node knows, without asking the others.
   public var local: Bool = false
+  /// Also fill `alerts` and `alert_counts`, from the state of the node that answers.
+  public var alerts: Bool = false
+  /// With `alerts`: leave out jobs, which saves a pass over all of them.
+  public var omitJobs: Bool = false
 
-  public init(local: Bool = false) {
+  public init(local: Bool = false, alerts: Bool = false, omitJobs: Bool = false) {
     self.local = local
+    self.alerts = alerts
+    self.omitJobs = omitJobs
+  }
+
+  public init() {}
+}
+
+/// Something that needs a person. A caller gets only the alerts about records that it may see.
+public struct Alert: WireMessage {
+  public enum Kind: WireEnum {
+    case unspecified
+    /// `subject` is a job, and `health` has the details.
+    case unhealthyJob
+    /// `subject` is a host whose workers are gone.
+    case absentHost
+    /// `subject` is a recipient whose notifications fail or cannot be sent.
+    case unreachableRecipient
+    /// `subject` is a consumer: see `Consumer.lagging`.
+    case laggingConsumer
+    /// `subject` is a principal whose token expires soon, or has just expired. Only admins get these.
+    case expiringToken
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .unhealthyJob
+      case 2: self = .absentHost
+      case 3: self = .unreachableRecipient
+      case 4: self = .laggingConsumer
+      case 5: self = .expiringToken
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .unhealthyJob: 1
+      case .absentHost: 2
+      case .unreachableRecipient: 3
+      case .laggingConsumer: 4
+      case .expiringToken: 5
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "KIND_UNSPECIFIED"
+      case .unhealthyJob: "UNHEALTHY_JOB"
+      case .absentHost: "ABSENT_HOST"
+      case .unreachableRecipient: "UNREACHABLE_RECIPIENT"
+      case .laggingConsumer: "LAGGING_CONSUMER"
+      case .expiringToken: "EXPIRING_TOKEN"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .unhealthyJob, .absentHost, .unreachableRecipient, .laggingConsumer, .expiringToken]
+  }
+
+  public var kind: Alert.Kind = .unspecified
+  public var subject: String = ""
+  /// What is wrong, as a sentence.
+  public var message: String = ""
+  /// What an operator can do about it, as a sentence.
+  public var nextStep: String = ""
+  /// When the problem began, or when the token expires.
+  public var time: Instant?
+  public var health: JobHealth?
+
+  public init(kind: Alert.Kind = .unspecified, subject: String = "", message: String = "", nextStep: String = "", time: Instant? = nil, health: JobHealth? = nil) {
+    self.kind = kind
+    self.subject = subject
+    self.message = message
+    self.nextStep = nextStep
+    self.time = time
+    self.health = health
   }
 
   public init() {}
@@ -375,8 +459,13 @@ public struct ClusterStatus: WireMessage {
   /// How many idempotency keys are remembered, and how many may be.
   public var idempotencyKeys: UInt64 = 0
   public var maxIdempotencyKeys: UInt64 = 0
+  /// At most ten of each kind, if the request asks for them.
+  public var alerts: [Alert] = []
+  /// The number of alerts of each kind, and of jobs that are FAILING, OVERDUE, STUCK and STALE. It is empty if
+  /// the request does not ask for alerts, or if the node's release is older than 0.4.0.
+  public var alertCounts: [Count] = []
 
-  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: Timeout? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0) {
+  public init(cluster: String = "", clusterName: String = "", leader: String = "", term: UInt64 = 0, leaderSinceTime: Instant? = nil, members: [ClusterMember] = [], voters: UInt32 = 0, votersUp: UInt32 = 0, tolerates: UInt32 = 0, queues: [Queue] = [], deadLetters: UInt64 = 0, lateP99: Timeout? = nil, freezes: [FreezeRecord] = [], held: Bool = false, node: String = "", machineVersion: UInt64 = 0, zones: String = "", time: Instant? = nil, committed: UInt64 = 0, executions: [Count] = [], warnings: [String] = [], changeInProgress: Bool = false, schedules: UInt32 = 0, jobs: UInt32 = 0, workers: UInt32 = 0, events: UInt64 = 0, idempotencyKeys: UInt64 = 0, maxIdempotencyKeys: UInt64 = 0, alerts: [Alert] = [], alertCounts: [Count] = []) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.leader = leader
@@ -405,6 +494,8 @@ public struct ClusterStatus: WireMessage {
     self.events = events
     self.idempotencyKeys = idempotencyKeys
     self.maxIdempotencyKeys = maxIdempotencyKeys
+    self.alerts = alerts
+    self.alertCounts = alertCounts
   }
 
   public init() {}
@@ -1041,17 +1132,87 @@ extension GetStatusRequest: @unsafe Carried {
   @inline(never)
   mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
     self.local = unsafe c.pointee.local != 0
+    self.alerts = unsafe c.pointee.alerts != 0
+    self.omitJobs = unsafe c.pointee.omit_jobs != 0
   }
 
   @inline(never)
   func fill(_ c: UnsafeMutablePointer<Carrier>) {
     unsafe carillon__v1__get_status_request__init(c)
     unsafe c.pointee.local = local ? 1 : 0
+    unsafe c.pointee.alerts = alerts ? 1 : 0
+    unsafe c.pointee.omit_jobs = omitJobs ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
     writer.beginObject()
     writer.field("local", local)
+    writer.field("alerts", alerts)
+    writer.field("omitJobs", omitJobs)
+    writer.endObject()
+  }
+}
+
+extension Alert: @unsafe Carried {
+  typealias Carrier = Carillon__V1__Alert
+  public static var typeName: String { "carillon.v1.Alert" }
+  public static var rules: MessageRules { MessageRules(209) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__alert()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.kind = Alert.Kind(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.kind.rawValue))
+    if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
+    if unsafe c.pointee.message.len > 0 { self.message = try unsafe Reading.text(c.pointee.message, "message") }
+    if unsafe c.pointee.next_step.len > 0 { self.nextStep = try unsafe Reading.text(c.pointee.next_step, "next_step") }
+    if unsafe c.pointee.time != nil { self.time = try unsafe Reading.instant(c.pointee.time, "time") }
+    if unsafe c.pointee.health != nil {
+      self.health = try unsafe Reading.message(c.pointee.health, "health")
+    }
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__alert__init(c)
+    unsafe c.pointee.kind = .init(rawValue: .init(truncatingIfNeeded: kind.rawValue))
+    if !subject.isEmpty {
+      unsafe c.pointee.subject = Writing.bytes(subject)
+    }
+    if !message.isEmpty {
+      unsafe c.pointee.message = Writing.bytes(message)
+    }
+    if !nextStep.isEmpty {
+      unsafe c.pointee.next_step = Writing.bytes(nextStep)
+    }
+    if let time {
+      unsafe c.pointee.time = Writing.instant(time)
+    }
+    if let health {
+      unsafe c.pointee.health = Writing.message(health)
+    }
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("kind", kind)
+    writer.field("subject", subject)
+    writer.field("message", message)
+    writer.field("nextStep", nextStep)
+    writer.field("time", time)
+    writer.field("health", health)
     writer.endObject()
   }
 }
@@ -1059,7 +1220,7 @@ extension GetStatusRequest: @unsafe Carried {
 extension ClusterStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1115,6 +1276,12 @@ extension ClusterStatus: @unsafe Carried {
     self.events = unsafe c.pointee.events
     self.idempotencyKeys = unsafe c.pointee.idempotency_keys
     self.maxIdempotencyKeys = unsafe c.pointee.max_idempotency_keys
+    if unsafe c.pointee.n_alerts > 0 {
+      self.alerts = try unsafe Reading.messages(c.pointee.n_alerts, c.pointee.alerts, "alerts")
+    }
+    if unsafe c.pointee.n_alert_counts > 0 {
+      self.alertCounts = try unsafe Reading.messages(c.pointee.n_alert_counts, c.pointee.alert_counts, "alert_counts")
+    }
   }
 
   @inline(never)
@@ -1179,6 +1346,14 @@ extension ClusterStatus: @unsafe Carried {
     unsafe c.pointee.events = events
     unsafe c.pointee.idempotency_keys = idempotencyKeys
     unsafe c.pointee.max_idempotency_keys = maxIdempotencyKeys
+    if !alerts.isEmpty {
+      unsafe c.pointee.n_alerts = alerts.count
+      unsafe c.pointee.alerts = Writing.messages(alerts)
+    }
+    if !alertCounts.isEmpty {
+      unsafe c.pointee.n_alert_counts = alertCounts.count
+      unsafe c.pointee.alert_counts = Writing.messages(alertCounts)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1211,6 +1386,8 @@ extension ClusterStatus: @unsafe Carried {
     writer.field("events", events)
     writer.field("idempotencyKeys", idempotencyKeys)
     writer.field("maxIdempotencyKeys", maxIdempotencyKeys)
+    writer.field("alerts", alerts)
+    writer.field("alertCounts", alertCounts)
     writer.endObject()
   }
 }
@@ -1218,7 +1395,7 @@ extension ClusterStatus: @unsafe Carried {
 extension ListMembersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1252,7 +1429,7 @@ extension ListMembersRequest: @unsafe Carried {
 extension ListMembersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1300,7 +1477,7 @@ extension ListMembersResponse: @unsafe Carried {
 extension AddMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1353,7 +1530,7 @@ extension AddMemberRequest: @unsafe Carried {
 extension PromoteMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1398,7 +1575,7 @@ extension PromoteMemberRequest: @unsafe Carried {
 extension RemoveMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1443,7 +1620,7 @@ extension RemoveMemberRequest: @unsafe Carried {
 extension ReplaceMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1498,7 +1675,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
 extension ReplaceMemberResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1545,7 +1722,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
 extension TransferLeadershipRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1584,7 +1761,7 @@ extension TransferLeadershipRequest: @unsafe Carried {
 extension TransferLeadershipResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1631,7 +1808,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
 extension CheckConsistencyRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1668,7 +1845,7 @@ extension CheckConsistencyRequest: @unsafe Carried {
 extension CheckConsistencyResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -1716,7 +1893,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
 extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -1773,7 +1950,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
 extension ReleaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -1816,7 +1993,7 @@ extension ReleaseRequest: @unsafe Carried {
 extension ReleaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -1876,7 +2053,7 @@ extension ReleaseResponse: @unsafe Carried {
 extension UpdateZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -1921,7 +2098,7 @@ extension UpdateZonesRequest: @unsafe Carried {
 extension UpdateZonesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -1970,7 +2147,7 @@ extension UpdateZonesResponse: @unsafe Carried {
 extension UpdateZonesResponse.Move: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2019,7 +2196,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
 extension GetZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2053,7 +2230,7 @@ extension GetZonesRequest: @unsafe Carried {
 extension ZoneData: @unsafe Carried {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

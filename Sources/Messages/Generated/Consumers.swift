@@ -75,6 +75,8 @@ public struct Consumer: WireMessage {
   public var coalesce: Bool = false
   /// With a job: how often the same chain may come by here again.
   public var reenter: UInt32 = 0
+  /// The consumer is lagging when its oldest pending event is older than this. The default is 10 minutes.
+  public var laggingAfter: Timeout?
   public var createTime: Instant?
   public var updateTime: Instant?
   public var labels: [Label] = []
@@ -101,8 +103,13 @@ public struct Consumer: WireMessage {
   public var coalesced: UInt64 = 0
   /// Why it does not advance: PAUSED, HELD, JOB_MISSING, QUEUE_FULL, DEAD_LETTERS_FULL, IN_FLIGHT_LIMIT or WINDOW_FULL.
   public var waiting: String = ""
+  /// When a client last fetched an event, or its job was last enqueued. A fetch that finds nothing does not count.
+  public var lastDeliveryTime: Instant?
+  /// It is not paused, and its oldest pending event is older than `lagging_after`. Set by GetConsumer and
+  /// ListConsumers.
+  public var lagging: Bool = false
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: Timeout? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, mode: Consumer.Mode = .unspecified, filter: EventFilter? = nil, maxInFlight: UInt32 = 0, maxDeliveries: UInt32 = 0, acknowledgeTimeout: Timeout? = nil, backoff: RetryPolicy? = nil, description: String = "", pause: Pause? = nil, job: String = "", coalesce: Bool = false, reenter: UInt32 = 0, laggingAfter: Timeout? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", start: Start? = nil, acknowledgedOffset: UInt64 = 0, deliveredOffset: UInt64 = 0, lag: UInt64 = 0, inFlight: UInt32 = 0, deadLetters: UInt64 = 0, oldestPendingTime: Instant? = nil, cutTime: Instant? = nil, redeliveries: UInt64 = 0, lost: UInt64 = 0, counting: Bool = false, acknowledged: UInt64 = 0, coalesced: UInt64 = 0, waiting: String = "", lastDeliveryTime: Instant? = nil, lagging: Bool = false) {
     self.name = name
     self.id = id
     self.version = version
@@ -117,6 +124,7 @@ public struct Consumer: WireMessage {
     self.job = job
     self.coalesce = coalesce
     self.reenter = reenter
+    self.laggingAfter = laggingAfter
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -135,6 +143,8 @@ public struct Consumer: WireMessage {
     self.acknowledged = acknowledged
     self.coalesced = coalesced
     self.waiting = waiting
+    self.lastDeliveryTime = lastDeliveryTime
+    self.lagging = lagging
   }
 
   public init() {}
@@ -560,7 +570,7 @@ public struct DiscardDeadLettersRequest: WireMessage {
 extension Consumer: @unsafe Carried {
   typealias Carrier = Carillon__V1__Consumer
   public static var typeName: String { "carillon.v1.Consumer" }
-  public static var rules: MessageRules { MessageRules(255) }
+  public static var rules: MessageRules { MessageRules(256) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consumer()
   }
@@ -598,6 +608,7 @@ extension Consumer: @unsafe Carried {
     if unsafe c.pointee.job.len > 0 { self.job = try unsafe Reading.text(c.pointee.job, "job") }
     self.coalesce = unsafe c.pointee.coalesce != 0
     self.reenter = unsafe c.pointee.reenter
+    if unsafe c.pointee.lagging_after != nil { self.laggingAfter = try unsafe Reading.timeout(c.pointee.lagging_after, "lagging_after") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -624,6 +635,8 @@ extension Consumer: @unsafe Carried {
     self.acknowledged = unsafe c.pointee.acknowledged
     self.coalesced = unsafe c.pointee.coalesced
     if unsafe c.pointee.waiting.len > 0 { self.waiting = try unsafe Reading.text(c.pointee.waiting, "waiting") }
+    if unsafe c.pointee.last_delivery_time != nil { self.lastDeliveryTime = try unsafe Reading.instant(c.pointee.last_delivery_time, "last_delivery_time") }
+    self.lagging = unsafe c.pointee.lagging != 0
   }
 
   @inline(never)
@@ -659,6 +672,9 @@ extension Consumer: @unsafe Carried {
     }
     unsafe c.pointee.coalesce = coalesce ? 1 : 0
     unsafe c.pointee.reenter = reenter
+    if let laggingAfter {
+      unsafe c.pointee.lagging_after = Writing.timeout(laggingAfter)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -704,6 +720,10 @@ extension Consumer: @unsafe Carried {
     if !waiting.isEmpty {
       unsafe c.pointee.waiting = Writing.bytes(waiting)
     }
+    if let lastDeliveryTime {
+      unsafe c.pointee.last_delivery_time = Writing.instant(lastDeliveryTime)
+    }
+    unsafe c.pointee.lagging = lagging ? 1 : 0
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -722,6 +742,7 @@ extension Consumer: @unsafe Carried {
     writer.field("job", job)
     writer.field("coalesce", coalesce)
     writer.field("reenter", reenter)
+    writer.field("laggingAfter", laggingAfter)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)
@@ -746,6 +767,8 @@ extension Consumer: @unsafe Carried {
     writer.field("acknowledged", acknowledged)
     writer.field("coalesced", coalesced)
     writer.field("waiting", waiting)
+    writer.field("lastDeliveryTime", lastDeliveryTime)
+    writer.field("lagging", lagging)
     writer.endObject()
   }
 }
@@ -753,7 +776,7 @@ extension Consumer: @unsafe Carried {
 extension CreateConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateConsumerRequest
   public static var typeName: String { "carillon.v1.CreateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(256) }
+  public static var rules: MessageRules { MessageRules(257) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_consumer_request()
   }
@@ -797,7 +820,7 @@ extension CreateConsumerRequest: @unsafe Carried {
 extension GetConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetConsumerRequest
   public static var typeName: String { "carillon.v1.GetConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(257) }
+  public static var rules: MessageRules { MessageRules(258) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_consumer_request()
   }
@@ -836,7 +859,7 @@ extension GetConsumerRequest: @unsafe Carried {
 extension ListConsumersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListConsumersRequest
   public static var typeName: String { "carillon.v1.ListConsumersRequest" }
-  public static var rules: MessageRules { MessageRules(258) }
+  public static var rules: MessageRules { MessageRules(259) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_request()
   }
@@ -888,7 +911,7 @@ extension ListConsumersRequest: @unsafe Carried {
 extension ListConsumersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListConsumersResponse
   public static var typeName: String { "carillon.v1.ListConsumersResponse" }
-  public static var rules: MessageRules { MessageRules(259) }
+  public static var rules: MessageRules { MessageRules(260) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_consumers_response()
   }
@@ -935,7 +958,7 @@ extension ListConsumersResponse: @unsafe Carried {
 extension UpdateConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateConsumerRequest
   public static var typeName: String { "carillon.v1.UpdateConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(260) }
+  public static var rules: MessageRules { MessageRules(261) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_consumer_request()
   }
@@ -987,7 +1010,7 @@ extension UpdateConsumerRequest: @unsafe Carried {
 extension DeleteConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteConsumerRequest
   public static var typeName: String { "carillon.v1.DeleteConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(261) }
+  public static var rules: MessageRules { MessageRules(262) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_consumer_request()
   }
@@ -1032,7 +1055,7 @@ extension DeleteConsumerRequest: @unsafe Carried {
 extension PauseConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PauseConsumerRequest
   public static var typeName: String { "carillon.v1.PauseConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(262) }
+  public static var rules: MessageRules { MessageRules(263) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__pause_consumer_request()
   }
@@ -1081,7 +1104,7 @@ extension PauseConsumerRequest: @unsafe Carried {
 extension ResumeConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ResumeConsumerRequest
   public static var typeName: String { "carillon.v1.ResumeConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(263) }
+  public static var rules: MessageRules { MessageRules(264) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__resume_consumer_request()
   }
@@ -1120,7 +1143,7 @@ extension ResumeConsumerRequest: @unsafe Carried {
 extension SeekConsumerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__SeekConsumerRequest
   public static var typeName: String { "carillon.v1.SeekConsumerRequest" }
-  public static var rules: MessageRules { MessageRules(264) }
+  public static var rules: MessageRules { MessageRules(265) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__seek_consumer_request()
   }
@@ -1185,7 +1208,7 @@ extension SeekConsumerRequest: @unsafe Carried {
 extension Delivery: @unsafe Carried {
   typealias Carrier = Carillon__V1__Delivery
   public static var typeName: String { "carillon.v1.Delivery" }
-  public static var rules: MessageRules { MessageRules(265) }
+  public static var rules: MessageRules { MessageRules(266) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery()
   }
@@ -1237,7 +1260,7 @@ extension Delivery: @unsafe Carried {
 extension FetchRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FetchRequest
   public static var typeName: String { "carillon.v1.FetchRequest" }
-  public static var rules: MessageRules { MessageRules(266) }
+  public static var rules: MessageRules { MessageRules(267) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_request()
   }
@@ -1284,7 +1307,7 @@ extension FetchRequest: @unsafe Carried {
 extension FetchResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FetchResponse
   public static var typeName: String { "carillon.v1.FetchResponse" }
-  public static var rules: MessageRules { MessageRules(267) }
+  public static var rules: MessageRules { MessageRules(268) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__fetch_response()
   }
@@ -1333,7 +1356,7 @@ extension FetchResponse: @unsafe Carried {
 extension DeliveryMark: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeliveryMark
   public static var typeName: String { "carillon.v1.DeliveryMark" }
-  public static var rules: MessageRules { MessageRules(268) }
+  public static var rules: MessageRules { MessageRules(269) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delivery_mark()
   }
@@ -1373,7 +1396,7 @@ extension DeliveryMark: @unsafe Carried {
 extension ConsumeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest
   public static var typeName: String { "carillon.v1.ConsumeRequest" }
-  public static var rules: MessageRules { MessageRules(269) }
+  public static var rules: MessageRules { MessageRules(270) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request()
   }
@@ -1447,7 +1470,7 @@ extension ConsumeRequest: @unsafe Carried {
 extension ConsumeRequest.Open: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Open
   public static var typeName: String { "carillon.v1.ConsumeRequest.Open" }
-  public static var rules: MessageRules { MessageRules(270) }
+  public static var rules: MessageRules { MessageRules(271) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__open()
   }
@@ -1486,7 +1509,7 @@ extension ConsumeRequest.Open: @unsafe Carried {
 extension ConsumeRequest.Credit: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Credit
   public static var typeName: String { "carillon.v1.ConsumeRequest.Credit" }
-  public static var rules: MessageRules { MessageRules(271) }
+  public static var rules: MessageRules { MessageRules(272) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__credit()
   }
@@ -1523,7 +1546,7 @@ extension ConsumeRequest.Credit: @unsafe Carried {
 extension ConsumeRequest.Marks: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Marks
   public static var typeName: String { "carillon.v1.ConsumeRequest.Marks" }
-  public static var rules: MessageRules { MessageRules(272) }
+  public static var rules: MessageRules { MessageRules(273) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__marks()
   }
@@ -1565,7 +1588,7 @@ extension ConsumeRequest.Marks: @unsafe Carried {
 extension ConsumeRequest.Rejection: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeRequest__Rejection
   public static var typeName: String { "carillon.v1.ConsumeRequest.Rejection" }
-  public static var rules: MessageRules { MessageRules(273) }
+  public static var rules: MessageRules { MessageRules(274) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_request__rejection()
   }
@@ -1620,7 +1643,7 @@ extension ConsumeRequest.Rejection: @unsafe Carried {
 extension ConsumeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeResponse
   public static var typeName: String { "carillon.v1.ConsumeResponse" }
-  public static var rules: MessageRules { MessageRules(274) }
+  public static var rules: MessageRules { MessageRules(275) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response()
   }
@@ -1691,7 +1714,7 @@ extension ConsumeResponse: @unsafe Carried {
 extension ConsumeResponse.Result: @unsafe Carried {
   typealias Carrier = Carillon__V1__ConsumeResponse__Result
   public static var typeName: String { "carillon.v1.ConsumeResponse.Result" }
-  public static var rules: MessageRules { MessageRules(275) }
+  public static var rules: MessageRules { MessageRules(276) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__consume_response__result()
   }
@@ -1743,7 +1766,7 @@ extension ConsumeResponse.Result: @unsafe Carried {
 extension AcknowledgeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AcknowledgeRequest
   public static var typeName: String { "carillon.v1.AcknowledgeRequest" }
-  public static var rules: MessageRules { MessageRules(276) }
+  public static var rules: MessageRules { MessageRules(277) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_request()
   }
@@ -1793,7 +1816,7 @@ extension AcknowledgeRequest: @unsafe Carried {
 extension AcknowledgeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__AcknowledgeResponse
   public static var typeName: String { "carillon.v1.AcknowledgeResponse" }
-  public static var rules: MessageRules { MessageRules(277) }
+  public static var rules: MessageRules { MessageRules(278) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__acknowledge_response()
   }
@@ -1838,7 +1861,7 @@ extension AcknowledgeResponse: @unsafe Carried {
 extension RejectRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RejectRequest
   public static var typeName: String { "carillon.v1.RejectRequest" }
-  public static var rules: MessageRules { MessageRules(278) }
+  public static var rules: MessageRules { MessageRules(279) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_request()
   }
@@ -1898,7 +1921,7 @@ extension RejectRequest: @unsafe Carried {
 extension RejectResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RejectResponse
   public static var typeName: String { "carillon.v1.RejectResponse" }
-  public static var rules: MessageRules { MessageRules(279) }
+  public static var rules: MessageRules { MessageRules(280) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__reject_response()
   }
@@ -1940,7 +1963,7 @@ extension RejectResponse: @unsafe Carried {
 extension DeadLetter: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeadLetter
   public static var typeName: String { "carillon.v1.DeadLetter" }
-  public static var rules: MessageRules { MessageRules(280) }
+  public static var rules: MessageRules { MessageRules(281) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__dead_letter()
   }
@@ -1994,7 +2017,7 @@ extension DeadLetter: @unsafe Carried {
 extension ListDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListDeadLettersRequest
   public static var typeName: String { "carillon.v1.ListDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(281) }
+  public static var rules: MessageRules { MessageRules(282) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_request()
   }
@@ -2051,7 +2074,7 @@ extension ListDeadLettersRequest: @unsafe Carried {
 extension ListDeadLettersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListDeadLettersResponse
   public static var typeName: String { "carillon.v1.ListDeadLettersResponse" }
-  public static var rules: MessageRules { MessageRules(282) }
+  public static var rules: MessageRules { MessageRules(283) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_dead_letters_response()
   }
@@ -2098,7 +2121,7 @@ extension ListDeadLettersResponse: @unsafe Carried {
 extension RequeueDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueDeadLettersRequest
   public static var typeName: String { "carillon.v1.RequeueDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(283) }
+  public static var rules: MessageRules { MessageRules(284) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_dead_letters_request()
   }
@@ -2147,7 +2170,7 @@ extension RequeueDeadLettersRequest: @unsafe Carried {
 extension DiscardDeadLettersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardDeadLettersRequest
   public static var typeName: String { "carillon.v1.DiscardDeadLettersRequest" }
-  public static var rules: MessageRules { MessageRules(284) }
+  public static var rules: MessageRules { MessageRules(285) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_dead_letters_request()
   }

@@ -45,6 +45,7 @@ public enum Registry {
     AcknowledgeRequest.self,
     AcknowledgeResponse.self,
     AddMemberRequest.self,
+    Alert.self,
     AppendLogsRequest.self,
     AppendLogsResponse.self,
     ApplyJobsRequest.self,

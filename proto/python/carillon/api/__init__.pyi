@@ -3037,8 +3037,34 @@ class CertificateTerm(_Message):
     ) -> None: ...
 class GetStatusRequest(_Message):
     local: _b.bool
+    alerts: _b.bool
+    omit_jobs: _b.bool
     def __init__(_self, *,
         local: _b.bool | None = ...,
+        alerts: _b.bool | None = ...,
+        omit_jobs: _b.bool | None = ...,
+    ) -> None: ...
+class Alert(_Message):
+    Kind: _Enum
+    KIND_UNSPECIFIED: _b.int
+    UNHEALTHY_JOB: _b.int
+    ABSENT_HOST: _b.int
+    UNREACHABLE_RECIPIENT: _b.int
+    LAGGING_CONSUMER: _b.int
+    EXPIRING_TOKEN: _b.int
+    kind: _b.int
+    subject: _b.str
+    message: _b.str
+    next_step: _b.str
+    time: _timestamp.Timestamp
+    health: _api.JobHealth
+    def __init__(_self, *,
+        kind: _b.int | _b.str | None = ...,
+        subject: _b.str | None = ...,
+        message: _b.str | None = ...,
+        next_step: _b.str | None = ...,
+        time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        health: _api.JobHealth | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class ClusterStatus(_Message):
     cluster: _b.str
@@ -3068,6 +3094,8 @@ class ClusterStatus(_Message):
     events: _b.int
     idempotency_keys: _b.int
     max_idempotency_keys: _b.int
+    alerts: _containers.RepeatedCompositeFieldContainer[_api.Alert]
+    alert_counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
     def __init__(_self, *,
         cluster: _b.str | None = ...,
         leader: _b.str | None = ...,
@@ -3096,6 +3124,8 @@ class ClusterStatus(_Message):
         events: _b.int | None = ...,
         idempotency_keys: _b.int | None = ...,
         max_idempotency_keys: _b.int | None = ...,
+        alerts: _t.Iterable[_api.Alert | _b.dict[_b.str, _t.Any]] | None = ...,
+        alert_counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
     ) -> None: ...
 class ListMembersRequest(_Message):
     def __init__(_self
@@ -3634,6 +3664,7 @@ class Consumer(_Message):
     job: _b.str
     coalesce: _b.bool
     reenter: _b.int
+    lagging_after: _duration.Duration
     create_time: _timestamp.Timestamp
     update_time: _timestamp.Timestamp
     labels: _t.MutableMapping[_b.str, _b.str]
@@ -3653,6 +3684,8 @@ class Consumer(_Message):
     acknowledged: _b.int
     coalesced: _b.int
     waiting: _b.str
+    last_delivery_time: _timestamp.Timestamp
+    lagging: _b.bool
     def __init__(_self, *,
         name: _b.str | None = ...,
         id: _b.str | None = ...,
@@ -3668,6 +3701,7 @@ class Consumer(_Message):
         job: _b.str | None = ...,
         coalesce: _b.bool | None = ...,
         reenter: _b.int | None = ...,
+        lagging_after: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         update_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         labels: _t.Mapping[_b.str, _b.str] | None = ...,
@@ -3687,6 +3721,8 @@ class Consumer(_Message):
         acknowledged: _b.int | None = ...,
         coalesced: _b.int | None = ...,
         waiting: _b.str | None = ...,
+        last_delivery_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        lagging: _b.bool | None = ...,
     ) -> None: ...
 class CreateConsumerRequest(_Message):
     consumer: _api.Consumer

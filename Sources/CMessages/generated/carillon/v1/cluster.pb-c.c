@@ -25,6 +25,12 @@ void   carillon__v1__get_status_request__init
   static const Carillon__V1__GetStatusRequest init_value = CARILLON__V1__GET_STATUS_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__alert__init
+                     (Carillon__V1__Alert         *message)
+{
+  static const Carillon__V1__Alert init_value = CARILLON__V1__ALERT__INIT;
+  *message = init_value;
+}
 void   carillon__v1__cluster_status__init
                      (Carillon__V1__ClusterStatus         *message)
 {
@@ -921,7 +927,7 @@ const ProtobufCMessageDescriptor carillon__v1__certificate_term__descriptor =
   (ProtobufCMessageInit) carillon__v1__certificate_term__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__get_status_request__field_descriptors[1] =
+static const ProtobufCFieldDescriptor carillon__v1__get_status_request__field_descriptors[3] =
 {
   {
     "local",
@@ -935,14 +941,40 @@ static const ProtobufCFieldDescriptor carillon__v1__get_status_request__field_de
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "alerts",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetStatusRequest, alerts),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "omit_jobs",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__GetStatusRequest, omit_jobs),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__get_status_request__field_indices_by_name[] = {
+  1,   /* field[1] = alerts */
   0,   /* field[0] = local */
+  2,   /* field[2] = omit_jobs */
 };
 static const ProtobufCIntRange carillon__v1__get_status_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 1 }
+  { 0, 3 }
 };
 const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
 {
@@ -952,14 +984,153 @@ const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor =
   "Carillon__V1__GetStatusRequest",
   "carillon.v1",
   sizeof(Carillon__V1__GetStatusRequest),
-  1,
+  3,
   carillon__v1__get_status_request__field_descriptors,
   carillon__v1__get_status_request__field_indices_by_name,
   1,  carillon__v1__get_status_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__get_status_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[28] =
+static const ProtobufCEnumValue carillon__v1__alert__kind__enum_values_by_number[6] =
+{
+  { "KIND_UNSPECIFIED", "CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED", 0 },
+  { "UNHEALTHY_JOB", "CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB", 1 },
+  { "ABSENT_HOST", "CARILLON__V1__ALERT__KIND__ABSENT_HOST", 2 },
+  { "UNREACHABLE_RECIPIENT", "CARILLON__V1__ALERT__KIND__UNREACHABLE_RECIPIENT", 3 },
+  { "LAGGING_CONSUMER", "CARILLON__V1__ALERT__KIND__LAGGING_CONSUMER", 4 },
+  { "EXPIRING_TOKEN", "CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN", 5 },
+};
+static const ProtobufCIntRange carillon__v1__alert__kind__value_ranges[] = {
+{0, 0},{0, 6}
+};
+static const ProtobufCEnumValueIndex carillon__v1__alert__kind__enum_values_by_name[6] =
+{
+  { "ABSENT_HOST", 2 },
+  { "EXPIRING_TOKEN", 5 },
+  { "KIND_UNSPECIFIED", 0 },
+  { "LAGGING_CONSUMER", 4 },
+  { "UNHEALTHY_JOB", 1 },
+  { "UNREACHABLE_RECIPIENT", 3 },
+};
+const ProtobufCEnumDescriptor carillon__v1__alert__kind__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.Alert.Kind",
+  "Kind",
+  "Carillon__V1__Alert__Kind",
+  "carillon.v1",
+  6,
+  carillon__v1__alert__kind__enum_values_by_number,
+  6,
+  carillon__v1__alert__kind__enum_values_by_name,
+  1,
+  carillon__v1__alert__kind__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__alert__field_descriptors[6] =
+{
+  {
+    "kind",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, kind),
+    &carillon__v1__alert__kind__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "subject",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, subject),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "message",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, message),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "next_step",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, next_step),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "time",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "health",
+    6,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Alert, health),
+    &carillon__v1__job_health__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__alert__field_indices_by_name[] = {
+  5,   /* field[5] = health */
+  0,   /* field[0] = kind */
+  2,   /* field[2] = message */
+  3,   /* field[3] = next_step */
+  1,   /* field[1] = subject */
+  4,   /* field[4] = time */
+};
+static const ProtobufCIntRange carillon__v1__alert__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 6 }
+};
+const ProtobufCMessageDescriptor carillon__v1__alert__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.Alert",
+  "Alert",
+  "Carillon__V1__Alert",
+  "carillon.v1",
+  sizeof(Carillon__V1__Alert),
+  6,
+  carillon__v1__alert__field_descriptors,
+  carillon__v1__alert__field_indices_by_name,
+  1,  carillon__v1__alert__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__alert__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descriptors[30] =
 {
   {
     "cluster",
@@ -1297,8 +1468,34 @@ static const ProtobufCFieldDescriptor carillon__v1__cluster_status__field_descri
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "alerts",
+    29,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ClusterStatus, n_alerts),
+    offsetof(Carillon__V1__ClusterStatus, alerts),
+    &carillon__v1__alert__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "alert_counts",
+    30,
+    PROTOBUF_C_LABEL_REPEATED,
+    PROTOBUF_C_TYPE_MESSAGE,
+    offsetof(Carillon__V1__ClusterStatus, n_alert_counts),
+    offsetof(Carillon__V1__ClusterStatus, alert_counts),
+    &carillon__v1__count__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
+  29,   /* field[29] = alert_counts */
+  28,   /* field[28] = alerts */
   21,   /* field[21] = change_in_progress */
   0,   /* field[0] = cluster */
   1,   /* field[1] = cluster_name */
@@ -1331,7 +1528,7 @@ static const unsigned carillon__v1__cluster_status__field_indices_by_name[] = {
 static const ProtobufCIntRange carillon__v1__cluster_status__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 28 }
+  { 0, 30 }
 };
 const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
 {
@@ -1341,7 +1538,7 @@ const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor =
   "Carillon__V1__ClusterStatus",
   "carillon.v1",
   sizeof(Carillon__V1__ClusterStatus),
-  28,
+  30,
   carillon__v1__cluster_status__field_descriptors,
   carillon__v1__cluster_status__field_indices_by_name,
   1,  carillon__v1__cluster_status__number_ranges,

@@ -276,7 +276,7 @@ const ProtobufCEnumDescriptor carillon__v1__consumer__mode__descriptor =
   carillon__v1__consumer__mode__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[33] =
+static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[36] =
 {
   {
     "name",
@@ -442,6 +442,18 @@ static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[
     0,   /* quantifier_offset */
     offsetof(Carillon__V1__Consumer, reenter),
     NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lagging_after",
+    15,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, lagging_after),
+    &google__protobuf__duration__descriptor,
     NULL,
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
@@ -674,48 +686,74 @@ static const ProtobufCFieldDescriptor carillon__v1__consumer__field_descriptors[
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "last_delivery_time",
+    43,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, last_delivery_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "lagging",
+    44,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Consumer, lagging),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__consumer__field_indices_by_name[] = {
   7,   /* field[7] = acknowledge_timeout */
-  30,   /* field[30] = acknowledged */
-  20,   /* field[20] = acknowledged_offset */
+  31,   /* field[31] = acknowledged */
+  21,   /* field[21] = acknowledged_offset */
   8,   /* field[8] = backoff */
   12,   /* field[12] = coalesce */
-  31,   /* field[31] = coalesced */
-  29,   /* field[29] = counting */
-  14,   /* field[14] = create_time */
-  17,   /* field[17] = creator */
-  26,   /* field[26] = cut_time */
-  24,   /* field[24] = dead_letters */
-  21,   /* field[21] = delivered_offset */
+  32,   /* field[32] = coalesced */
+  30,   /* field[30] = counting */
+  15,   /* field[15] = create_time */
+  18,   /* field[18] = creator */
+  27,   /* field[27] = cut_time */
+  25,   /* field[25] = dead_letters */
+  22,   /* field[22] = delivered_offset */
   9,   /* field[9] = description */
   4,   /* field[4] = filter */
   1,   /* field[1] = id */
-  23,   /* field[23] = in_flight */
+  24,   /* field[24] = in_flight */
   11,   /* field[11] = job */
-  16,   /* field[16] = labels */
-  22,   /* field[22] = lag */
-  28,   /* field[28] = lost */
+  17,   /* field[17] = labels */
+  23,   /* field[23] = lag */
+  35,   /* field[35] = lagging */
+  14,   /* field[14] = lagging_after */
+  34,   /* field[34] = last_delivery_time */
+  29,   /* field[29] = lost */
   6,   /* field[6] = max_deliveries */
   5,   /* field[5] = max_in_flight */
   3,   /* field[3] = mode */
   0,   /* field[0] = name */
-  25,   /* field[25] = oldest_pending_time */
+  26,   /* field[26] = oldest_pending_time */
   10,   /* field[10] = pause */
-  27,   /* field[27] = redeliveries */
+  28,   /* field[28] = redeliveries */
   13,   /* field[13] = reenter */
-  18,   /* field[18] = start_offset */
-  19,   /* field[19] = start_time */
-  15,   /* field[15] = update_time */
+  19,   /* field[19] = start_offset */
+  20,   /* field[20] = start_time */
+  16,   /* field[16] = update_time */
   2,   /* field[2] = version */
-  32,   /* field[32] = waiting */
+  33,   /* field[33] = waiting */
 };
-static const ProtobufCIntRange carillon__v1__consumer__number_ranges[3 + 1] =
+static const ProtobufCIntRange carillon__v1__consumer__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 14 },
-  { 30, 20 },
-  { 0, 33 }
+  { 30, 21 },
+  { 0, 36 }
 };
 const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
 {
@@ -725,10 +763,10 @@ const ProtobufCMessageDescriptor carillon__v1__consumer__descriptor =
   "Carillon__V1__Consumer",
   "carillon.v1",
   sizeof(Carillon__V1__Consumer),
-  33,
+  36,
   carillon__v1__consumer__field_descriptors,
   carillon__v1__consumer__field_indices_by_name,
-  3,  carillon__v1__consumer__number_ranges,
+  2,  carillon__v1__consumer__number_ranges,
   (ProtobufCMessageInit) carillon__v1__consumer__init,
   NULL,NULL,NULL    /* reserved[123] */
 };

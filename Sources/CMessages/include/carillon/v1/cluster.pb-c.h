@@ -24,6 +24,7 @@ PROTOBUF_C__BEGIN_DECLS
 typedef struct Carillon__V1__ClusterMember Carillon__V1__ClusterMember;
 typedef struct Carillon__V1__CertificateTerm Carillon__V1__CertificateTerm;
 typedef struct Carillon__V1__GetStatusRequest Carillon__V1__GetStatusRequest;
+typedef struct Carillon__V1__Alert Carillon__V1__Alert;
 typedef struct Carillon__V1__ClusterStatus Carillon__V1__ClusterStatus;
 typedef struct Carillon__V1__ListMembersRequest Carillon__V1__ListMembersRequest;
 typedef struct Carillon__V1__ListMembersResponse Carillon__V1__ListMembersResponse;
@@ -82,6 +83,15 @@ typedef enum _Carillon__V1__CertificateTerm__Use {
   CARILLON__V1__CERTIFICATE_TERM__USE__CONSOLE_INTERMEDIATE = 5
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CERTIFICATE_TERM__USE)
 } Carillon__V1__CertificateTerm__Use;
+typedef enum _Carillon__V1__Alert__Kind {
+  CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED = 0,
+  CARILLON__V1__ALERT__KIND__UNHEALTHY_JOB = 1,
+  CARILLON__V1__ALERT__KIND__ABSENT_HOST = 2,
+  CARILLON__V1__ALERT__KIND__UNREACHABLE_RECIPIENT = 3,
+  CARILLON__V1__ALERT__KIND__LAGGING_CONSUMER = 4,
+  CARILLON__V1__ALERT__KIND__EXPIRING_TOKEN = 5
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__ALERT__KIND)
+} Carillon__V1__Alert__Kind;
 typedef enum _Carillon__V1__ReplaceMemberResponse__Step {
   CARILLON__V1__REPLACE_MEMBER_RESPONSE__STEP__STEP_UNSPECIFIED = 0,
   CARILLON__V1__REPLACE_MEMBER_RESPONSE__STEP__EXPECTED = 1,
@@ -168,10 +178,27 @@ struct  Carillon__V1__GetStatusRequest
 {
   ProtobufCMessage base;
   protobuf_c_boolean local;
+  protobuf_c_boolean alerts;
+  protobuf_c_boolean omit_jobs;
 };
 #define CARILLON__V1__GET_STATUS_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__get_status_request__descriptor) \
-    , 0 }
+    , 0, 0, 0 }
+
+
+struct  Carillon__V1__Alert
+{
+  ProtobufCMessage base;
+  Carillon__V1__Alert__Kind kind;
+  ProtobufCBinaryData subject;
+  ProtobufCBinaryData message;
+  ProtobufCBinaryData next_step;
+  Google__Protobuf__Timestamp *time;
+  Carillon__V1__JobHealth *health;
+};
+#define CARILLON__V1__ALERT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__alert__descriptor) \
+    , CARILLON__V1__ALERT__KIND__KIND_UNSPECIFIED, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL }
 
 
 struct  Carillon__V1__ClusterStatus
@@ -210,10 +237,14 @@ struct  Carillon__V1__ClusterStatus
   uint64_t events;
   uint64_t idempotency_keys;
   uint64_t max_idempotency_keys;
+  size_t n_alerts;
+  Carillon__V1__Alert **alerts;
+  size_t n_alert_counts;
+  Carillon__V1__Count **alert_counts;
 };
 #define CARILLON__V1__CLUSTER_STATUS__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cluster_status__descriptor) \
-    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0 }
+    , {0,NULL}, {0,NULL}, {0,NULL}, 0, NULL, 0,NULL, 0, 0, 0, 0,NULL, 0, NULL, 0,NULL, 0, {0,NULL}, 0, {0,NULL}, NULL, 0, 0,NULL, 0,NULL, 0, 0, 0, 0, 0, 0, 0, 0,NULL, 0,NULL }
 
 
 struct  Carillon__V1__ListMembersRequest
@@ -457,6 +488,9 @@ void   carillon__v1__certificate_term__init
 /* Carillon__V1__GetStatusRequest methods */
 void   carillon__v1__get_status_request__init
                      (Carillon__V1__GetStatusRequest         *message);
+/* Carillon__V1__Alert methods */
+void   carillon__v1__alert__init
+                     (Carillon__V1__Alert         *message);
 /* Carillon__V1__ClusterStatus methods */
 void   carillon__v1__cluster_status__init
                      (Carillon__V1__ClusterStatus         *message);
@@ -527,6 +561,9 @@ typedef void (*Carillon__V1__CertificateTerm_Closure)
                   void *closure_data);
 typedef void (*Carillon__V1__GetStatusRequest_Closure)
                  (const Carillon__V1__GetStatusRequest *message,
+                  void *closure_data);
+typedef void (*Carillon__V1__Alert_Closure)
+                 (const Carillon__V1__Alert *message,
                   void *closure_data);
 typedef void (*Carillon__V1__ClusterStatus_Closure)
                  (const Carillon__V1__ClusterStatus *message,
@@ -601,6 +638,8 @@ extern const ProtobufCEnumDescriptor    carillon__v1__cluster_member__transport_
 extern const ProtobufCMessageDescriptor carillon__v1__certificate_term__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__certificate_term__use__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__get_status_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__alert__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__alert__kind__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__cluster_status__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_members_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__list_members_response__descriptor;

@@ -104,6 +104,7 @@ struct  Carillon__V1__Consumer
   ProtobufCBinaryData job;
   protobuf_c_boolean coalesce;
   uint32_t reenter;
+  Google__Protobuf__Duration *lagging_after;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -122,6 +123,8 @@ struct  Carillon__V1__Consumer
   uint64_t acknowledged;
   uint64_t coalesced;
   ProtobufCBinaryData waiting;
+  Google__Protobuf__Timestamp *last_delivery_time;
+  protobuf_c_boolean lagging;
   Carillon__V1__Consumer__StartCase start_case;
   union {
     uint64_t start_offset;
@@ -130,7 +133,7 @@ struct  Carillon__V1__Consumer
 };
 #define CARILLON__V1__CONSUMER__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__consumer__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, {0,NULL}, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
+    , {0,NULL}, {0,NULL}, 0, CARILLON__V1__CONSUMER__MODE__MODE_UNSPECIFIED, NULL, 0, 0, NULL, NULL, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, NULL, 0,NULL, {0,NULL}, 0, 0, 0, 0, 0, NULL, NULL, 0, 0, 0, 0, 0, {0,NULL}, NULL, 0, CARILLON__V1__CONSUMER__START__NOT_SET, {0} }
 
 
 struct  Carillon__V1__CreateConsumerRequest
