@@ -20,6 +20,7 @@
 #include "carillon/v1/cluster.pb-c.h"
 #include "carillon/v1/events.pb-c.h"
 #include "carillon/v1/consumers.pb-c.h"
+#include "carillon/v1/hosts.pb-c.h"
 #include "carillon/v1/jobs.pb-c.h"
 #include "carillon/v1/maintenance.pb-c.h"
 #include "carillon/v1/modules.pb-c.h"

@@ -17,6 +17,7 @@
 #include "carillon/v1/cluster.pb-c.h"
 #include "carillon/v1/events.pb-c.h"
 #include "carillon/v1/consumers.pb-c.h"
+#include "carillon/v1/hosts.pb-c.h"
 #include "carillon/v1/jobs.pb-c.h"
 #include "carillon/v1/maintenance.pb-c.h"
 #include "carillon/v1/modules.pb-c.h"
@@ -147,6 +148,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_executions_response(void) { return &carillon__v1__list_executions_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__await_execution_request(void) { return &carillon__v1__await_execution_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__cancel_execution_request(void) { return &carillon__v1__cancel_execution_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__abandon_execution_request(void) { return &carillon__v1__abandon_execution_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__delete_execution_request(void) { return &carillon__v1__delete_execution_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__requeue_executions_request(void) { return &carillon__v1__requeue_executions_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__requeue_executions_response__item(void) { return &carillon__v1__requeue_executions_response__item__descriptor; }
@@ -367,6 +369,13 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_dead_letters_response(void) { return &carillon__v1__list_dead_letters_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__requeue_dead_letters_request(void) { return &carillon__v1__requeue_dead_letters_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__discard_dead_letters_request(void) { return &carillon__v1__discard_dead_letters_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__host__labels_entry(void) { return &carillon__v1__host__labels_entry__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__host(void) { return &carillon__v1__host__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_hosts_request(void) { return &carillon__v1__list_hosts_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_hosts_response(void) { return &carillon__v1__list_hosts_response__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__get_host_request(void) { return &carillon__v1__get_host_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__forget_host_request(void) { return &carillon__v1__forget_host_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__forget_host_response(void) { return &carillon__v1__forget_host_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__job__labels_entry(void) { return &carillon__v1__job__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__job__environment_entry(void) { return &carillon__v1__job__environment_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__job(void) { return &carillon__v1__job__descriptor; }

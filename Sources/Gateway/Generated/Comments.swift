@@ -162,6 +162,7 @@ enum Comments {
     carillon.v1.Operation.warnings About the request that started it.
     carillon.v1.ExecutionService.EnqueueBatch All or nothing, up to 10,000.
     carillon.v1.ExecutionService.AwaitExecution Answers when it is terminal, or at the deadline with what it is then.
+    carillon.v1.ExecutionService.AbandonExecution Ends the running attempt as LOST without waiting for its worker, and fences its lease. The process may still be running. The execution then continues as after any lost attempt.
     carillon.v1.ExecutionService.DiscardExecutions Takes executions off the list of dead letters.
     carillon.v1.ExecutionService.FollowExecution State changes, progress and log lines from a position, without gap.
     carillon.v1.ExecutionService.ListOutcomes How many executions ended in each minute of the last day, by outcome.
@@ -180,6 +181,8 @@ enum Comments {
     carillon.v1.Execution.cancel_reason The reason that the request to cancel it gave.
     carillon.v1.Execution.step The step of its parent that it is, or the host of its parent's target that it is for.
     carillon.v1.Execution.disposition Only in the answer of ExecuteJob, if the deduplication of the job has acted.
+    carillon.v1.Execution.worker_host The host of `worker`, if the attempt records one: see `Attempt.host`.
+    carillon.v1.Execution.worker_lost_time Set while the execution is RUNNING on a worker that has stopped answering: when it last did.
     carillon.v1.Waiting Why it waits: computed on read, one reason from a closed list.
     carillon.v1.Waiting.detail One sentence for people.
     carillon.v1.Waiting.on What it waits for: executions, a pool, a queue, a freeze.
@@ -193,7 +196,7 @@ enum Comments {
     carillon.v1.Attempt.reason Why it ended so, in its worker's words: the `reason` of `Fail`, or of the session's close.
     carillon.v1.Attempt.handler_duration How long the handler ran by its worker's clock, without the ways to and from the cluster.
     carillon.v1.Attempt.log_bytes The log's size and what it lacks, as the worker counted them.
-    carillon.v1.Attempt.host The label `host` of its worker, if the execution was placed or ran a command.
+    carillon.v1.Attempt.host The label `host` of its worker. For a library worker it is set only if the execution has a placement.
     carillon.v1.DueTime The due time of a schedule that an execution stands for.
     carillon.v1.DueTime.schedule_version Earlier versions of a schedule are not kept. The event `schedule.fired` has the number.
     carillon.v1.DueTime.stands_for How many missed due times it stands for, and which.
@@ -222,6 +225,10 @@ enum Comments {
     carillon.v1.GetExecutionRequest.include_logs Fills `logs`.
     carillon.v1.CancelExecutionRequest.grace Between SIGTERM and SIGKILL, up to an hour, instead of the job's. A later request can only shorten it.
     carillon.v1.CancelExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
+    carillon.v1.AbandonExecutionRequest.reason It is stored with the attempt and in the audit log.
+    carillon.v1.AbandonExecutionRequest.attempt The number of the attempt to end. The request is refused if another one is running. 0 is any attempt.
+    carillon.v1.AbandonExecutionRequest.cancel Also cancels the execution, so that it does not run again.
+    carillon.v1.AbandonExecutionRequest.force Ends the attempt even if its worker is in contact with the cluster.
     carillon.v1.DeleteExecutionRequest.expected_version Executions have no versions, and their ids are never used again: leave it out.
     carillon.v1.RequeueExecutionsRequest.keep_definition Keeps the definition and bundle that it was created with, instead of the newest.
     carillon.v1.RequeueExecutionsRequest.failed_only Only what ended FAILED, TIMEOUT or EXPIRED.
@@ -558,6 +565,21 @@ enum Comments {
     carillon.v1.AcknowledgeResponse.unknown Marks that are not outstanding any more.
     carillon.v1.RequeueDeadLettersRequest.selection Its ids are those of events, or their offsets.
     carillon.v1.DiscardDeadLettersRequest.selection Its ids are those of events, or their offsets.
+    carillon.v1.HostService.ListHosts Lists the hosts that have a worker, and those that are away, in the order of their names.
+    carillon.v1.HostService.ForgetHost Removes a host that has no worker from the list, and from later fleet runs. It is listed again if it returns.
+    carillon.v1.Host All workers with the same label `host`.
+    carillon.v1.Host.away_time When the host went away. It is absent while the host is online.
+    carillon.v1.Host.workers The names of its workers, at most 100. For a host that is away, these are its last workers.
+    carillon.v1.Host.capacity How many attempts its workers can run at once.
+    carillon.v1.Host.running How many attempts the cluster counts as running there.
+    carillon.v1.Host.software_version The version of its newest worker.
+    carillon.v1.Host.expire_time When a host that is away leaves the list by itself. It is absent if the host stays until it is forgotten.
+    carillon.v1.Host.jobs The jobs whose placement names this host, at most 100. Only GetHost sets it.
+    carillon.v1.Host.create_time When the host joined the list.
+    carillon.v1.Host.labels The labels of its newest worker.
+    carillon.v1.ListHostsRequest.filter Its fields are `name`, `state`, `away_time` and `labels.KEY`, as in `state = AWAY`.
+    carillon.v1.ListHostsResponse.counts All hosts are counted as ONLINE or AWAY, whatever the filter selects.
+    carillon.v1.ForgetHostResponse.warnings For example, the jobs that still name the host.
     carillon.v1.JobService.SummarizeJobs How jobs are doing, sorted and counted: for overviews.
     carillon.v1.JobService.ListJobDays Outcomes and durations by day. They outlast the retention of executions.
     carillon.v1.JobService.ExecuteJob The manual trigger.

@@ -291,8 +291,12 @@ public struct Execution: WireMessage {
   public var host: String = ""
   /// Only in the answer of ExecuteJob, if the deduplication of the job has acted.
   public var disposition: EnqueueResponse.Disposition = .unspecified
+  /// The host of `worker`, if the attempt records one: see `Attempt.host`.
+  public var workerHost: String = ""
+  /// Set while the execution is RUNNING on a worker that has stopped answering: when it last did.
+  public var workerLostTime: Instant?
 
-  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified) {
+  public init(id: String = "", state: Execution.State = .unspecified, job: String = "", jobVersion: UInt64 = 0, queue: String = "", priority: UInt32 = 0, attempt: UInt32 = 0, maxAttempts: UInt32 = 0, payload: Bytes = [], contentType: String = "", result: Bytes = [], resultContentType: String = "", error: String = "", waiting: Waiting? = nil, cancelling: Bool = false, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "", version: UInt64 = 0, dueTime: Instant? = nil, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, attempts: [Attempt] = [], worker: String = "", endReason: String = "", deadLetter: Bool = false, dedupKey: String = "", concurrencyKey: String = "", fairnessKey: String = "", bundle: String = "", handler: String = "", module: String = "", origin: Execution.Origin = .unspecified, due: DueTime? = nil, parent: String = "", childPolicy: Execution.ChildPolicy = .unspecified, children: UInt32 = 0, childrenOpen: UInt32 = 0, requeuedFrom: String = "", requeuedAs: String = "", causation: String = "", correlation: String = "", trace: TraceContext? = nil, progress: ExecutionProgress? = nil, startByTime: Instant? = nil, finishByTime: Instant? = nil, notBeforeTime: Instant? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, approval: ApprovalState? = nil, pools: [PoolClaim] = [], placement: Placement? = nil, target: Target? = nil, flowDepth: UInt32 = 0, redacted: [String] = [], payloadBytes: UInt64 = 0, resultBytes: UInt64 = 0, warnings: [String] = [], retry: RetryPolicy? = nil, timeouts: Timeouts? = nil, logs: String = "", cancelReason: String = "", step: String = "", host: String = "", disposition: EnqueueResponse.Disposition = .unspecified, workerHost: String = "", workerLostTime: Instant? = nil) {
     self.id = id
     self.state = state
     self.job = job
@@ -355,6 +359,8 @@ public struct Execution: WireMessage {
     self.step = step
     self.host = host
     self.disposition = disposition
+    self.workerHost = workerHost
+    self.workerLostTime = workerLostTime
     self.dueBox = due.map { Box($0) }
     self.approvalBox = approval.map { Box($0) }
     self.targetBox = target.map { Box($0) }
@@ -590,7 +596,7 @@ public struct Attempt: WireMessage {
   /// The log's size and what it lacks, as the worker counted them.
   public var logBytes: UInt64 = 0
   public var logDroppedBytes: UInt64 = 0
-  /// The label `host` of its worker, if the execution was placed or ran a command.
+  /// The label `host` of its worker. For a library worker it is set only if the execution has a placement.
   public var host: String = ""
 
   public init(number: UInt32 = 0, worker: String = "", session: String = "", token: UInt64 = 0, startTime: Instant? = nil, endTime: Instant? = nil, duration: Timeout? = nil, outcome: Attempt.Outcome = .unspecified, error: String = "", exitCode: Int32? = nil, signal: UInt32 = 0, logStart: UInt64 = 0, logEnd: UInt64 = 0, retryDelay: Timeout? = nil, handlerVersion: String = "", peakMemoryBytes: UInt64 = 0, cpuTime: Timeout? = nil, unenforced: [String] = [], reason: String = "", handlerDuration: Timeout? = nil, logBytes: UInt64 = 0, logDroppedBytes: UInt64 = 0, host: String = "") {
@@ -1013,6 +1019,28 @@ public struct CancelExecutionRequest: WireMessage {
     self.reason = reason
     self.grace = grace
     self.expectedVersion = expectedVersion
+  }
+
+  public init() {}
+}
+
+public struct AbandonExecutionRequest: WireMessage {
+  public var execution: String = ""
+  /// It is stored with the attempt and in the audit log.
+  public var reason: String = ""
+  /// The number of the attempt to end. The request is refused if another one is running. 0 is any attempt.
+  public var attempt: UInt32 = 0
+  /// Also cancels the execution, so that it does not run again.
+  public var cancel: Bool = false
+  /// Ends the attempt even if its worker is in contact with the cluster.
+  public var force: Bool = false
+
+  public init(execution: String = "", reason: String = "", attempt: UInt32 = 0, cancel: Bool = false, force: Bool = false) {
+    self.execution = execution
+    self.reason = reason
+    self.attempt = attempt
+    self.cancel = cancel
+    self.force = force
   }
 
   public init() {}
@@ -1531,6 +1559,8 @@ extension Execution: @unsafe Carried {
     if unsafe c.pointee.step.len > 0 { self.step = try unsafe Reading.text(c.pointee.step, "step") }
     if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
     self.disposition = EnqueueResponse.Disposition(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.disposition.rawValue))
+    if unsafe c.pointee.worker_host.len > 0 { self.workerHost = try unsafe Reading.text(c.pointee.worker_host, "worker_host") }
+    if unsafe c.pointee.worker_lost_time != nil { self.workerLostTime = try unsafe Reading.instant(c.pointee.worker_lost_time, "worker_lost_time") }
   }
 
   @inline(never)
@@ -1710,6 +1740,12 @@ extension Execution: @unsafe Carried {
       unsafe c.pointee.host = Writing.bytes(host)
     }
     unsafe c.pointee.disposition = .init(rawValue: .init(truncatingIfNeeded: disposition.rawValue))
+    if !workerHost.isEmpty {
+      unsafe c.pointee.worker_host = Writing.bytes(workerHost)
+    }
+    if let workerLostTime {
+      unsafe c.pointee.worker_lost_time = Writing.instant(workerLostTime)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -1781,6 +1817,8 @@ extension Execution: @unsafe Carried {
     writer.field("step", step)
     writer.field("host", host)
     writer.field("disposition", disposition)
+    writer.field("workerHost", workerHost)
+    writer.field("workerLostTime", workerLostTime)
     writer.endObject()
   }
 }
@@ -2793,10 +2831,63 @@ extension CancelExecutionRequest: @unsafe Carried {
   }
 }
 
+extension AbandonExecutionRequest: @unsafe Carried {
+  typealias Carrier = Carillon__V1__AbandonExecutionRequest
+  public static var typeName: String { "carillon.v1.AbandonExecutionRequest" }
+  public static var rules: MessageRules { MessageRules(78) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__abandon_execution_request()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    if unsafe c.pointee.execution.len > 0 { self.execution = try unsafe Reading.text(c.pointee.execution, "execution") }
+    if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    self.attempt = unsafe c.pointee.attempt
+    self.cancel = unsafe c.pointee.cancel != 0
+    self.force = unsafe c.pointee.force != 0
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__abandon_execution_request__init(c)
+    if !execution.isEmpty {
+      unsafe c.pointee.execution = Writing.bytes(execution)
+    }
+    if !reason.isEmpty {
+      unsafe c.pointee.reason = Writing.bytes(reason)
+    }
+    unsafe c.pointee.attempt = attempt
+    unsafe c.pointee.cancel = cancel ? 1 : 0
+    unsafe c.pointee.force = force ? 1 : 0
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("execution", execution)
+    writer.field("reason", reason)
+    writer.field("attempt", attempt)
+    writer.field("cancel", cancel)
+    writer.field("force", force)
+    writer.endObject()
+  }
+}
+
 extension DeleteExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteExecutionRequest
   public static var typeName: String { "carillon.v1.DeleteExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(78) }
+  public static var rules: MessageRules { MessageRules(79) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_execution_request()
   }
@@ -2838,7 +2929,7 @@ extension DeleteExecutionRequest: @unsafe Carried {
 extension RequeueExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsRequest
   public static var typeName: String { "carillon.v1.RequeueExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(79) }
+  public static var rules: MessageRules { MessageRules(80) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_request()
   }
@@ -2898,7 +2989,7 @@ extension RequeueExecutionsRequest: @unsafe Carried {
 extension RequeueExecutionsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse" }
-  public static var rules: MessageRules { MessageRules(80) }
+  public static var rules: MessageRules { MessageRules(81) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response()
   }
@@ -2958,7 +3049,7 @@ extension RequeueExecutionsResponse: @unsafe Carried {
 extension RequeueExecutionsResponse.Item: @unsafe Carried {
   typealias Carrier = Carillon__V1__RequeueExecutionsResponse__Item
   public static var typeName: String { "carillon.v1.RequeueExecutionsResponse.Item" }
-  public static var rules: MessageRules { MessageRules(81) }
+  public static var rules: MessageRules { MessageRules(82) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__requeue_executions_response__item()
   }
@@ -3020,7 +3111,7 @@ extension RequeueExecutionsResponse.Item: @unsafe Carried {
 extension DiscardExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardExecutionsRequest
   public static var typeName: String { "carillon.v1.DiscardExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(82) }
+  public static var rules: MessageRules { MessageRules(83) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_executions_request()
   }
@@ -3064,7 +3155,7 @@ extension DiscardExecutionsRequest: @unsafe Carried {
 extension CancelExecutionsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CancelExecutionsRequest
   public static var typeName: String { "carillon.v1.CancelExecutionsRequest" }
-  public static var rules: MessageRules { MessageRules(83) }
+  public static var rules: MessageRules { MessageRules(84) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cancel_executions_request()
   }
@@ -3118,7 +3209,7 @@ extension CancelExecutionsRequest: @unsafe Carried {
 extension LogLine: @unsafe Carried {
   typealias Carrier = Carillon__V1__LogLine
   public static var typeName: String { "carillon.v1.LogLine" }
-  public static var rules: MessageRules { MessageRules(84) }
+  public static var rules: MessageRules { MessageRules(85) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__log_line()
   }
@@ -3174,7 +3265,7 @@ extension LogLine: @unsafe Carried {
 extension ListLogsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsRequest
   public static var typeName: String { "carillon.v1.ListLogsRequest" }
-  public static var rules: MessageRules { MessageRules(85) }
+  public static var rules: MessageRules { MessageRules(86) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_request()
   }
@@ -3230,7 +3321,7 @@ extension ListLogsRequest: @unsafe Carried {
 extension ListLogsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListLogsResponse
   public static var typeName: String { "carillon.v1.ListLogsResponse" }
-  public static var rules: MessageRules { MessageRules(86) }
+  public static var rules: MessageRules { MessageRules(87) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_logs_response()
   }
@@ -3296,7 +3387,7 @@ extension ListLogsResponse: @unsafe Carried {
 extension FollowExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionRequest
   public static var typeName: String { "carillon.v1.FollowExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(87) }
+  public static var rules: MessageRules { MessageRules(88) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_request()
   }
@@ -3346,7 +3437,7 @@ extension FollowExecutionRequest: @unsafe Carried {
 extension FollowExecutionResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__FollowExecutionResponse
   public static var typeName: String { "carillon.v1.FollowExecutionResponse" }
-  public static var rules: MessageRules { MessageRules(88) }
+  public static var rules: MessageRules { MessageRules(89) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__follow_execution_response()
   }
@@ -3428,7 +3519,7 @@ extension FollowExecutionResponse: @unsafe Carried {
 extension ListOutcomesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesRequest
   public static var typeName: String { "carillon.v1.ListOutcomesRequest" }
-  public static var rules: MessageRules { MessageRules(89) }
+  public static var rules: MessageRules { MessageRules(90) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_request()
   }
@@ -3472,7 +3563,7 @@ extension ListOutcomesRequest: @unsafe Carried {
 extension ListOutcomesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse
   public static var typeName: String { "carillon.v1.ListOutcomesResponse" }
-  public static var rules: MessageRules { MessageRules(90) }
+  public static var rules: MessageRules { MessageRules(91) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response()
   }
@@ -3514,7 +3605,7 @@ extension ListOutcomesResponse: @unsafe Carried {
 extension ListOutcomesResponse.Minute: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListOutcomesResponse__Minute
   public static var typeName: String { "carillon.v1.ListOutcomesResponse.Minute" }
-  public static var rules: MessageRules { MessageRules(91) }
+  public static var rules: MessageRules { MessageRules(92) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_outcomes_response__minute()
   }
@@ -3568,7 +3659,7 @@ extension ListOutcomesResponse.Minute: @unsafe Carried {
 extension GetFlowRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowRequest
   public static var typeName: String { "carillon.v1.GetFlowRequest" }
-  public static var rules: MessageRules { MessageRules(92) }
+  public static var rules: MessageRules { MessageRules(93) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_request()
   }
@@ -3618,7 +3709,7 @@ extension GetFlowRequest: @unsafe Carried {
 extension FlowNode: @unsafe Carried {
   typealias Carrier = Carillon__V1__FlowNode
   public static var typeName: String { "carillon.v1.FlowNode" }
-  public static var rules: MessageRules { MessageRules(93) }
+  public static var rules: MessageRules { MessageRules(94) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__flow_node()
   }
@@ -3700,7 +3791,7 @@ extension FlowNode: @unsafe Carried {
 extension GetFlowResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetFlowResponse
   public static var typeName: String { "carillon.v1.GetFlowResponse" }
-  public static var rules: MessageRules { MessageRules(94) }
+  public static var rules: MessageRules { MessageRules(95) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_flow_response()
   }
@@ -3747,7 +3838,7 @@ extension GetFlowResponse: @unsafe Carried {
 extension ApproveExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApproveExecutionRequest
   public static var typeName: String { "carillon.v1.ApproveExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(95) }
+  public static var rules: MessageRules { MessageRules(96) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__approve_execution_request()
   }
@@ -3794,7 +3885,7 @@ extension ApproveExecutionRequest: @unsafe Carried {
 extension RefuseExecutionRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RefuseExecutionRequest
   public static var typeName: String { "carillon.v1.RefuseExecutionRequest" }
-  public static var rules: MessageRules { MessageRules(96) }
+  public static var rules: MessageRules { MessageRules(97) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__refuse_execution_request()
   }

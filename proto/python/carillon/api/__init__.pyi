@@ -875,6 +875,8 @@ class Execution(_Message):
     step: _b.str
     host: _b.str
     disposition: _b.int
+    worker_host: _b.str
+    worker_lost_time: _timestamp.Timestamp
     def __init__(_self, *,
         id: _b.str | None = ...,
         state: _b.int | _b.str | None = ...,
@@ -940,6 +942,8 @@ class Execution(_Message):
         step: _b.str | None = ...,
         host: _b.str | None = ...,
         disposition: _b.int | _b.str | None = ...,
+        worker_host: _b.str | None = ...,
+        worker_lost_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
     ) -> None: ...
 class Waiting(_Message):
     Reason: _Enum
@@ -1224,6 +1228,19 @@ class CancelExecutionRequest(_Message):
         execution: _b.str | None = ...,
         reason: _b.str | None = ...,
         grace: _duration.Duration | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class AbandonExecutionRequest(_Message):
+    execution: _b.str
+    reason: _b.str
+    attempt: _b.int
+    cancel: _b.bool
+    force: _b.bool
+    def __init__(_self, *,
+        execution: _b.str | None = ...,
+        reason: _b.str | None = ...,
+        attempt: _b.int | None = ...,
+        cancel: _b.bool | None = ...,
+        force: _b.bool | None = ...,
     ) -> None: ...
 class DeleteExecutionRequest(_Message):
     execution: _b.str
@@ -3976,6 +3993,81 @@ class DiscardDeadLettersRequest(_Message):
         validate_only: _b.bool | None = ...,
     ) -> None: ...
 
+# carillon/v1/hosts.proto
+class Host(_Message):
+    State: _Enum
+    STATE_UNSPECIFIED: _b.int
+    ONLINE: _b.int
+    AWAY: _b.int
+    AwayReason: _Enum
+    AWAY_REASON_UNSPECIFIED: _b.int
+    DISCONNECTED: _b.int
+    LOST: _b.int
+    SILENT: _b.int
+    name: _b.str
+    state: _b.int
+    away_time: _timestamp.Timestamp
+    away_reason: _b.int
+    workers: _containers.RepeatedScalarFieldContainer[_b.str]
+    capacity: _b.int
+    running: _b.int
+    software_version: _b.str
+    boot_time: _timestamp.Timestamp
+    expire_time: _timestamp.Timestamp
+    jobs: _containers.RepeatedScalarFieldContainer[_b.str]
+    create_time: _timestamp.Timestamp
+    labels: _t.MutableMapping[_b.str, _b.str]
+    def __init__(_self, *,
+        name: _b.str | None = ...,
+        state: _b.int | _b.str | None = ...,
+        away_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        away_reason: _b.int | _b.str | None = ...,
+        workers: _t.Iterable[_b.str] | None = ...,
+        capacity: _b.int | None = ...,
+        running: _b.int | None = ...,
+        software_version: _b.str | None = ...,
+        boot_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        expire_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        jobs: _t.Iterable[_b.str] | None = ...,
+        create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
+        labels: _t.Mapping[_b.str, _b.str] | None = ...,
+    ) -> None: ...
+class ListHostsRequest(_Message):
+    page_size: _b.int
+    page_token: _b.str
+    filter: _b.str
+    def __init__(_self, *,
+        page_size: _b.int | None = ...,
+        page_token: _b.str | None = ...,
+        filter: _b.str | None = ...,
+    ) -> None: ...
+class ListHostsResponse(_Message):
+    hosts: _containers.RepeatedCompositeFieldContainer[_api.Host]
+    next_page_token: _b.str
+    counts: _containers.RepeatedCompositeFieldContainer[_api.Count]
+    note: _api.ListNote
+    def __init__(_self, *,
+        hosts: _t.Iterable[_api.Host | _b.dict[_b.str, _t.Any]] | None = ...,
+        next_page_token: _b.str | None = ...,
+        counts: _t.Iterable[_api.Count | _b.dict[_b.str, _t.Any]] | None = ...,
+        note: _api.ListNote | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class GetHostRequest(_Message):
+    host: _b.str
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+    ) -> None: ...
+class ForgetHostRequest(_Message):
+    host: _b.str
+    def __init__(_self, *,
+        host: _b.str | None = ...,
+    ) -> None: ...
+class ForgetHostResponse(_Message):
+    warnings: _containers.RepeatedScalarFieldContainer[_b.str]
+    def __init__(_self, *,
+        warnings: _t.Iterable[_b.str] | None = ...,
+    ) -> None: ...
+
 # carillon/v1/jobs.proto
 class Job(_Message):
     name: _b.str
@@ -5429,6 +5521,7 @@ class ExecutionService:
     ListExecutions: _Method[ListExecutionsRequest, ListExecutionsResponse]
     AwaitExecution: _Method[AwaitExecutionRequest, Execution]
     CancelExecution: _Method[CancelExecutionRequest, Execution]
+    AbandonExecution: _Method[AbandonExecutionRequest, Execution]
     DeleteExecution: _Method[DeleteExecutionRequest, _empty.Empty]
     RequeueExecutions: _Method[RequeueExecutionsRequest, RequeueExecutionsResponse]
     DiscardExecutions: _Method[DiscardExecutionsRequest, Operation]
@@ -5534,6 +5627,11 @@ class ConsumerService:
     ListDeadLetters: _Method[ListDeadLettersRequest, ListDeadLettersResponse]
     RequeueDeadLetters: _Method[RequeueDeadLettersRequest, Operation]
     DiscardDeadLetters: _Method[DiscardDeadLettersRequest, Operation]
+
+class HostService:
+    ListHosts: _Method[ListHostsRequest, ListHostsResponse]
+    GetHost: _Method[GetHostRequest, Host]
+    ForgetHost: _Method[ForgetHostRequest, ForgetHostResponse]
 
 class JobService:
     CreateJob: _Method[CreateJobRequest, Job]

@@ -109,6 +109,12 @@ void   carillon__v1__cancel_execution_request__init
   static const Carillon__V1__CancelExecutionRequest init_value = CARILLON__V1__CANCEL_EXECUTION_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__abandon_execution_request__init
+                     (Carillon__V1__AbandonExecutionRequest         *message)
+{
+  static const Carillon__V1__AbandonExecutionRequest init_value = CARILLON__V1__ABANDON_EXECUTION_REQUEST__INIT;
+  *message = init_value;
+}
 void   carillon__v1__delete_execution_request__init
                      (Carillon__V1__DeleteExecutionRequest         *message)
 {
@@ -396,7 +402,7 @@ const ProtobufCEnumDescriptor carillon__v1__execution__origin__descriptor =
   carillon__v1__execution__origin__value_ranges,
   NULL,NULL,NULL,NULL   /* reserved[1234] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[67] =
+static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors[69] =
 {
   {
     "id",
@@ -1202,6 +1208,30 @@ static const ProtobufCFieldDescriptor carillon__v1__execution__field_descriptors
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "worker_host",
+    76,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, worker_host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "worker_lost_time",
+    77,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Execution, worker_lost_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   51,   /* field[51] = approval */
@@ -1271,13 +1301,15 @@ static const unsigned carillon__v1__execution__field_indices_by_name[] = {
   13,   /* field[13] = waiting */
   59,   /* field[59] = warnings */
   25,   /* field[25] = worker */
+  67,   /* field[67] = worker_host */
+  68,   /* field[68] = worker_lost_time */
 };
 static const ProtobufCIntRange carillon__v1__execution__number_ranges[3 + 1] =
 {
   { 1, 0 },
   { 70, 64 },
   { 75, 66 },
-  { 0, 67 }
+  { 0, 69 }
 };
 const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
 {
@@ -1287,7 +1319,7 @@ const ProtobufCMessageDescriptor carillon__v1__execution__descriptor =
   "Carillon__V1__Execution",
   "carillon.v1",
   sizeof(Carillon__V1__Execution),
-  67,
+  69,
   carillon__v1__execution__field_descriptors,
   carillon__v1__execution__field_indices_by_name,
   3,  carillon__v1__execution__number_ranges,
@@ -3261,6 +3293,96 @@ const ProtobufCMessageDescriptor carillon__v1__cancel_execution_request__descrip
   carillon__v1__cancel_execution_request__field_indices_by_name,
   1,  carillon__v1__cancel_execution_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__cancel_execution_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__abandon_execution_request__field_descriptors[5] =
+{
+  {
+    "execution",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AbandonExecutionRequest, execution),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "reason",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AbandonExecutionRequest, reason),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "attempt",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AbandonExecutionRequest, attempt),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "cancel",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AbandonExecutionRequest, cancel),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "force",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__AbandonExecutionRequest, force),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__abandon_execution_request__field_indices_by_name[] = {
+  2,   /* field[2] = attempt */
+  3,   /* field[3] = cancel */
+  0,   /* field[0] = execution */
+  4,   /* field[4] = force */
+  1,   /* field[1] = reason */
+};
+static const ProtobufCIntRange carillon__v1__abandon_execution_request__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 5 }
+};
+const ProtobufCMessageDescriptor carillon__v1__abandon_execution_request__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.AbandonExecutionRequest",
+  "AbandonExecutionRequest",
+  "Carillon__V1__AbandonExecutionRequest",
+  "carillon.v1",
+  sizeof(Carillon__V1__AbandonExecutionRequest),
+  5,
+  carillon__v1__abandon_execution_request__field_descriptors,
+  carillon__v1__abandon_execution_request__field_indices_by_name,
+  1,  carillon__v1__abandon_execution_request__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__abandon_execution_request__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__delete_execution_request__field_descriptors[2] =

@@ -38,6 +38,7 @@ typedef struct Carillon__V1__ListExecutionsRequest Carillon__V1__ListExecutionsR
 typedef struct Carillon__V1__ListExecutionsResponse Carillon__V1__ListExecutionsResponse;
 typedef struct Carillon__V1__AwaitExecutionRequest Carillon__V1__AwaitExecutionRequest;
 typedef struct Carillon__V1__CancelExecutionRequest Carillon__V1__CancelExecutionRequest;
+typedef struct Carillon__V1__AbandonExecutionRequest Carillon__V1__AbandonExecutionRequest;
 typedef struct Carillon__V1__DeleteExecutionRequest Carillon__V1__DeleteExecutionRequest;
 typedef struct Carillon__V1__RequeueExecutionsRequest Carillon__V1__RequeueExecutionsRequest;
 typedef struct Carillon__V1__RequeueExecutionsResponse Carillon__V1__RequeueExecutionsResponse;
@@ -243,10 +244,12 @@ struct  Carillon__V1__Execution
   ProtobufCBinaryData step;
   ProtobufCBinaryData host;
   Carillon__V1__EnqueueResponse__Disposition disposition;
+  ProtobufCBinaryData worker_host;
+  Google__Protobuf__Timestamp *worker_lost_time;
 };
 #define CARILLON__V1__EXECUTION__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__execution__descriptor) \
-    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED }
+    , {0,NULL}, CARILLON__V1__EXECUTION__STATE__STATE_UNSPECIFIED, {0,NULL}, 0, {0,NULL}, 0, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, 0, NULL, NULL, 0,NULL, {0,NULL}, 0, NULL, NULL, NULL, NULL, 0,NULL, {0,NULL}, {0,NULL}, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__EXECUTION__ORIGIN__ORIGIN_UNSPECIFIED, NULL, {0,NULL}, CARILLON__V1__EXECUTION__CHILD_POLICY__CHILD_POLICY_UNSPECIFIED, 0, 0, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, NULL, NULL, NULL, NULL, NULL, 0, 0, NULL, 0,NULL, NULL, NULL, 0, 0,NULL, 0, 0, 0,NULL, NULL, NULL, {0,NULL}, {0,NULL}, {0,NULL}, {0,NULL}, CARILLON__V1__ENQUEUE_RESPONSE__DISPOSITION__DISPOSITION_UNSPECIFIED, {0,NULL}, NULL }
 
 
 struct  Carillon__V1__Waiting
@@ -512,6 +515,20 @@ struct  Carillon__V1__CancelExecutionRequest
 #define CARILLON__V1__CANCEL_EXECUTION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__cancel_execution_request__descriptor) \
     , {0,NULL}, {0,NULL}, NULL, 0 }
+
+
+struct  Carillon__V1__AbandonExecutionRequest
+{
+  ProtobufCMessage base;
+  ProtobufCBinaryData execution;
+  ProtobufCBinaryData reason;
+  uint32_t attempt;
+  protobuf_c_boolean cancel;
+  protobuf_c_boolean force;
+};
+#define CARILLON__V1__ABANDON_EXECUTION_REQUEST__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__abandon_execution_request__descriptor) \
+    , {0,NULL}, {0,NULL}, 0, 0, 0 }
 
 
 struct  Carillon__V1__DeleteExecutionRequest
@@ -838,6 +855,9 @@ void   carillon__v1__await_execution_request__init
 /* Carillon__V1__CancelExecutionRequest methods */
 void   carillon__v1__cancel_execution_request__init
                      (Carillon__V1__CancelExecutionRequest         *message);
+/* Carillon__V1__AbandonExecutionRequest methods */
+void   carillon__v1__abandon_execution_request__init
+                     (Carillon__V1__AbandonExecutionRequest         *message);
 /* Carillon__V1__DeleteExecutionRequest methods */
 void   carillon__v1__delete_execution_request__init
                      (Carillon__V1__DeleteExecutionRequest         *message);
@@ -948,6 +968,9 @@ typedef void (*Carillon__V1__AwaitExecutionRequest_Closure)
 typedef void (*Carillon__V1__CancelExecutionRequest_Closure)
                  (const Carillon__V1__CancelExecutionRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__AbandonExecutionRequest_Closure)
+                 (const Carillon__V1__AbandonExecutionRequest *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__DeleteExecutionRequest_Closure)
                  (const Carillon__V1__DeleteExecutionRequest *message,
                   void *closure_data);
@@ -1035,6 +1058,7 @@ extern const ProtobufCMessageDescriptor carillon__v1__list_executions_request__d
 extern const ProtobufCMessageDescriptor carillon__v1__list_executions_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__await_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__cancel_execution_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__abandon_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__delete_execution_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__requeue_executions_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__requeue_executions_response__descriptor;
