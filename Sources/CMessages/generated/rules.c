@@ -149,9 +149,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {5, 0, 2, 0, 0},
   {5, 0, 0, 8, 0},
   {7, 0, 2, 8, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
+  {10, 0, 1, 0, 0},
+  {10, 0, 1, 8, 0},
+  {10, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
   {5, 0, 0, 8, 0},
   {65535, 0, 0, 0, 0},
@@ -1140,11 +1140,17 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 129, 4, 1, 0},
   {1, 0, 2, 0, 0},
+  {10, 175, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {10, 26, 3, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 2, 0, 0},
+  {10, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 26, 3, 0, 0},
+  {1, 27, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 1, 0},
   {1, 130, 4, 1, 0},
@@ -1171,7 +1177,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 175, 4, 1, 0},
+  {65535, 176, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1190,7 +1196,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {9, 9, 4, 32, 0},
   {1, 100, 4, 8, 0},
-  {9, 181, 4, 33, 0},
+  {9, 182, 4, 33, 0},
   {9, 24, 4, 33, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 1, 32, 0},
@@ -1216,7 +1222,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 0, 1, 40, 0},
-  {65535, 182, 4, 9, 0},
+  {65535, 183, 4, 9, 0},
   {65535, 0, 0, 8, 0},
   {1, 0, 1, 8, 0},
   {9, 5, 4, 8, 0},
@@ -1235,12 +1241,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 180, 4, 1, 0},
+  {65535, 181, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 180, 4, 0, 0},
+  {1, 181, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1294,7 +1300,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 191, 4, 0, 0},
+  {9, 192, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1304,10 +1310,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 191, 4, 1, 0},
+  {65535, 192, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 191, 4, 0, 0},
+  {9, 192, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1329,19 +1335,19 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 198, 4, 1, 0},
+  {65535, 199, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {7, 27, 3, 0, 0},
+  {7, 28, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {7, 0, 2, 0, 0},
   {7, 0, 0, 0, 0},
   {7, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {7, 0, 2, 0, 0},
-  {7, 27, 3, 0, 0},
+  {7, 28, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {7, 100, 4, 0, 0},
   {7, 0, 0, 0, 0},
@@ -1357,66 +1363,66 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 203, 4, 1, 0},
+  {65535, 204, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 28, 3, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 29, 3, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 30, 3, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 30, 3, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 208, 4, 1, 0},
-  {65534, 0, 0, 0, 0},
   {65535, 31, 3, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65535, 0, 0, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 0, 1, 0, 0},
+  {65535, 209, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 32, 3, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 33, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 4, 0},
   {65535, 0, 2, 4, 0},
@@ -1428,14 +1434,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 207, 4, 1, 0},
+  {65535, 208, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 180, 4, 1, 0},
+  {65535, 181, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
-  {65535, 203, 4, 1, 0},
+  {65535, 204, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1451,10 +1457,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 210, 4, 1, 0},
+  {65535, 211, 4, 1, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 207, 4, 1, 0},
+  {65535, 208, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -1484,8 +1490,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 33, 3, 0, 0},
-  {65535, 207, 4, 0, 0},
+  {65535, 34, 3, 0, 0},
+  {65535, 208, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1498,7 +1504,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 223, 4, 1, 0},
+  {65535, 224, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1507,7 +1513,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 32, 0},
-  {9, 34, 3, 32, 0},
+  {9, 35, 3, 32, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1520,8 +1526,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 230, 4, 0, 0},
-  {1, 228, 4, 1, 0},
+  {1, 231, 4, 0, 0},
+  {1, 229, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 0, 0, 0},
@@ -1558,7 +1564,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 26, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 234, 4, 1, 0},
+  {1, 235, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
@@ -1584,7 +1590,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 231, 4, 1, 0},
+  {65535, 232, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1594,13 +1600,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 2, 1},
   {65535, 0, 0, 2, 1},
-  {65535, 237, 4, 0, 0},
+  {65535, 238, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 231, 4, 2, 1},
-  {65535, 242, 4, 2, 1},
+  {65535, 232, 4, 2, 1},
   {65535, 243, 4, 2, 1},
+  {65535, 244, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1614,14 +1620,14 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 246, 4, 1, 0},
+  {65535, 247, 4, 1, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 247, 4, 2, 1},
   {65535, 248, 4, 2, 1},
+  {65535, 249, 4, 2, 1},
   {65535, 0, 0, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1640,7 +1646,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 5, 4, 0, 0},
-  {9, 237, 4, 0, 0},
+  {9, 238, 4, 0, 0},
   {9, 0, 0, 2, 1},
   {9, 0, 0, 2, 1},
   {9, 9, 4, 0, 0},
@@ -1684,7 +1690,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 9, 0},
   {9, 0, 0, 13, 0},
   {65534, 0, 0, 0, 0},
-  {9, 250, 4, 0, 0},
+  {9, 251, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1694,10 +1700,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 250, 4, 1, 0},
+  {65535, 251, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 250, 4, 0, 0},
+  {9, 251, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1709,8 +1715,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 0, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
-  {9, 35, 3, 0, 0},
-  {9, 237, 4, 0, 0},
+  {9, 36, 3, 0, 0},
+  {9, 238, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 0, 0},
@@ -1751,7 +1757,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {10, 0, 0, 8, 0},
   {65535, 0, 1, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 257, 4, 0, 0},
+  {9, 258, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1761,10 +1767,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 257, 4, 1, 0},
+  {65535, 258, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 257, 4, 0, 0},
+  {9, 258, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -1784,7 +1790,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 2, 1},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 231, 4, 0, 0},
+  {65535, 232, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1793,54 +1799,54 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 267, 4, 1, 0},
-  {65535, 242, 4, 0, 0},
+  {65535, 268, 4, 1, 0},
+  {65535, 243, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 272, 4, 2, 1},
   {65535, 273, 4, 2, 1},
   {65535, 274, 4, 2, 1},
   {65535, 275, 4, 2, 1},
+  {65535, 276, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 270, 4, 1, 0},
+  {65535, 271, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 270, 4, 1, 0},
+  {65535, 271, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 267, 4, 2, 1},
-  {65535, 277, 4, 2, 1},
-  {65535, 242, 4, 2, 1},
+  {65535, 268, 4, 2, 1},
+  {65535, 278, 4, 2, 1},
   {65535, 243, 4, 2, 1},
+  {65535, 244, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 27, 4, 0, 0},
-  {65535, 270, 4, 1, 0},
+  {65535, 271, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 270, 4, 1, 0},
+  {9, 271, 4, 1, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
-  {9, 270, 4, 1, 0},
+  {9, 271, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 270, 4, 1, 0},
+  {9, 271, 4, 1, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 270, 4, 1, 0},
+  {9, 271, 4, 1, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 231, 4, 0, 0},
+  {65535, 232, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -1851,7 +1857,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 282, 4, 1, 0},
+  {65535, 283, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1865,9 +1871,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 36, 3, 0, 0},
-  {65535, 0, 0, 0, 0},
   {65535, 37, 3, 0, 0},
+  {65535, 0, 0, 0, 0},
+  {65535, 38, 3, 0, 0},
   {65535, 0, 0, 1, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -1885,7 +1891,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 287, 4, 1, 0},
+  {65535, 288, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1929,7 +1935,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 32, 0},
   {9, 23, 4, 32, 0},
   {1, 13, 3, 0, 0},
-  {6, 295, 4, 1, 0},
+  {6, 296, 4, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -1944,8 +1950,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 0, 40, 0},
   {1, 0, 0, 13, 0},
   {3, 100, 4, 8, 0},
-  {6, 296, 4, 8, 0},
-  {6, 296, 4, 8, 0},
+  {6, 297, 4, 8, 0},
+  {6, 297, 4, 8, 0},
   {9, 0, 2, 8, 0},
   {9, 0, 1, 8, 0},
   {9, 0, 2, 8, 0},
@@ -1956,7 +1962,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 20, 4, 0, 0},
   {9, 21, 4, 0, 0},
-  {9, 294, 4, 1, 0},
+  {9, 295, 4, 1, 0},
   {10, 0, 1, 0, 0},
   {10, 0, 1, 1, 0},
   {65535, 22, 4, 8, 0},
@@ -1972,7 +1978,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {6, 0, 2, 0, 0},
   {6, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 293, 4, 0, 0},
+  {1, 294, 4, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -1983,7 +1989,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 293, 4, 1, 0},
+  {65535, 294, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65535, 4, 4, 0, 0},
@@ -1996,21 +2002,21 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 303, 4, 1, 0},
-  {65535, 0, 1, 0, 0},
-  {65535, 3, 4, 1, 0},
-  {65535, 4, 4, 0, 0},
-  {65534, 0, 0, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 2, 0, 0},
-  {65535, 0, 1, 0, 0},
   {65535, 304, 4, 1, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 3, 4, 1, 0},
+  {65535, 4, 4, 0, 0},
+  {65534, 0, 0, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 2, 0, 0},
+  {65535, 0, 1, 0, 0},
+  {65535, 305, 4, 1, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
-  {65535, 296, 4, 0, 0},
-  {65535, 296, 4, 0, 0},
+  {65535, 297, 4, 0, 0},
+  {65535, 297, 4, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2033,7 +2039,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 307, 4, 1, 0},
+  {65535, 308, 4, 1, 0},
   {65535, 4, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2044,13 +2050,13 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 293, 4, 0, 0},
+  {1, 294, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 38, 3, 0, 0},
+  {1, 39, 3, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2073,26 +2079,26 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 293, 4, 1, 0},
+  {1, 294, 4, 1, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 315, 4, 1, 0},
+  {1, 316, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 39, 3, 0, 0},
+  {1, 40, 3, 0, 0},
   {1, 0, 0, 1, 0},
-  {1, 293, 4, 0, 0},
-  {1, 293, 4, 0, 0},
+  {1, 294, 4, 0, 0},
+  {1, 294, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 319, 4, 2, 1},
   {65535, 320, 4, 2, 1},
+  {65535, 321, 4, 2, 1},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2104,7 +2110,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 318, 4, 1, 0},
+  {65535, 319, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2121,7 +2127,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 40, 3, 0, 0},
+  {65535, 41, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 0, 0, 0},
@@ -2147,7 +2153,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 326, 4, 0, 0},
+  {1, 327, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2162,15 +2168,15 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 1, 0, 0},
-  {1, 41, 3, 0, 0},
+  {1, 42, 3, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
-  {1, 333, 4, 1, 0},
   {1, 334, 4, 1, 0},
   {1, 335, 4, 1, 0},
-  {9, 336, 4, 1, 0},
+  {1, 336, 4, 1, 0},
+  {9, 337, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
@@ -2178,9 +2184,9 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 0, 0, 0},
   {65535, 0, 0, 17, 0},
   {1, 0, 2, 0, 0},
-  {3, 337, 4, 1, 0},
+  {3, 338, 4, 1, 0},
   {3, 100, 4, 8, 0},
-  {3, 341, 4, 9, 0},
+  {3, 342, 4, 9, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2222,12 +2228,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 339, 4, 0, 0},
+  {9, 340, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {1, 332, 4, 0, 0},
-  {1, 341, 4, 1, 0},
+  {1, 333, 4, 0, 0},
+  {1, 342, 4, 1, 0},
   {65535, 0, 0, 5, 0},
   {65534, 0, 0, 0, 0},
   {1, 0, 2, 0, 0},
@@ -2246,7 +2252,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 332, 4, 1, 0},
+  {65535, 333, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65535, 3, 4, 1, 0},
   {65534, 0, 0, 0, 0},
@@ -2269,8 +2275,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 351, 4, 1, 0},
-  {65535, 332, 4, 0, 0},
+  {65535, 352, 4, 1, 0},
+  {65535, 333, 4, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
@@ -2307,7 +2313,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 0, 1, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
-  {9, 42, 3, 0, 0},
+  {9, 43, 3, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
@@ -2341,7 +2347,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
-  {65535, 43, 3, 0, 0},
+  {65535, 44, 3, 0, 0},
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2349,12 +2355,12 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 353, 4, 0, 0},
+  {9, 354, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 354, 4, 0, 0},
+  {9, 355, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2362,10 +2368,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 354, 4, 1, 0},
+  {65535, 355, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 354, 4, 0, 0},
+  {9, 355, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2380,7 +2386,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 355, 4, 1, 0},
+  {65535, 356, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2412,7 +2418,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 2, 8, 0},
   {9, 0, 0, 8, 0},
   {65534, 0, 0, 0, 0},
-  {9, 370, 4, 0, 0},
+  {9, 371, 4, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2422,10 +2428,10 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 2, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 370, 4, 1, 0},
+  {65535, 371, 4, 1, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {9, 370, 4, 0, 0},
+  {9, 371, 4, 0, 0},
   {9, 0, 0, 0, 0},
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
@@ -2438,8 +2444,8 @@ const carillon_field_rule carillon_field_rules[] = {
   {65534, 0, 0, 0, 0},
   {65535, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 380, 4, 1, 0},
   {65535, 381, 4, 1, 0},
+  {65535, 382, 4, 1, 0},
   {65535, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
   {65535, 0, 2, 0, 0},
@@ -2463,7 +2469,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 0, 1, 0},
   {65534, 0, 0, 0, 0},
-  {9, 386, 4, 1, 0},
+  {9, 387, 4, 1, 0},
   {65534, 0, 0, 0, 0},
   {9, 0, 2, 0, 0},
   {9, 0, 2, 0, 0},
@@ -2514,7 +2520,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {9, 0, 1, 0, 0},
   {9, 0, 1, 0, 0},
   {65534, 0, 0, 0, 0},
-  {1, 387, 4, 0, 0},
+  {1, 388, 4, 0, 0},
   {1, 0, 0, 0, 0},
   {1, 0, 1, 0, 0},
   {1, 0, 1, 0, 0},
@@ -2522,7 +2528,7 @@ const carillon_field_rule carillon_field_rules[] = {
   {65535, 0, 1, 0, 0},
   {65535, 0, 2, 0, 0},
   {65534, 0, 0, 0, 0},
-  {65535, 387, 4, 1, 0},
+  {65535, 388, 4, 1, 0},
   {65535, 0, 2, 0, 0},
 };
 
@@ -2674,9 +2680,9 @@ const char *const carillon_field_names[] = {
   "subject",
   "previous_expire_time",
   "parent",
-  NULL,
-  NULL,
-  NULL,
+  "fixed_expiry",
+  "renewable",
+  "renew_time",
   NULL,
   "create_time",
   "update_time",
@@ -3665,6 +3671,12 @@ const char *const carillon_field_names[] = {
   "last_grant",
   "returned",
   "reason",
+  "crash",
+  NULL,
+  "evidence",
+  "name",
+  "host",
+  "process",
   NULL,
   "name",
   "id",
@@ -5226,224 +5238,225 @@ const carillon_message_rule carillon_message_rules[] = {
   {1124, 3, 1, 0, 0}, /* carillon.v1.AppendLogsResponse */
   {1127, 4, 1, 0, 0}, /* carillon.v1.ReportProgressRequest */
   {1131, 2, 1, 0, 0}, /* carillon.v1.ReportProgressResponse */
-  {1133, 5, 1, 0, 0}, /* carillon.v1.CloseSessionRequest */
-  {1138, 25, 65535, 0, 0}, /* carillon.v1.Worker */
-  {1163, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
-  {1168, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
-  {1173, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
-  {1175, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
-  {1180, 38, 65535, 0, 0}, /* carillon.v1.Queue */
-  {1218, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
-  {1221, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
-  {1225, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
-  {1227, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
-  {1232, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
-  {1237, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
-  {1242, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
-  {1246, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
-  {1248, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
-  {1252, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
-  {1257, 34, 9, 0, 0}, /* carillon.v1.Pool */
-  {1291, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
-  {1294, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
-  {1296, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
-  {1301, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
-  {1304, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
-  {1309, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
-  {1313, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
-  {1322, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
-  {1326, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
-  {1329, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
-  {1331, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
-  {1337, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
-  {1347, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
-  {1350, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
-  {1354, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
-  {1357, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
-  {1404, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
-  {1409, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
-  {1413, 7, 65535, 0, 0}, /* carillon.v1.Alert */
-  {1420, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
-  {1451, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
-  {1451, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
-  {1455, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
-  {1464, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
-  {1468, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
-  {1473, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
-  {1481, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
-  {1485, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
-  {1487, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
-  {1491, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
-  {1493, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
-  {1497, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
-  {1503, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
-  {1507, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
-  {1513, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
-  {1517, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
-  {1520, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
-  {1524, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
-  {1524, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
-  {1530, 22, 65535, 0, 0}, /* carillon.v1.Event */
-  {1552, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
-  {1555, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
-  {1557, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
-  {1562, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
-  {1564, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
-  {1566, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
-  {1572, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
-  {1581, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
-  {1589, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
-  {1595, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
-  {1599, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
-  {1604, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
-  {1607, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
-  {1611, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
-  {1614, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
-  {1621, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
-  {1626, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
-  {1634, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
-  {1643, 38, 65535, 0, 0}, /* carillon.v1.EventType */
-  {1681, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
-  {1684, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
-  {1686, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
-  {1691, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
-  {1694, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
-  {1699, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
-  {1703, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
-  {1748, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
-  {1751, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
-  {1753, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
-  {1758, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
-  {1761, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
-  {1766, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
-  {1770, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
-  {1774, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
-  {1776, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
-  {1781, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
-  {1786, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
-  {1790, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
-  {1793, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
-  {1796, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
-  {1802, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
-  {1804, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
-  {1806, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
-  {1808, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
-  {1813, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
-  {1818, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
-  {1822, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
-  {1826, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
-  {1829, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
-  {1835, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
-  {1837, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
-  {1842, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
-  {1848, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
-  {1851, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
-  {1855, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
-  {1859, 19, 65535, 0, 0}, /* carillon.v1.Host */
-  {1878, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
-  {1882, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
-  {1887, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
-  {1889, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
-  {1891, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
-  {1893, 65, 65535, 0, 0}, /* carillon.v1.Job */
-  {1958, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
-  {1963, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
-  {1966, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
-  {1969, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
-  {1972, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
-  {1974, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
-  {1980, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
-  {1985, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
-  {1993, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
-  {1998, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
-  {2022, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
-  {2027, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
-  {2030, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
-  {2033, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
-  {2041, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
-  {2046, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
-  {2051, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
-  {2054, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
-  {2058, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
-  {2070, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
-  {2075, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
-  {2077, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
-  {2083, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
-  {2088, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
-  {2091, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
-  {2095, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
-  {2109, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
-  {2114, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
-  {2116, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
-  {2123, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
-  {2127, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
-  {2129, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
-  {2132, 6, 1, 0, 0}, /* carillon.v1.Bundle */
-  {2138, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
-  {2144, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
-  {2146, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
-  {2148, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
-  {2151, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
-  {2156, 23, 65535, 0, 0}, /* carillon.v1.Module */
-  {2179, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
-  {2187, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
-  {2194, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
-  {2198, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
-  {2208, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
-  {2213, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
-  {2221, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
-  {2223, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
-  {2227, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
-  {2236, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
-  {2238, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
-  {2243, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
-  {2247, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
-  {2250, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
-  {2254, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
-  {2259, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
-  {2263, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
-  {2266, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
-  {2269, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
-  {2276, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
-  {2282, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
-  {2297, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
-  {2318, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
-  {2346, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
-  {2346, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
-  {2351, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
-  {2354, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
-  {2356, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
-  {2359, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
-  {2362, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
-  {2367, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
-  {2371, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
-  {2377, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
-  {2380, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
-  {2382, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
-  {2384, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
-  {2386, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
-  {2388, 21, 65535, 0, 0}, /* carillon.v1.Secret */
-  {2409, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
-  {2412, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
-  {2414, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
-  {2419, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
-  {2422, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
-  {2427, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
-  {2431, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
-  {2433, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
-  {2435, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
-  {2439, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
-  {2443, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
-  {2448, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
-  {2451, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
-  {2455, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
-  {2460, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
-  {2462, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
-  {2466, 45, 65535, 0, 0}, /* carillon.v1.Settings */
-  {2511, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
-  {2511, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
-  {2516, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
-  {2519, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
+  {1133, 6, 10, 0, 0}, /* carillon.v1.CloseSessionRequest */
+  {1139, 5, 10, 0, 0}, /* carillon.v1.CrashReport */
+  {1144, 25, 65535, 0, 0}, /* carillon.v1.Worker */
+  {1169, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersRequest */
+  {1174, 5, 65535, 0, 0}, /* carillon.v1.ListWorkersResponse */
+  {1179, 2, 65535, 0, 0}, /* carillon.v1.GetWorkerRequest */
+  {1181, 5, 1, 0, 0}, /* carillon.v1.DrainWorkerRequest */
+  {1186, 38, 65535, 0, 0}, /* carillon.v1.Queue */
+  {1224, 3, 9, 0, 0}, /* carillon.v1.Queue.FairnessWeight */
+  {1227, 4, 65535, 0, 0}, /* carillon.v1.Queue.Depth */
+  {1231, 2, 65535, 0, 0}, /* carillon.v1.GetQueueRequest */
+  {1233, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesRequest */
+  {1238, 5, 65535, 0, 0}, /* carillon.v1.ListQueuesResponse */
+  {1243, 5, 65535, 2, 1}, /* carillon.v1.UpdateQueueRequest */
+  {1248, 4, 9, 0, 0}, /* carillon.v1.PauseQueueRequest */
+  {1252, 2, 1, 0, 0}, /* carillon.v1.ResumeQueueRequest */
+  {1254, 4, 6, 0, 0}, /* carillon.v1.PurgeQueueRequest */
+  {1258, 5, 6, 0, 0}, /* carillon.v1.ReprioritizeQueueRequest */
+  {1263, 34, 9, 0, 0}, /* carillon.v1.Pool */
+  {1297, 3, 9, 0, 0}, /* carillon.v1.CreatePoolRequest */
+  {1300, 2, 65535, 0, 0}, /* carillon.v1.GetPoolRequest */
+  {1302, 5, 65535, 0, 0}, /* carillon.v1.ListPoolsRequest */
+  {1307, 3, 65535, 0, 0}, /* carillon.v1.ListPoolsResponse */
+  {1310, 5, 9, 2, 1}, /* carillon.v1.UpdatePoolRequest */
+  {1315, 4, 9, 0, 0}, /* carillon.v1.DeletePoolRequest */
+  {1319, 9, 9, 0, 0}, /* carillon.v1.HoldRecord */
+  {1328, 4, 65535, 0, 0}, /* carillon.v1.ListHoldsRequest */
+  {1332, 3, 65535, 0, 0}, /* carillon.v1.ListHoldsResponse */
+  {1335, 2, 9, 0, 0}, /* carillon.v1.ReleaseHoldRequest */
+  {1337, 6, 9, 0, 0}, /* carillon.v1.FreezeRequest */
+  {1343, 10, 9, 0, 0}, /* carillon.v1.FreezeRecord */
+  {1353, 3, 9, 0, 0}, /* carillon.v1.UnfreezeRequest */
+  {1356, 4, 65535, 0, 0}, /* carillon.v1.ListFreezesRequest */
+  {1360, 3, 65535, 0, 0}, /* carillon.v1.ListFreezesResponse */
+  {1363, 47, 65535, 0, 0}, /* carillon.v1.ClusterMember */
+  {1410, 5, 65535, 0, 0}, /* carillon.v1.CertificateTerm */
+  {1415, 4, 65535, 0, 0}, /* carillon.v1.GetStatusRequest */
+  {1419, 7, 65535, 0, 0}, /* carillon.v1.Alert */
+  {1426, 31, 65535, 0, 0}, /* carillon.v1.ClusterStatus */
+  {1457, 0, 0, 0, 0}, /* carillon.v1.ListMembersRequest */
+  {1457, 4, 65535, 0, 0}, /* carillon.v1.ListMembersResponse */
+  {1461, 9, 65535, 0, 0}, /* carillon.v1.AddMemberRequest */
+  {1470, 4, 65535, 0, 0}, /* carillon.v1.PromoteMemberRequest */
+  {1474, 5, 65535, 0, 0}, /* carillon.v1.RemoveMemberRequest */
+  {1479, 8, 65535, 0, 0}, /* carillon.v1.ReplaceMemberRequest */
+  {1487, 4, 65535, 0, 0}, /* carillon.v1.ReplaceMemberResponse */
+  {1491, 2, 65535, 0, 0}, /* carillon.v1.TransferLeadershipRequest */
+  {1493, 4, 65535, 0, 0}, /* carillon.v1.TransferLeadershipResponse */
+  {1497, 2, 65535, 0, 0}, /* carillon.v1.CheckConsistencyRequest */
+  {1499, 4, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse */
+  {1503, 6, 65535, 0, 0}, /* carillon.v1.CheckConsistencyResponse.NodeDigest */
+  {1509, 4, 9, 0, 0}, /* carillon.v1.ReleaseRequest */
+  {1513, 6, 9, 0, 0}, /* carillon.v1.ReleaseResponse */
+  {1519, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesRequest */
+  {1523, 3, 65535, 0, 0}, /* carillon.v1.UpdateZonesResponse */
+  {1526, 4, 1, 0, 0}, /* carillon.v1.UpdateZonesResponse.Move */
+  {1530, 0, 0, 0, 0}, /* carillon.v1.GetZonesRequest */
+  {1530, 6, 65535, 0, 0}, /* carillon.v1.ZoneData */
+  {1536, 22, 65535, 0, 0}, /* carillon.v1.Event */
+  {1558, 3, 9, 0, 0}, /* carillon.v1.PublishEventsRequest */
+  {1561, 2, 9, 0, 0}, /* carillon.v1.PublishEventsResponse */
+  {1563, 5, 9, 0, 0}, /* carillon.v1.PublishEventsResponse.Item */
+  {1568, 2, 65535, 0, 0}, /* carillon.v1.GetEventRequest */
+  {1570, 2, 9, 0, 0}, /* carillon.v1.CancelEventRequest */
+  {1572, 6, 9, 0, 0}, /* carillon.v1.EventFilter */
+  {1578, 9, 65535, 0, 0}, /* carillon.v1.ListEventsRequest */
+  {1587, 8, 65535, 0, 0}, /* carillon.v1.ListEventsResponse */
+  {1595, 6, 65535, 0, 0}, /* carillon.v1.SubscribeRequest */
+  {1601, 4, 65535, 0, 0}, /* carillon.v1.SubscribeResponse */
+  {1605, 5, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Gap */
+  {1610, 3, 65535, 0, 0}, /* carillon.v1.SubscribeResponse.Mark */
+  {1613, 4, 65535, 0, 0}, /* carillon.v1.TraceEventRequest */
+  {1617, 3, 65535, 0, 0}, /* carillon.v1.TraceEventResponse */
+  {1620, 7, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.Node */
+  {1627, 5, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedEvent */
+  {1632, 8, 65535, 0, 0}, /* carillon.v1.TraceEventResponse.TracedExecution */
+  {1640, 9, 9, 0, 0}, /* carillon.v1.ReplayEventsRequest */
+  {1649, 38, 65535, 0, 0}, /* carillon.v1.EventType */
+  {1687, 3, 65535, 0, 0}, /* carillon.v1.CreateEventTypeRequest */
+  {1690, 2, 65535, 0, 0}, /* carillon.v1.GetEventTypeRequest */
+  {1692, 5, 65535, 0, 0}, /* carillon.v1.ListEventTypesRequest */
+  {1697, 3, 65535, 0, 0}, /* carillon.v1.ListEventTypesResponse */
+  {1700, 5, 65535, 2, 1}, /* carillon.v1.UpdateEventTypeRequest */
+  {1705, 4, 9, 0, 0}, /* carillon.v1.DeleteEventTypeRequest */
+  {1709, 45, 65535, 0, 0}, /* carillon.v1.Consumer */
+  {1754, 3, 65535, 0, 0}, /* carillon.v1.CreateConsumerRequest */
+  {1757, 2, 65535, 0, 0}, /* carillon.v1.GetConsumerRequest */
+  {1759, 5, 65535, 0, 0}, /* carillon.v1.ListConsumersRequest */
+  {1764, 3, 65535, 0, 0}, /* carillon.v1.ListConsumersResponse */
+  {1767, 5, 65535, 2, 1}, /* carillon.v1.UpdateConsumerRequest */
+  {1772, 4, 9, 0, 0}, /* carillon.v1.DeleteConsumerRequest */
+  {1776, 4, 9, 0, 0}, /* carillon.v1.PauseConsumerRequest */
+  {1780, 2, 9, 0, 0}, /* carillon.v1.ResumeConsumerRequest */
+  {1782, 5, 9, 0, 0}, /* carillon.v1.SeekConsumerRequest */
+  {1787, 5, 65535, 0, 0}, /* carillon.v1.Delivery */
+  {1792, 4, 65535, 0, 0}, /* carillon.v1.FetchRequest */
+  {1796, 3, 65535, 0, 0}, /* carillon.v1.FetchResponse */
+  {1799, 3, 9, 0, 0}, /* carillon.v1.DeliveryMark */
+  {1802, 6, 65535, 0, 0}, /* carillon.v1.ConsumeRequest */
+  {1808, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Open */
+  {1810, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Credit */
+  {1812, 2, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Marks */
+  {1814, 5, 65535, 0, 0}, /* carillon.v1.ConsumeRequest.Rejection */
+  {1819, 5, 65535, 0, 0}, /* carillon.v1.ConsumeResponse */
+  {1824, 4, 65535, 0, 0}, /* carillon.v1.ConsumeResponse.Result */
+  {1828, 4, 9, 0, 0}, /* carillon.v1.AcknowledgeRequest */
+  {1832, 3, 9, 0, 0}, /* carillon.v1.AcknowledgeResponse */
+  {1835, 6, 9, 0, 0}, /* carillon.v1.RejectRequest */
+  {1841, 2, 9, 0, 0}, /* carillon.v1.RejectResponse */
+  {1843, 5, 65535, 0, 0}, /* carillon.v1.DeadLetter */
+  {1848, 6, 65535, 0, 0}, /* carillon.v1.ListDeadLettersRequest */
+  {1854, 3, 65535, 0, 0}, /* carillon.v1.ListDeadLettersResponse */
+  {1857, 4, 9, 0, 0}, /* carillon.v1.RequeueDeadLettersRequest */
+  {1861, 4, 9, 0, 0}, /* carillon.v1.DiscardDeadLettersRequest */
+  {1865, 19, 65535, 0, 0}, /* carillon.v1.Host */
+  {1884, 4, 65535, 0, 0}, /* carillon.v1.ListHostsRequest */
+  {1888, 5, 65535, 0, 0}, /* carillon.v1.ListHostsResponse */
+  {1893, 2, 65535, 0, 0}, /* carillon.v1.GetHostRequest */
+  {1895, 2, 10, 0, 0}, /* carillon.v1.ForgetHostRequest */
+  {1897, 2, 65535, 0, 0}, /* carillon.v1.ForgetHostResponse */
+  {1899, 65, 65535, 0, 0}, /* carillon.v1.Job */
+  {1964, 5, 9, 0, 0}, /* carillon.v1.FlowStep */
+  {1969, 3, 6, 0, 0}, /* carillon.v1.IndexedLabel */
+  {1972, 3, 6, 0, 0}, /* carillon.v1.EndedExecution */
+  {1975, 3, 65535, 0, 0}, /* carillon.v1.CreateJobRequest */
+  {1978, 2, 65535, 0, 0}, /* carillon.v1.GetJobRequest */
+  {1980, 6, 65535, 0, 0}, /* carillon.v1.ListJobsRequest */
+  {1986, 5, 65535, 0, 0}, /* carillon.v1.ListJobsResponse */
+  {1991, 8, 65535, 0, 0}, /* carillon.v1.SummarizeJobsRequest */
+  {1999, 5, 65535, 0, 0}, /* carillon.v1.SummarizeJobsResponse */
+  {2004, 24, 65535, 0, 0}, /* carillon.v1.JobSummary */
+  {2028, 5, 65535, 0, 0}, /* carillon.v1.JobSummary.Run */
+  {2033, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysRequest */
+  {2036, 3, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse */
+  {2039, 8, 65535, 0, 0}, /* carillon.v1.ListJobDaysResponse.Day */
+  {2047, 5, 65535, 2, 1}, /* carillon.v1.UpdateJobRequest */
+  {2052, 5, 1, 0, 0}, /* carillon.v1.DeleteJobRequest */
+  {2057, 3, 1, 0, 0}, /* carillon.v1.EnableJobRequest */
+  {2060, 4, 1, 0, 0}, /* carillon.v1.DisableJobRequest */
+  {2064, 12, 9, 0, 0}, /* carillon.v1.ExecuteJobRequest */
+  {2076, 5, 65535, 0, 0}, /* carillon.v1.ApplyJobsRequest */
+  {2081, 2, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse */
+  {2083, 6, 65535, 0, 0}, /* carillon.v1.ApplyJobsResponse.Item */
+  {2089, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotRequest */
+  {2094, 3, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse */
+  {2097, 4, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.File */
+  {2101, 14, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Header */
+  {2115, 5, 65535, 0, 0}, /* carillon.v1.SaveSnapshotResponse.Chunk */
+  {2120, 2, 65535, 0, 0}, /* carillon.v1.DiagnoseRequest */
+  {2122, 7, 65535, 0, 0}, /* carillon.v1.DiagnoseResponse */
+  {2129, 4, 65535, 0, 0}, /* carillon.v1.SetLogLevelRequest */
+  {2133, 2, 65535, 0, 0}, /* carillon.v1.CompactRequest */
+  {2135, 3, 65535, 0, 0}, /* carillon.v1.CompactResponse */
+  {2138, 6, 1, 0, 0}, /* carillon.v1.Bundle */
+  {2144, 6, 1, 0, 0}, /* carillon.v1.UploadBundleRequest */
+  {2150, 2, 1, 0, 0}, /* carillon.v1.UploadBundleResponse */
+  {2152, 2, 65535, 0, 0}, /* carillon.v1.GetBundleRequest */
+  {2154, 3, 65535, 0, 0}, /* carillon.v1.DownloadBundleRequest */
+  {2157, 5, 65535, 0, 0}, /* carillon.v1.DownloadBundleResponse */
+  {2162, 23, 65535, 0, 0}, /* carillon.v1.Module */
+  {2185, 8, 65535, 0, 0}, /* carillon.v1.Module.Handler */
+  {2193, 7, 9, 0, 0}, /* carillon.v1.Module.Listener */
+  {2200, 4, 9, 0, 0}, /* carillon.v1.Module.Emitter */
+  {2204, 10, 9, 0, 0}, /* carillon.v1.Module.Route */
+  {2214, 5, 3, 0, 0}, /* carillon.v1.Module.Version */
+  {2219, 8, 9, 0, 0}, /* carillon.v1.ApplyModuleRequest */
+  {2227, 2, 9, 0, 0}, /* carillon.v1.BundleFunctions */
+  {2229, 4, 65535, 0, 0}, /* carillon.v1.ApplyModuleResponse */
+  {2233, 9, 7, 0, 0}, /* carillon.v1.ApplyModuleResponse.Change */
+  {2242, 2, 65535, 0, 0}, /* carillon.v1.GetModuleRequest */
+  {2244, 5, 65535, 0, 0}, /* carillon.v1.ListModulesRequest */
+  {2249, 4, 65535, 0, 0}, /* carillon.v1.ListModulesResponse */
+  {2253, 3, 1, 0, 0}, /* carillon.v1.EnableModuleRequest */
+  {2256, 4, 1, 0, 0}, /* carillon.v1.DisableModuleRequest */
+  {2260, 5, 3, 0, 0}, /* carillon.v1.RollbackModuleRequest */
+  {2265, 4, 1, 0, 0}, /* carillon.v1.DeleteModuleRequest */
+  {2269, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestRequest */
+  {2272, 3, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse */
+  {2275, 7, 65535, 0, 0}, /* carillon.v1.ValidateManifestResponse.Problem */
+  {2282, 6, 9, 0, 0}, /* carillon.v1.CallHookRequest */
+  {2288, 15, 9, 0, 0}, /* carillon.v1.NoticeSettings */
+  {2303, 21, 65535, 0, 0}, /* carillon.v1.NoticeChannel */
+  {2324, 28, 65535, 0, 0}, /* carillon.v1.JobNotice */
+  {2352, 0, 0, 0, 0}, /* carillon.v1.GetNoticeSettingsRequest */
+  {2352, 5, 9, 2, 1}, /* carillon.v1.UpdateNoticeSettingsRequest */
+  {2357, 3, 65535, 0, 0}, /* carillon.v1.CreateNoticeChannelRequest */
+  {2360, 2, 65535, 0, 0}, /* carillon.v1.GetNoticeChannelRequest */
+  {2362, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsRequest */
+  {2365, 3, 65535, 0, 0}, /* carillon.v1.ListNoticeChannelsResponse */
+  {2368, 5, 65535, 2, 1}, /* carillon.v1.UpdateNoticeChannelRequest */
+  {2373, 4, 9, 0, 0}, /* carillon.v1.DeleteNoticeChannelRequest */
+  {2377, 6, 65535, 0, 0}, /* carillon.v1.ListNoticesRequest */
+  {2383, 3, 65535, 0, 0}, /* carillon.v1.ListNoticesResponse */
+  {2386, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesRequest */
+  {2388, 2, 9, 0, 0}, /* carillon.v1.DiscardNoticesResponse */
+  {2390, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeRequest */
+  {2392, 2, 65535, 0, 0}, /* carillon.v1.TestNoticeResponse */
+  {2394, 21, 65535, 0, 0}, /* carillon.v1.Secret */
+  {2415, 3, 65535, 0, 0}, /* carillon.v1.CreateSecretRequest */
+  {2418, 2, 65535, 0, 0}, /* carillon.v1.GetSecretRequest */
+  {2420, 5, 65535, 0, 0}, /* carillon.v1.ListSecretsRequest */
+  {2425, 3, 65535, 0, 0}, /* carillon.v1.ListSecretsResponse */
+  {2428, 5, 65535, 2, 1}, /* carillon.v1.UpdateSecretRequest */
+  {2433, 4, 9, 0, 0}, /* carillon.v1.DeleteSecretRequest */
+  {2437, 2, 65535, 0, 0}, /* carillon.v1.DeleteSecretResponse */
+  {2439, 2, 65535, 0, 0}, /* carillon.v1.GetSecretKeysRequest */
+  {2441, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys */
+  {2445, 4, 65535, 0, 0}, /* carillon.v1.SecretKeys.Key */
+  {2449, 5, 65535, 0, 0}, /* carillon.v1.SecretKeys.Holder */
+  {2454, 3, 9, 0, 0}, /* carillon.v1.RotateSecretKeyRequest */
+  {2457, 4, 65535, 0, 0}, /* carillon.v1.RotateSecretKeyResponse */
+  {2461, 5, 9, 0, 0}, /* carillon.v1.ResolveSecretsRequest */
+  {2466, 2, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse */
+  {2468, 4, 9, 0, 0}, /* carillon.v1.ResolveSecretsResponse.Value */
+  {2472, 45, 65535, 0, 0}, /* carillon.v1.Settings */
+  {2517, 0, 0, 0, 0}, /* carillon.v1.GetSettingsRequest */
+  {2517, 5, 65535, 2, 1}, /* carillon.v1.UpdateSettingsRequest */
+  {2522, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryRequest */
+  {2525, 3, 65535, 0, 0}, /* carillon.v1.ListSettingsHistoryResponse */
 };
 
 const uint16_t carillon_value_rules[] = {
@@ -5627,6 +5640,9 @@ const uint16_t carillon_value_rules[] = {
   0,
   1,
   65535,
+  0,
+  10,
+  10,
   0,
   1,
   1,
@@ -5892,6 +5908,9 @@ const char *const carillon_value_names[] = {
   "COMPRESSION_UNSPECIFIED",
   "NONE",
   "ZLIB",
+  "EVIDENCE_UNSPECIFIED",
+  "PROCESSES_GONE",
+  "REBOOTED",
   "STATE_UNSPECIFIED",
   "ACTIVE",
   "DRAINING",
@@ -6003,24 +6022,25 @@ const carillon_enum_rule carillon_enum_rules[] = {
   {161, 11}, /* carillon.v1.Skip.Reason */
   {172, 5}, /* carillon.v1.Hold.Scope */
   {177, 3}, /* carillon.v1.LogChunk.Compression */
-  {180, 6}, /* carillon.v1.Worker.State */
-  {186, 5}, /* carillon.v1.FreezeRequest.Scope */
-  {191, 8}, /* carillon.v1.ClusterMember.Role */
-  {199, 4}, /* carillon.v1.ClusterMember.DiskLevel */
-  {203, 4}, /* carillon.v1.ClusterMember.Transport */
-  {207, 6}, /* carillon.v1.CertificateTerm.Use */
-  {213, 6}, /* carillon.v1.Alert.Kind */
-  {219, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
-  {223, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
-  {227, 4}, /* carillon.v1.Consumer.Mode */
-  {231, 3}, /* carillon.v1.Host.State */
-  {234, 4}, /* carillon.v1.Host.AwayReason */
-  {238, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
-  {242, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
-  {247, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
-  {251, 3}, /* carillon.v1.Module.State */
-  {254, 3}, /* carillon.v1.NoticeChannel.Format */
-  {257, 5}, /* carillon.v1.JobNotice.State */
+  {180, 3}, /* carillon.v1.CrashReport.Evidence */
+  {183, 6}, /* carillon.v1.Worker.State */
+  {189, 5}, /* carillon.v1.FreezeRequest.Scope */
+  {194, 8}, /* carillon.v1.ClusterMember.Role */
+  {202, 4}, /* carillon.v1.ClusterMember.DiskLevel */
+  {206, 4}, /* carillon.v1.ClusterMember.Transport */
+  {210, 6}, /* carillon.v1.CertificateTerm.Use */
+  {216, 6}, /* carillon.v1.Alert.Kind */
+  {222, 4}, /* carillon.v1.ReplaceMemberResponse.Step */
+  {226, 4}, /* carillon.v1.ReleaseRequest.MakeUp */
+  {230, 4}, /* carillon.v1.Consumer.Mode */
+  {234, 3}, /* carillon.v1.Host.State */
+  {237, 4}, /* carillon.v1.Host.AwayReason */
+  {241, 4}, /* carillon.v1.DeleteJobRequest.LiveExecutions */
+  {245, 5}, /* carillon.v1.ApplyJobsResponse.Item.Change */
+  {250, 4}, /* carillon.v1.DiagnoseResponse.Verdict */
+  {254, 3}, /* carillon.v1.Module.State */
+  {257, 3}, /* carillon.v1.NoticeChannel.Format */
+  {260, 5}, /* carillon.v1.JobNotice.State */
 };
 
 const char *const carillon_field_deprecations[] = {
@@ -6057,41 +6077,41 @@ const char *const carillon_field_deprecations[] = {
   [903] = "Pace logs by the results of their chunks.",
   [936] = "Use the member `event` of a listener's payload.",
   [1054] = "Every node passes the stream on to the leader. After UNAVAILABLE, connect again.",
-  [1149] = "A session belongs to no node.",
-  [1153] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1155] = "Use `create_time` and the events `worker.*`.",
-  [1158] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
-  [1182] = "A queue is known by its `name`.",
-  [1192] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
-  [1199] = "A queue begins with its first use. ListAudit says who changed it.",
-  [1363] = "Clients use `address` too.",
-  [1380] = "Use `log_bytes` for the length of the log.",
-  [1381] = "Diagnose compares the clocks.",
-  [1383] = "Use the node's metrics.",
-  [1384] = "Use the node's metrics.",
-  [1385] = "Use the node's metrics.",
+  [1155] = "A session belongs to no node.",
+  [1159] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1161] = "Use `create_time` and the events `worker.*`.",
+  [1164] = "A session counts nothing: use `Execution.worker` in ListExecutions.",
+  [1188] = "A queue is known by its `name`.",
+  [1198] = "Fair shares keep work from starving, and ReprioritizeQueue raises what has waited long.",
+  [1205] = "A queue begins with its first use. ListAudit says who changed it.",
+  [1369] = "Clients use `address` too.",
   [1386] = "Use `log_bytes` for the length of the log.",
-  [1422] = "A cluster is known by its id in `cluster`.",
-  [1528] = "The event `zones.updated` has the time.",
-  [1549] = "Each stop is an event `listener.stopped`.",
-  [2169] = "Use `Job.isolation`.",
-  [2174] = "Use `Job.labels`.",
-  [2182] = "Use `Job.description`.",
-  [2473] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2474] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
-  [2475] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2476] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
-  [2490] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
-  [2495] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2496] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
-  [2497] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
-  [2499] = "Use `queue_depth`, or `depth_limit` of a queue.",
-  [2500] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
-  [2501] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
-  [2502] = "Use `retention`.",
-  [2503] = "Use `retention`.",
-  [2507] = "Due times would depend on which node leads. Call UpdateZones.",
-  [2522] = NULL,
+  [1387] = "Diagnose compares the clocks.",
+  [1389] = "Use the node's metrics.",
+  [1390] = "Use the node's metrics.",
+  [1391] = "Use the node's metrics.",
+  [1392] = "Use `log_bytes` for the length of the log.",
+  [1428] = "A cluster is known by its id in `cluster`.",
+  [1534] = "The event `zones.updated` has the time.",
+  [1555] = "Each stop is an event `listener.stopped`.",
+  [2175] = "Use `Job.isolation`.",
+  [2180] = "Use `Job.labels`.",
+  [2188] = "Use `Job.description`.",
+  [2479] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2480] = "The size of a batch is fixed, so that clients can rely on it: send several batches.",
+  [2481] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2482] = "A record has up to 64 labels of 256 bytes: put larger data into the payload.",
+  [2496] = "It would change all jobs at once: use `timeouts.attempt` of a job.",
+  [2501] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2502] = "Workers pace their logs by the cluster's answers: use `log_bytes_per_attempt`, or `logs` of a job.",
+  [2503] = "The size of a bundle is fixed, since every node and worker stores it: put large files on the hosts.",
+  [2505] = "Use `queue_depth`, or `depth_limit` of a queue.",
+  [2506] = "An event starts up to 16 listeners in its own log entry: use consumers for more.",
+  [2507] = "It would change all jobs at once: use `retry.lost_limit` of a job.",
+  [2508] = "Use `retention`.",
+  [2509] = "Use `retention`.",
+  [2513] = "Due times would depend on which node leads. Call UpdateZones.",
+  [2528] = NULL,
 };
 
 const char *const carillon_value_deprecations[] = {
@@ -6100,8 +6120,8 @@ const char *const carillon_value_deprecations[] = {
   [64] = "Making up is no operation: see `FreezeRecord.made_up`.",
   [93] = "A replayed event has the origin EVENT, and `replayed` in its payload.",
   [179] = "Send NONE; gRPC's gzip compresses whole messages.",
-  [184] = "The cluster does not judge workers: use DrainWorker.",
-  [185] = "A lost session is deleted, with an event.",
-  [196] = "A node outside the configuration is not listed.",
-  [262] = NULL,
+  [187] = "The cluster does not judge workers: use DrainWorker.",
+  [188] = "A lost session is deleted, with an event.",
+  [199] = "A node outside the configuration is not listed.",
+  [265] = NULL,
 };

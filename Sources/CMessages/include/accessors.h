@@ -251,6 +251,7 @@ static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon_
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_request(void) { return &carillon__v1__report_progress_request__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__report_progress_response(void) { return &carillon__v1__report_progress_response__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__close_session_request(void) { return &carillon__v1__close_session_request__descriptor; }
+static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__crash_report(void) { return &carillon__v1__crash_report__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker__labels_entry(void) { return &carillon__v1__worker__labels_entry__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__worker(void) { return &carillon__v1__worker__descriptor; }
 static inline const ProtobufCMessageDescriptor *carillon_descriptor_of_carillon__v1__list_workers_request(void) { return &carillon__v1__list_workers_request__descriptor; }

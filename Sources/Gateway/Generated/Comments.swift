@@ -108,6 +108,9 @@ enum Comments {
     carillon.v1.Token.subject As `clusterctl cert show -o json` prints it.
     carillon.v1.Token.previous_expire_time After a rotation: until when the secret before it serves.
     carillon.v1.Token.parent Of a token that SignIn made: the id of the token that it ends with.
+    carillon.v1.Token.fixed_expiry The token expires at `expire_time` even if a connected worker uses it.
+    carillon.v1.Token.renewable Whether the cluster extends `expire_time` while a connected worker uses the token. That requires a bearer token without `fixed_expiry`, whose principal has no other role than worker. Only in lists.
+    carillon.v1.Token.renew_time When `expire_time` was last extended.
     carillon.v1.Token.update_time A token changes only by RotateToken, which sets `expire_time`.
     carillon.v1.Token.labels Nothing selects it by labels: use the name of its principal.
     carillon.v1.CreateTokenRequest.lifetime 90 days by default, ten years at most.
@@ -383,13 +386,16 @@ enum Comments {
     carillon.v1.LeaseExecutionsRequest.held All leases that the worker has. One that is missing is taken back: the answer that brought it may have been lost.
     carillon.v1.LeaseExecutionsRequest.wait How long to wait for the first; the call's deadline where it is absent.
     carillon.v1.AppendLogsResponse.next_offset Where the next chunk begins.
+    carillon.v1.CloseSessionRequest.crash Set by the successor of a worker that crashed. The session's attempts end as LOST, also those with `without_contact`.
+    carillon.v1.CrashReport States that no process of a session's attempts can still run.
+    carillon.v1.CrashReport.name As in the `Hello` that opened the session. If they differ, the call succeeds and changes nothing: the id belongs to another worker, as it may after a restore.
     carillon.v1.Worker.id The session's.
     carillon.v1.Worker.node A session belongs to no node.
     carillon.v1.Worker.seen_time Of one that has room and asks for no work: since when. Only in lists.
     carillon.v1.Worker.completed A session counts nothing: use `Execution.worker` in ListExecutions.
     carillon.v1.Worker.update_time Use `create_time` and the events `worker.*`.
     carillon.v1.Worker.failed A session counts nothing: use `Execution.worker` in ListExecutions.
-    carillon.v1.GetWorkerRequest.worker Session id, or name where it is unique.
+    carillon.v1.GetWorkerRequest.worker A session id or a worker's name. If several sessions have the name, it means the only one that is connected.
     carillon.v1.QueueService.UpdateQueue Makes it where it is new.
     carillon.v1.QueueService.PurgeQueue Cancels the executions that wait in the queue.
     carillon.v1.QueueService.ListHolds What handlers hold back at present.

@@ -26,6 +26,13 @@ public struct Token: WireMessage {
   public var previousExpireTime: Instant?
   /// Of a token that SignIn made: the id of the token that it ends with.
   public var parent: String = ""
+  /// The token expires at `expire_time` even if a connected worker uses it.
+  public var fixedExpiry: Bool = false
+  /// Whether the cluster extends `expire_time` while a connected worker uses the token. That requires a bearer
+  /// token without `fixed_expiry`, whose principal has no other role than worker. Only in lists.
+  public var renewable: Bool = false
+  /// When `expire_time` was last extended.
+  public var renewTime: Instant?
   public var createTime: Instant?
   /// A token changes only by RotateToken, which sets `expire_time`.
   public var updateTime: Instant?
@@ -33,7 +40,7 @@ public struct Token: WireMessage {
   public var labels: [Label] = []
   public var creator: String = ""
 
-  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
+  public init(name: String = "", id: String = "", version: UInt64 = 0, principal: String = "", role: Access.Role = .unspecified, expireTime: Instant? = nil, useTime: Instant? = nil, revoked: Bool = false, subject: String = "", previousExpireTime: Instant? = nil, parent: String = "", fixedExpiry: Bool = false, renewable: Bool = false, renewTime: Instant? = nil, createTime: Instant? = nil, updateTime: Instant? = nil, labels: [Label] = [], creator: String = "") {
     self.name = name
     self.id = id
     self.version = version
@@ -45,6 +52,9 @@ public struct Token: WireMessage {
     self.subject = subject
     self.previousExpireTime = previousExpireTime
     self.parent = parent
+    self.fixedExpiry = fixedExpiry
+    self.renewable = renewable
+    self.renewTime = renewTime
     self.createTime = createTime
     self.updateTime = updateTime
     self.labels = labels
@@ -530,6 +540,9 @@ extension Token: @unsafe Carried {
     if unsafe c.pointee.subject.len > 0 { self.subject = try unsafe Reading.text(c.pointee.subject, "subject") }
     if unsafe c.pointee.previous_expire_time != nil { self.previousExpireTime = try unsafe Reading.instant(c.pointee.previous_expire_time, "previous_expire_time") }
     if unsafe c.pointee.parent.len > 0 { self.parent = try unsafe Reading.text(c.pointee.parent, "parent") }
+    self.fixedExpiry = unsafe c.pointee.fixed_expiry != 0
+    self.renewable = unsafe c.pointee.renewable != 0
+    if unsafe c.pointee.renew_time != nil { self.renewTime = try unsafe Reading.instant(c.pointee.renew_time, "renew_time") }
     if unsafe c.pointee.create_time != nil { self.createTime = try unsafe Reading.instant(c.pointee.create_time, "create_time") }
     if unsafe c.pointee.update_time != nil { self.updateTime = try unsafe Reading.instant(c.pointee.update_time, "update_time") }
     if unsafe c.pointee.n_labels > 0 {
@@ -568,6 +581,11 @@ extension Token: @unsafe Carried {
     if !parent.isEmpty {
       unsafe c.pointee.parent = Writing.bytes(parent)
     }
+    unsafe c.pointee.fixed_expiry = fixedExpiry ? 1 : 0
+    unsafe c.pointee.renewable = renewable ? 1 : 0
+    if let renewTime {
+      unsafe c.pointee.renew_time = Writing.instant(renewTime)
+    }
     if let createTime {
       unsafe c.pointee.create_time = Writing.instant(createTime)
     }
@@ -600,6 +618,9 @@ extension Token: @unsafe Carried {
     writer.field("subject", subject)
     writer.field("previousExpireTime", previousExpireTime)
     writer.field("parent", parent)
+    writer.field("fixedExpiry", fixedExpiry)
+    writer.field("renewable", renewable)
+    writer.field("renewTime", renewTime)
     writer.field("createTime", createTime)
     writer.field("updateTime", updateTime)
     writer.field("labels", labels: labels)

@@ -870,7 +870,7 @@ public struct ZoneData: WireMessage {
 extension ClusterMember: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterMember
   public static var typeName: String { "carillon.v1.ClusterMember" }
-  public static var rules: MessageRules { MessageRules(207) }
+  public static var rules: MessageRules { MessageRules(208) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_member()
   }
@@ -1061,7 +1061,7 @@ extension ClusterMember: @unsafe Carried {
 extension CertificateTerm: @unsafe Carried {
   typealias Carrier = Carillon__V1__CertificateTerm
   public static var typeName: String { "carillon.v1.CertificateTerm" }
-  public static var rules: MessageRules { MessageRules(208) }
+  public static var rules: MessageRules { MessageRules(209) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__certificate_term()
   }
@@ -1113,7 +1113,7 @@ extension CertificateTerm: @unsafe Carried {
 extension GetStatusRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetStatusRequest
   public static var typeName: String { "carillon.v1.GetStatusRequest" }
-  public static var rules: MessageRules { MessageRules(209) }
+  public static var rules: MessageRules { MessageRules(210) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_status_request()
   }
@@ -1156,7 +1156,7 @@ extension GetStatusRequest: @unsafe Carried {
 extension Alert: @unsafe Carried {
   typealias Carrier = Carillon__V1__Alert
   public static var typeName: String { "carillon.v1.Alert" }
-  public static var rules: MessageRules { MessageRules(210) }
+  public static var rules: MessageRules { MessageRules(211) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__alert()
   }
@@ -1220,7 +1220,7 @@ extension Alert: @unsafe Carried {
 extension ClusterStatus: @unsafe Carried {
   typealias Carrier = Carillon__V1__ClusterStatus
   public static var typeName: String { "carillon.v1.ClusterStatus" }
-  public static var rules: MessageRules { MessageRules(211) }
+  public static var rules: MessageRules { MessageRules(212) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__cluster_status()
   }
@@ -1395,7 +1395,7 @@ extension ClusterStatus: @unsafe Carried {
 extension ListMembersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersRequest
   public static var typeName: String { "carillon.v1.ListMembersRequest" }
-  public static var rules: MessageRules { MessageRules(212) }
+  public static var rules: MessageRules { MessageRules(213) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_request()
   }
@@ -1429,7 +1429,7 @@ extension ListMembersRequest: @unsafe Carried {
 extension ListMembersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListMembersResponse
   public static var typeName: String { "carillon.v1.ListMembersResponse" }
-  public static var rules: MessageRules { MessageRules(213) }
+  public static var rules: MessageRules { MessageRules(214) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_members_response()
   }
@@ -1477,7 +1477,7 @@ extension ListMembersResponse: @unsafe Carried {
 extension AddMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__AddMemberRequest
   public static var typeName: String { "carillon.v1.AddMemberRequest" }
-  public static var rules: MessageRules { MessageRules(214) }
+  public static var rules: MessageRules { MessageRules(215) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__add_member_request()
   }
@@ -1530,7 +1530,7 @@ extension AddMemberRequest: @unsafe Carried {
 extension PromoteMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__PromoteMemberRequest
   public static var typeName: String { "carillon.v1.PromoteMemberRequest" }
-  public static var rules: MessageRules { MessageRules(215) }
+  public static var rules: MessageRules { MessageRules(216) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__promote_member_request()
   }
@@ -1575,7 +1575,7 @@ extension PromoteMemberRequest: @unsafe Carried {
 extension RemoveMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RemoveMemberRequest
   public static var typeName: String { "carillon.v1.RemoveMemberRequest" }
-  public static var rules: MessageRules { MessageRules(216) }
+  public static var rules: MessageRules { MessageRules(217) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__remove_member_request()
   }
@@ -1620,7 +1620,7 @@ extension RemoveMemberRequest: @unsafe Carried {
 extension ReplaceMemberRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberRequest
   public static var typeName: String { "carillon.v1.ReplaceMemberRequest" }
-  public static var rules: MessageRules { MessageRules(217) }
+  public static var rules: MessageRules { MessageRules(218) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_request()
   }
@@ -1675,7 +1675,7 @@ extension ReplaceMemberRequest: @unsafe Carried {
 extension ReplaceMemberResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReplaceMemberResponse
   public static var typeName: String { "carillon.v1.ReplaceMemberResponse" }
-  public static var rules: MessageRules { MessageRules(218) }
+  public static var rules: MessageRules { MessageRules(219) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__replace_member_response()
   }
@@ -1722,7 +1722,7 @@ extension ReplaceMemberResponse: @unsafe Carried {
 extension TransferLeadershipRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipRequest
   public static var typeName: String { "carillon.v1.TransferLeadershipRequest" }
-  public static var rules: MessageRules { MessageRules(219) }
+  public static var rules: MessageRules { MessageRules(220) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_request()
   }
@@ -1761,7 +1761,7 @@ extension TransferLeadershipRequest: @unsafe Carried {
 extension TransferLeadershipResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TransferLeadershipResponse
   public static var typeName: String { "carillon.v1.TransferLeadershipResponse" }
-  public static var rules: MessageRules { MessageRules(220) }
+  public static var rules: MessageRules { MessageRules(221) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__transfer_leadership_response()
   }
@@ -1808,7 +1808,7 @@ extension TransferLeadershipResponse: @unsafe Carried {
 extension CheckConsistencyRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyRequest
   public static var typeName: String { "carillon.v1.CheckConsistencyRequest" }
-  public static var rules: MessageRules { MessageRules(221) }
+  public static var rules: MessageRules { MessageRules(222) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_request()
   }
@@ -1845,7 +1845,7 @@ extension CheckConsistencyRequest: @unsafe Carried {
 extension CheckConsistencyResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse" }
-  public static var rules: MessageRules { MessageRules(222) }
+  public static var rules: MessageRules { MessageRules(223) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response()
   }
@@ -1893,7 +1893,7 @@ extension CheckConsistencyResponse: @unsafe Carried {
 extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CheckConsistencyResponse__NodeDigest
   public static var typeName: String { "carillon.v1.CheckConsistencyResponse.NodeDigest" }
-  public static var rules: MessageRules { MessageRules(223) }
+  public static var rules: MessageRules { MessageRules(224) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__check_consistency_response__node_digest()
   }
@@ -1950,7 +1950,7 @@ extension CheckConsistencyResponse.NodeDigest: @unsafe Carried {
 extension ReleaseRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseRequest
   public static var typeName: String { "carillon.v1.ReleaseRequest" }
-  public static var rules: MessageRules { MessageRules(224) }
+  public static var rules: MessageRules { MessageRules(225) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_request()
   }
@@ -1993,7 +1993,7 @@ extension ReleaseRequest: @unsafe Carried {
 extension ReleaseResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ReleaseResponse
   public static var typeName: String { "carillon.v1.ReleaseResponse" }
-  public static var rules: MessageRules { MessageRules(225) }
+  public static var rules: MessageRules { MessageRules(226) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__release_response()
   }
@@ -2053,7 +2053,7 @@ extension ReleaseResponse: @unsafe Carried {
 extension UpdateZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesRequest
   public static var typeName: String { "carillon.v1.UpdateZonesRequest" }
-  public static var rules: MessageRules { MessageRules(226) }
+  public static var rules: MessageRules { MessageRules(227) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_request()
   }
@@ -2098,7 +2098,7 @@ extension UpdateZonesRequest: @unsafe Carried {
 extension UpdateZonesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse
   public static var typeName: String { "carillon.v1.UpdateZonesResponse" }
-  public static var rules: MessageRules { MessageRules(227) }
+  public static var rules: MessageRules { MessageRules(228) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response()
   }
@@ -2147,7 +2147,7 @@ extension UpdateZonesResponse: @unsafe Carried {
 extension UpdateZonesResponse.Move: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateZonesResponse__Move
   public static var typeName: String { "carillon.v1.UpdateZonesResponse.Move" }
-  public static var rules: MessageRules { MessageRules(228) }
+  public static var rules: MessageRules { MessageRules(229) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_zones_response__move()
   }
@@ -2196,7 +2196,7 @@ extension UpdateZonesResponse.Move: @unsafe Carried {
 extension GetZonesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetZonesRequest
   public static var typeName: String { "carillon.v1.GetZonesRequest" }
-  public static var rules: MessageRules { MessageRules(229) }
+  public static var rules: MessageRules { MessageRules(230) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_zones_request()
   }
@@ -2230,7 +2230,7 @@ extension GetZonesRequest: @unsafe Carried {
 extension ZoneData: @unsafe Carried {
   typealias Carrier = Carillon__V1__ZoneData
   public static var typeName: String { "carillon.v1.ZoneData" }
-  public static var rules: MessageRules { MessageRules(230) }
+  public static var rules: MessageRules { MessageRules(231) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__zone_data()
   }

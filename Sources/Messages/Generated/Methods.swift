@@ -420,17 +420,17 @@ public enum Methods {
       path: "/carillon.v1.WorkerService/ListWorkers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListWorkersRequest", response: "carillon.v1.ListWorkersResponse", routes: [HTTPRoute(.get, "/api/v1/workers", body: "")],
-      since: nil, requestRules: MessageRules(176), responseRules: MessageRules(177))
+      since: nil, requestRules: MessageRules(177), responseRules: MessageRules(178))
     public static let getWorker = Method(
       path: "/carillon.v1.WorkerService/GetWorker", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.get, "/api/v1/workers/{worker}", body: "")],
-      since: nil, requestRules: MessageRules(178), responseRules: MessageRules(175))
+      since: nil, requestRules: MessageRules(179), responseRules: MessageRules(176))
     public static let drainWorker = Method(
       path: "/carillon.v1.WorkerService/DrainWorker", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DrainWorkerRequest", response: "carillon.v1.Worker", routes: [HTTPRoute(.post, "/api/v1/workers/{worker}:drain", body: "*")],
-      since: 1, requestRules: MessageRules(179), responseRules: MessageRules(175))
+      since: 1, requestRules: MessageRules(180), responseRules: MessageRules(176))
 
     public static let all: [Method] = [work, openSession, keepAlive, leaseExecutions, extendLease, completeExecution, failExecution, appendLogs, reportProgress, listChildResults, closeSession, listWorkers, getWorker, drainWorker]
   }
@@ -443,92 +443,92 @@ public enum Methods {
       path: "/carillon.v1.QueueService/GetQueue", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.get, "/api/v1/queues/{queue}", body: "")],
-      since: nil, requestRules: MessageRules(183), responseRules: MessageRules(180))
+      since: nil, requestRules: MessageRules(184), responseRules: MessageRules(181))
     public static let listQueues = Method(
       path: "/carillon.v1.QueueService/ListQueues", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListQueuesRequest", response: "carillon.v1.ListQueuesResponse", routes: [HTTPRoute(.get, "/api/v1/queues", body: "")],
-      since: nil, requestRules: MessageRules(184), responseRules: MessageRules(185))
+      since: nil, requestRules: MessageRules(185), responseRules: MessageRules(186))
     /// Makes it where it is new.
     public static let updateQueue = Method(
       path: "/carillon.v1.QueueService/UpdateQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.put, "/api/v1/queues/{queue.name}", body: "queue"), HTTPRoute(.patch, "/api/v1/queues/{queue.name}", body: "queue")],
-      since: 1, requestRules: MessageRules(186), responseRules: MessageRules(180))
+      since: 1, requestRules: MessageRules(187), responseRules: MessageRules(181))
     public static let pauseQueue = Method(
       path: "/carillon.v1.QueueService/PauseQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:pause", body: "*")],
-      since: 1, requestRules: MessageRules(187), responseRules: MessageRules(180))
+      since: 1, requestRules: MessageRules(188), responseRules: MessageRules(181))
     public static let resumeQueue = Method(
       path: "/carillon.v1.QueueService/ResumeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeQueueRequest", response: "carillon.v1.Queue", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:resume", body: "*")],
-      since: 1, requestRules: MessageRules(188), responseRules: MessageRules(180))
+      since: 1, requestRules: MessageRules(189), responseRules: MessageRules(181))
     /// Cancels the executions that wait in the queue.
     public static let purgeQueue = Method(
       path: "/carillon.v1.QueueService/PurgeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PurgeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:purge", body: "*")],
-      since: 6, requestRules: MessageRules(189), responseRules: MessageRules(57))
+      since: 6, requestRules: MessageRules(190), responseRules: MessageRules(57))
     public static let reprioritizeQueue = Method(
       path: "/carillon.v1.QueueService/ReprioritizeQueue", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReprioritizeQueueRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/queues/{queue}:reprioritize", body: "*")],
-      since: 6, requestRules: MessageRules(190), responseRules: MessageRules(57))
+      since: 6, requestRules: MessageRules(191), responseRules: MessageRules(57))
     public static let createPool = Method(
       path: "/carillon.v1.QueueService/CreatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.post, "/api/v1/pools", body: "pool")],
-      since: 9, requestRules: MessageRules(192), responseRules: MessageRules(191))
+      since: 9, requestRules: MessageRules(193), responseRules: MessageRules(192))
     public static let getPool = Method(
       path: "/carillon.v1.QueueService/GetPool", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetPoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.get, "/api/v1/pools/{pool}", body: "")],
-      since: nil, requestRules: MessageRules(193), responseRules: MessageRules(191))
+      since: nil, requestRules: MessageRules(194), responseRules: MessageRules(192))
     public static let listPools = Method(
       path: "/carillon.v1.QueueService/ListPools", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListPoolsRequest", response: "carillon.v1.ListPoolsResponse", routes: [HTTPRoute(.get, "/api/v1/pools", body: "")],
-      since: nil, requestRules: MessageRules(194), responseRules: MessageRules(195))
+      since: nil, requestRules: MessageRules(195), responseRules: MessageRules(196))
     public static let updatePool = Method(
       path: "/carillon.v1.QueueService/UpdatePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdatePoolRequest", response: "carillon.v1.Pool", routes: [HTTPRoute(.put, "/api/v1/pools/{pool.name}", body: "pool"), HTTPRoute(.patch, "/api/v1/pools/{pool.name}", body: "pool")],
-      since: 9, requestRules: MessageRules(196), responseRules: MessageRules(191))
+      since: 9, requestRules: MessageRules(197), responseRules: MessageRules(192))
     public static let deletePool = Method(
       path: "/carillon.v1.QueueService/DeletePool", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeletePoolRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/pools/{pool}", body: "")],
-      since: 9, requestRules: MessageRules(197), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(198), responseRules: MessageRules(0))
     /// What handlers hold back at present.
     public static let listHolds = Method(
       path: "/carillon.v1.QueueService/ListHolds", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHoldsRequest", response: "carillon.v1.ListHoldsResponse", routes: [HTTPRoute(.get, "/api/v1/holds", body: "")],
-      since: nil, requestRules: MessageRules(199), responseRules: MessageRules(200))
+      since: nil, requestRules: MessageRules(200), responseRules: MessageRules(201))
     /// Ends a hold before its time.
     public static let releaseHold = Method(
       path: "/carillon.v1.QueueService/ReleaseHold", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseHoldRequest", response: "carillon.v1.HoldRecord", routes: [HTTPRoute(.post, "/api/v1/holds/{hold}:release", body: "*")],
-      since: 9, requestRules: MessageRules(201), responseRules: MessageRules(198))
+      since: 9, requestRules: MessageRules(202), responseRules: MessageRules(199))
     /// Nothing of its scope starts until it ends; what runs goes on.
     public static let freeze = Method(
       path: "/carillon.v1.QueueService/Freeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes", body: "*")],
-      since: 7, requestRules: MessageRules(202), responseRules: MessageRules(203))
+      since: 7, requestRules: MessageRules(203), responseRules: MessageRules(204))
     public static let unfreeze = Method(
       path: "/carillon.v1.QueueService/Unfreeze", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UnfreezeRequest", response: "carillon.v1.FreezeRecord", routes: [HTTPRoute(.post, "/api/v1/freezes/{freeze}:unfreeze", body: "*")],
-      since: 7, requestRules: MessageRules(204), responseRules: MessageRules(203))
+      since: 7, requestRules: MessageRules(205), responseRules: MessageRules(204))
     public static let listFreezes = Method(
       path: "/carillon.v1.QueueService/ListFreezes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListFreezesRequest", response: "carillon.v1.ListFreezesResponse", routes: [HTTPRoute(.get, "/api/v1/freezes", body: "")],
-      since: nil, requestRules: MessageRules(205), responseRules: MessageRules(206))
+      since: nil, requestRules: MessageRules(206), responseRules: MessageRules(207))
 
     public static let all: [Method] = [getQueue, listQueues, updateQueue, pauseQueue, resumeQueue, purgeQueue, reprioritizeQueue, createPool, getPool, listPools, updatePool, deletePool, listHolds, releaseHold, freeze, unfreeze, listFreezes]
   }
@@ -541,61 +541,61 @@ public enum Methods {
       path: "/carillon.v1.ClusterService/GetStatus", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetStatusRequest", response: "carillon.v1.ClusterStatus", routes: [HTTPRoute(.get, "/api/v1/cluster", body: "")],
-      since: nil, requestRules: MessageRules(209), responseRules: MessageRules(211))
+      since: nil, requestRules: MessageRules(210), responseRules: MessageRules(212))
     public static let listMembers = Method(
       path: "/carillon.v1.ClusterService/ListMembers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListMembersRequest", response: "carillon.v1.ListMembersResponse", routes: [HTTPRoute(.get, "/api/v1/members", body: "")],
-      since: nil, requestRules: MessageRules(212), responseRules: MessageRules(213))
+      since: nil, requestRules: MessageRules(213), responseRules: MessageRules(214))
     /// Announces a node: its name and its address are kept for it, and it is let in when it asks.
     public static let addMember = Method(
       path: "/carillon.v1.ClusterService/AddMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AddMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members", body: "*")],
-      since: nil, requestRules: MessageRules(214), responseRules: MessageRules(207))
+      since: nil, requestRules: MessageRules(215), responseRules: MessageRules(208))
     public static let promoteMember = Method(
       path: "/carillon.v1.ClusterService/PromoteMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PromoteMemberRequest", response: "carillon.v1.ClusterMember", routes: [HTTPRoute(.post, "/api/v1/members/{member}:promote", body: "*")],
-      since: nil, requestRules: MessageRules(215), responseRules: MessageRules(207))
+      since: nil, requestRules: MessageRules(216), responseRules: MessageRules(208))
     public static let removeMember = Method(
       path: "/carillon.v1.ClusterService/RemoveMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RemoveMemberRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/members/{member}", body: "")],
-      since: nil, requestRules: MessageRules(216), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(217), responseRules: MessageRules(0))
     /// Another node for one of the voters: a learner first, then in its place by one joint change. The
     /// answer comes when this is under way, and goes on by itself; asked again it tells how far it is.
     public static let replaceMember = Method(
       path: "/carillon.v1.ClusterService/ReplaceMember", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplaceMemberRequest", response: "carillon.v1.ReplaceMemberResponse", routes: [HTTPRoute(.post, "/api/v1/members/{member}:replace", body: "*")],
-      since: nil, requestRules: MessageRules(217), responseRules: MessageRules(218))
+      since: nil, requestRules: MessageRules(218), responseRules: MessageRules(219))
     public static let transferLeadership = Method(
       path: "/carillon.v1.ClusterService/TransferLeadership", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TransferLeadershipRequest", response: "carillon.v1.TransferLeadershipResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:transferLeadership", body: "*")],
-      since: nil, requestRules: MessageRules(219), responseRules: MessageRules(220))
+      since: nil, requestRules: MessageRules(220), responseRules: MessageRules(221))
     public static let checkConsistency = Method(
       path: "/carillon.v1.ClusterService/CheckConsistency", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CheckConsistencyRequest", response: "carillon.v1.CheckConsistencyResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:checkConsistency", body: "*")],
-      since: nil, requestRules: MessageRules(221), responseRules: MessageRules(222))
+      since: nil, requestRules: MessageRules(222), responseRules: MessageRules(223))
     /// After a restore.
     public static let release = Method(
       path: "/carillon.v1.ClusterService/Release", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReleaseRequest", response: "carillon.v1.ReleaseResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:release", body: "*")],
-      since: 1, requestRules: MessageRules(224), responseRules: MessageRules(225))
+      since: 1, requestRules: MessageRules(225), responseRules: MessageRules(226))
     public static let updateZones = Method(
       path: "/carillon.v1.ClusterService/UpdateZones", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateZonesRequest", response: "carillon.v1.UpdateZonesResponse", routes: [HTTPRoute(.put, "/api/v1/zones", body: "*")],
-      since: 1, requestRules: MessageRules(226), responseRules: MessageRules(227))
+      since: 1, requestRules: MessageRules(227), responseRules: MessageRules(228))
     public static let getZones = Method(
       path: "/carillon.v1.ClusterService/GetZones", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetZonesRequest", response: "carillon.v1.ZoneData", routes: [HTTPRoute(.get, "/api/v1/zones", body: "")],
-      since: nil, requestRules: MessageRules(229), responseRules: MessageRules(230))
+      since: nil, requestRules: MessageRules(230), responseRules: MessageRules(231))
 
     public static let all: [Method] = [getStatus, listMembers, addMember, promoteMember, removeMember, replaceMember, transferLeadership, checkConsistency, release, updateZones, getZones]
   }
@@ -609,66 +609,66 @@ public enum Methods {
       path: "/carillon.v1.EventService/PublishEvents", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PublishEventsRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/events", body: "*")],
-      since: 1, requestRules: MessageRules(232), responseRules: MessageRules(233))
+      since: 1, requestRules: MessageRules(233), responseRules: MessageRules(234))
     public static let getEvent = Method(
       path: "/carillon.v1.EventService/GetEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventRequest", response: "carillon.v1.Event", routes: [HTTPRoute(.get, "/api/v1/events/-/{event}", body: "")],
-      since: nil, requestRules: MessageRules(235), responseRules: MessageRules(231))
+      since: nil, requestRules: MessageRules(236), responseRules: MessageRules(232))
     public static let listEvents = Method(
       path: "/carillon.v1.EventService/ListEvents", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventsRequest", response: "carillon.v1.ListEventsResponse", routes: [HTTPRoute(.get, "/api/v1/events", body: ""), HTTPRoute(.get, "/api/v1/events/{name}", body: "")],
-      since: nil, requestRules: MessageRules(238), responseRules: MessageRules(239))
+      since: nil, requestRules: MessageRules(239), responseRules: MessageRules(240))
     /// Removes a delayed event that still waits for its time.
     public static let cancelEvent = Method(
       path: "/carillon.v1.EventService/CancelEvent", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CancelEventRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/events/-/{event}:cancel", body: "*")],
-      since: 9, requestRules: MessageRules(236), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(237), responseRules: MessageRules(0))
     /// From now, an offset or a time, then the live tail, without a gap between.
     public static let subscribe = Method(
       path: "/carillon.v1.EventService/Subscribe", role: .viewer,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SubscribeRequest", response: "carillon.v1.SubscribeResponse", routes: [HTTPRoute(.get, "/api/v1/events:subscribe", body: "")],
-      since: nil, requestRules: MessageRules(240), responseRules: MessageRules(241))
+      since: nil, requestRules: MessageRules(241), responseRules: MessageRules(242))
     /// The chain up and down from an event or an execution.
     public static let traceEvent = Method(
       path: "/carillon.v1.EventService/TraceEvent", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TraceEventRequest", response: "carillon.v1.TraceEventResponse", routes: [HTTPRoute(.get, "/api/v1/events/-/{id}:trace", body: "")],
-      since: nil, requestRules: MessageRules(244), responseRules: MessageRules(245))
+      since: nil, requestRules: MessageRules(245), responseRules: MessageRules(246))
     /// Gives stored events to a consumer or a job again. Nobody else sees them a second time.
     public static let replayEvents = Method(
       path: "/carillon.v1.EventService/ReplayEvents", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ReplayEventsRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/events:replay", body: "*")],
-      since: 9, requestRules: MessageRules(249), responseRules: MessageRules(57))
+      since: 9, requestRules: MessageRules(250), responseRules: MessageRules(57))
     public static let createEventType = Method(
       path: "/carillon.v1.EventService/CreateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.post, "/api/v1/eventTypes", body: "event_type")],
-      since: 9, requestRules: MessageRules(251), responseRules: MessageRules(250))
+      since: 9, requestRules: MessageRules(252), responseRules: MessageRules(251))
     public static let getEventType = Method(
       path: "/carillon.v1.EventService/GetEventType", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.get, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: nil, requestRules: MessageRules(252), responseRules: MessageRules(250))
+      since: nil, requestRules: MessageRules(253), responseRules: MessageRules(251))
     public static let listEventTypes = Method(
       path: "/carillon.v1.EventService/ListEventTypes", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListEventTypesRequest", response: "carillon.v1.ListEventTypesResponse", routes: [HTTPRoute(.get, "/api/v1/eventTypes", body: "")],
-      since: nil, requestRules: MessageRules(253), responseRules: MessageRules(254))
+      since: nil, requestRules: MessageRules(254), responseRules: MessageRules(255))
     public static let updateEventType = Method(
       path: "/carillon.v1.EventService/UpdateEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateEventTypeRequest", response: "carillon.v1.EventType", routes: [HTTPRoute(.put, "/api/v1/eventTypes/{event_type.name}", body: "event_type")],
-      since: 9, requestRules: MessageRules(255), responseRules: MessageRules(250))
+      since: 9, requestRules: MessageRules(256), responseRules: MessageRules(251))
     public static let deleteEventType = Method(
       path: "/carillon.v1.EventService/DeleteEventType", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteEventTypeRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/eventTypes/{event_type}", body: "")],
-      since: 9, requestRules: MessageRules(256), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(257), responseRules: MessageRules(0))
 
     public static let all: [Method] = [publishEvents, getEvent, listEvents, cancelEvent, subscribe, traceEvent, replayEvents, createEventType, getEventType, listEventTypes, updateEventType, deleteEventType]
   }
@@ -681,80 +681,80 @@ public enum Methods {
       path: "/carillon.v1.ConsumerService/CreateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers", body: "consumer")],
-      since: 9, requestRules: MessageRules(258), responseRules: MessageRules(257))
+      since: 9, requestRules: MessageRules(259), responseRules: MessageRules(258))
     public static let getConsumer = Method(
       path: "/carillon.v1.ConsumerService/GetConsumer", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}", body: "")],
-      since: nil, requestRules: MessageRules(259), responseRules: MessageRules(257))
+      since: nil, requestRules: MessageRules(260), responseRules: MessageRules(258))
     public static let listConsumers = Method(
       path: "/carillon.v1.ConsumerService/ListConsumers", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListConsumersRequest", response: "carillon.v1.ListConsumersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers", body: "")],
-      since: nil, requestRules: MessageRules(260), responseRules: MessageRules(261))
+      since: nil, requestRules: MessageRules(261), responseRules: MessageRules(262))
     public static let updateConsumer = Method(
       path: "/carillon.v1.ConsumerService/UpdateConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.put, "/api/v1/consumers/{consumer.name}", body: "consumer")],
-      since: 9, requestRules: MessageRules(262), responseRules: MessageRules(257))
+      since: 9, requestRules: MessageRules(263), responseRules: MessageRules(258))
     public static let deleteConsumer = Method(
       path: "/carillon.v1.ConsumerService/DeleteConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteConsumerRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/consumers/{consumer}", body: "")],
-      since: 9, requestRules: MessageRules(263), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(264), responseRules: MessageRules(0))
     public static let pauseConsumer = Method(
       path: "/carillon.v1.ConsumerService/PauseConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.PauseConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:pause", body: "*")],
-      since: 9, requestRules: MessageRules(264), responseRules: MessageRules(257))
+      since: 9, requestRules: MessageRules(265), responseRules: MessageRules(258))
     public static let resumeConsumer = Method(
       path: "/carillon.v1.ConsumerService/ResumeConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResumeConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:resume", body: "*")],
-      since: 9, requestRules: MessageRules(265), responseRules: MessageRules(257))
+      since: 9, requestRules: MessageRules(266), responseRules: MessageRules(258))
     /// Forgets what is pending, and continues at an offset or a time. Dead letters stay.
     public static let seekConsumer = Method(
       path: "/carillon.v1.ConsumerService/SeekConsumer", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SeekConsumerRequest", response: "carillon.v1.Consumer", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:seek", body: "*")],
-      since: 9, requestRules: MessageRules(266), responseRules: MessageRules(257))
+      since: 9, requestRules: MessageRules(267), responseRules: MessageRules(258))
     /// Answers as soon as there is something to deliver, or empty after `wait`.
     public static let fetch = Method(
       path: "/carillon.v1.ConsumerService/Fetch", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.FetchRequest", response: "carillon.v1.FetchResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:fetch", body: "*")],
-      since: nil, requestRules: MessageRules(268), responseRules: MessageRules(269))
+      since: nil, requestRules: MessageRules(269), responseRules: MessageRules(270))
     /// The first message is `open`. Each delivery uses up one credit.
     public static let consume = Method(
       path: "/carillon.v1.ConsumerService/Consume", role: .operator,
       isClientStreaming: true, isServerStreaming: true,
       request: "carillon.v1.ConsumeRequest", response: "carillon.v1.ConsumeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers:consume", body: "*")],
-      since: nil, requestRules: MessageRules(271), responseRules: MessageRules(276))
+      since: nil, requestRules: MessageRules(272), responseRules: MessageRules(277))
     public static let acknowledge = Method(
       path: "/carillon.v1.ConsumerService/Acknowledge", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.AcknowledgeRequest", response: "carillon.v1.AcknowledgeResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:acknowledge", body: "*")],
-      since: 9, requestRules: MessageRules(278), responseRules: MessageRules(279))
+      since: 9, requestRules: MessageRules(279), responseRules: MessageRules(280))
     public static let reject = Method(
       path: "/carillon.v1.ConsumerService/Reject", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RejectRequest", response: "carillon.v1.RejectResponse", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}:reject", body: "*")],
-      since: 9, requestRules: MessageRules(280), responseRules: MessageRules(281))
+      since: 9, requestRules: MessageRules(281), responseRules: MessageRules(282))
     public static let listDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/ListDeadLetters", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListDeadLettersRequest", response: "carillon.v1.ListDeadLettersResponse", routes: [HTTPRoute(.get, "/api/v1/consumers/{consumer}/deadLetters", body: "")],
-      since: nil, requestRules: MessageRules(283), responseRules: MessageRules(284))
+      since: nil, requestRules: MessageRules(284), responseRules: MessageRules(285))
     public static let requeueDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/RequeueDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RequeueDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:requeue", body: "*")],
-      since: 9, requestRules: MessageRules(285), responseRules: MessageRules(57))
+      since: 9, requestRules: MessageRules(286), responseRules: MessageRules(57))
     public static let discardDeadLetters = Method(
       path: "/carillon.v1.ConsumerService/DiscardDeadLetters", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardDeadLettersRequest", response: "carillon.v1.Operation", routes: [HTTPRoute(.post, "/api/v1/consumers/{consumer}/deadLetters:discard", body: "*")],
-      since: 9, requestRules: MessageRules(286), responseRules: MessageRules(57))
+      since: 9, requestRules: MessageRules(287), responseRules: MessageRules(57))
 
     public static let all: [Method] = [createConsumer, getConsumer, listConsumers, updateConsumer, deleteConsumer, pauseConsumer, resumeConsumer, seekConsumer, fetch, consume, acknowledge, reject, listDeadLetters, requeueDeadLetters, discardDeadLetters]
   }
@@ -768,18 +768,18 @@ public enum Methods {
       path: "/carillon.v1.HostService/ListHosts", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListHostsRequest", response: "carillon.v1.ListHostsResponse", routes: [HTTPRoute(.get, "/api/v1/hosts", body: "")],
-      since: nil, requestRules: MessageRules(288), responseRules: MessageRules(289))
+      since: nil, requestRules: MessageRules(289), responseRules: MessageRules(290))
     public static let getHost = Method(
       path: "/carillon.v1.HostService/GetHost", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetHostRequest", response: "carillon.v1.Host", routes: [HTTPRoute(.get, "/api/v1/hosts/{host}", body: "")],
-      since: nil, requestRules: MessageRules(290), responseRules: MessageRules(287))
+      since: nil, requestRules: MessageRules(291), responseRules: MessageRules(288))
     /// Removes a host that has no worker from the list, and from later fleet runs. It is listed again if it returns.
     public static let forgetHost = Method(
       path: "/carillon.v1.HostService/ForgetHost", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ForgetHostRequest", response: "carillon.v1.ForgetHostResponse", routes: [HTTPRoute(.delete, "/api/v1/hosts/{host}", body: "")],
-      since: 10, requestRules: MessageRules(291), responseRules: MessageRules(292))
+      since: 10, requestRules: MessageRules(292), responseRules: MessageRules(293))
 
     public static let all: [Method] = [listHosts, getHost, forgetHost]
   }
@@ -792,61 +792,61 @@ public enum Methods {
       path: "/carillon.v1.JobService/CreateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.post, "/api/v1/jobs", body: "job")],
-      since: 1, requestRules: MessageRules(297), responseRules: MessageRules(293))
+      since: 1, requestRules: MessageRules(298), responseRules: MessageRules(294))
     public static let getJob = Method(
       path: "/carillon.v1.JobService/GetJob", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.get, "/api/v1/jobs/{job}", body: "")],
-      since: nil, requestRules: MessageRules(298), responseRules: MessageRules(293))
+      since: nil, requestRules: MessageRules(299), responseRules: MessageRules(294))
     public static let listJobs = Method(
       path: "/carillon.v1.JobService/ListJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobsRequest", response: "carillon.v1.ListJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs", body: "")],
-      since: nil, requestRules: MessageRules(299), responseRules: MessageRules(300))
+      since: nil, requestRules: MessageRules(300), responseRules: MessageRules(301))
     /// How jobs are doing, sorted and counted: for overviews.
     public static let summarizeJobs = Method(
       path: "/carillon.v1.JobService/SummarizeJobs", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SummarizeJobsRequest", response: "carillon.v1.SummarizeJobsResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:summarize", body: "")],
-      since: nil, requestRules: MessageRules(301), responseRules: MessageRules(302))
+      since: nil, requestRules: MessageRules(302), responseRules: MessageRules(303))
     /// Outcomes and durations by day. They outlast the retention of executions.
     public static let listJobDays = Method(
       path: "/carillon.v1.JobService/ListJobDays", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListJobDaysRequest", response: "carillon.v1.ListJobDaysResponse", routes: [HTTPRoute(.get, "/api/v1/jobs:days", body: "")],
-      since: nil, requestRules: MessageRules(305), responseRules: MessageRules(306))
+      since: nil, requestRules: MessageRules(306), responseRules: MessageRules(307))
     public static let updateJob = Method(
       path: "/carillon.v1.JobService/UpdateJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job.name}", body: "job"), HTTPRoute(.patch, "/api/v1/jobs/{job.name}", body: "job")],
-      since: 1, requestRules: MessageRules(308), responseRules: MessageRules(293))
+      since: 1, requestRules: MessageRules(309), responseRules: MessageRules(294))
     public static let deleteJob = Method(
       path: "/carillon.v1.JobService/DeleteJob", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteJobRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/jobs/{job}", body: "")],
-      since: 1, requestRules: MessageRules(309), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(310), responseRules: MessageRules(0))
     public static let enableJob = Method(
       path: "/carillon.v1.JobService/EnableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/enable", body: "*")],
-      since: 1, requestRules: MessageRules(310), responseRules: MessageRules(293))
+      since: 1, requestRules: MessageRules(311), responseRules: MessageRules(294))
     public static let disableJob = Method(
       path: "/carillon.v1.JobService/DisableJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableJobRequest", response: "carillon.v1.Job", routes: [HTTPRoute(.put, "/api/v1/jobs/{job}/disable", body: "*")],
-      since: 1, requestRules: MessageRules(311), responseRules: MessageRules(293))
+      since: 1, requestRules: MessageRules(312), responseRules: MessageRules(294))
     /// The manual trigger.
     public static let executeJob = Method(
       path: "/carillon.v1.JobService/ExecuteJob", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ExecuteJobRequest", response: "carillon.v1.Execution", routes: [HTTPRoute(.post, "/api/v1/jobs/{job}/execute", body: "*")],
-      since: 1, requestRules: MessageRules(312), responseRules: MessageRules(63))
+      since: 1, requestRules: MessageRules(313), responseRules: MessageRules(63))
     /// Many definitions in one entry; `validate_only` makes it a diff.
     public static let applyJobs = Method(
       path: "/carillon.v1.JobService/ApplyJobs", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyJobsRequest", response: "carillon.v1.ApplyJobsResponse", routes: [HTTPRoute(.post, "/api/v1/jobs:apply", body: "*")],
-      since: 1, requestRules: MessageRules(313), responseRules: MessageRules(314))
+      since: 1, requestRules: MessageRules(314), responseRules: MessageRules(315))
 
     public static let all: [Method] = [createJob, getJob, listJobs, summarizeJobs, listJobDays, updateJob, deleteJob, enableJob, disableJob, executeJob, applyJobs]
   }
@@ -861,23 +861,23 @@ public enum Methods {
       path: "/carillon.v1.MaintenanceService/SaveSnapshot", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.SaveSnapshotRequest", response: "carillon.v1.SaveSnapshotResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:saveSnapshot", body: "*")],
-      since: nil, requestRules: MessageRules(316), responseRules: MessageRules(317))
+      since: nil, requestRules: MessageRules(317), responseRules: MessageRules(318))
     public static let diagnose = Method(
       path: "/carillon.v1.MaintenanceService/Diagnose", role: .admin,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DiagnoseRequest", response: "carillon.v1.DiagnoseResponse", routes: [HTTPRoute(.get, "/api/v1/cluster:diagnose", body: "")],
-      since: nil, requestRules: MessageRules(321), responseRules: MessageRules(322))
+      since: nil, requestRules: MessageRules(322), responseRules: MessageRules(323))
     public static let setLogLevel = Method(
       path: "/carillon.v1.MaintenanceService/SetLogLevel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.SetLogLevelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.post, "/api/v1/cluster:setLogLevel", body: "*")],
-      since: nil, requestRules: MessageRules(323), responseRules: MessageRules(0))
+      since: nil, requestRules: MessageRules(324), responseRules: MessageRules(0))
     /// Rewrites a node's state, which frees the space of deleted records. It goes on if the call ends first.
     public static let compact = Method(
       path: "/carillon.v1.MaintenanceService/Compact", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CompactRequest", response: "carillon.v1.CompactResponse", routes: [HTTPRoute(.post, "/api/v1/cluster:compact", body: "*")],
-      since: nil, requestRules: MessageRules(324), responseRules: MessageRules(325))
+      since: nil, requestRules: MessageRules(325), responseRules: MessageRules(326))
 
     public static let all: [Method] = [saveSnapshot, diagnose, setLogLevel, compact]
   }
@@ -890,65 +890,65 @@ public enum Methods {
       path: "/carillon.v1.ModuleService/UploadBundle", role: .operator,
       isClientStreaming: true, isServerStreaming: false,
       request: "carillon.v1.UploadBundleRequest", response: "carillon.v1.UploadBundleResponse", routes: [HTTPRoute(.put, "/api/v1/bundles/{hash}", body: "data")],
-      since: 1, requestRules: MessageRules(327), responseRules: MessageRules(328))
+      since: 1, requestRules: MessageRules(328), responseRules: MessageRules(329))
     /// How much of an upload is here, to go on after.
     public static let getBundle = Method(
       path: "/carillon.v1.ModuleService/GetBundle", role: .anyone,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetBundleRequest", response: "carillon.v1.Bundle", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}", body: "")],
-      since: nil, requestRules: MessageRules(329), responseRules: MessageRules(326))
+      since: nil, requestRules: MessageRules(330), responseRules: MessageRules(327))
     public static let downloadBundle = Method(
       path: "/carillon.v1.ModuleService/DownloadBundle", role: .worker,
       isClientStreaming: false, isServerStreaming: true,
       request: "carillon.v1.DownloadBundleRequest", response: "carillon.v1.DownloadBundleResponse", routes: [HTTPRoute(.get, "/api/v1/bundles/{hash}:download", body: "")],
-      since: nil, requestRules: MessageRules(330), responseRules: MessageRules(331))
+      since: nil, requestRules: MessageRules(331), responseRules: MessageRules(332))
     public static let applyModule = Method(
       path: "/carillon.v1.ModuleService/ApplyModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ApplyModuleRequest", response: "carillon.v1.ApplyModuleResponse", routes: [HTTPRoute(.post, "/api/v1/modules:apply", body: "*")],
-      since: 1, requestRules: MessageRules(338), responseRules: MessageRules(340))
+      since: 1, requestRules: MessageRules(339), responseRules: MessageRules(341))
     public static let getModule = Method(
       path: "/carillon.v1.ModuleService/GetModule", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.get, "/api/v1/modules/{module}", body: "")],
-      since: nil, requestRules: MessageRules(342), responseRules: MessageRules(332))
+      since: nil, requestRules: MessageRules(343), responseRules: MessageRules(333))
     public static let listModules = Method(
       path: "/carillon.v1.ModuleService/ListModules", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListModulesRequest", response: "carillon.v1.ListModulesResponse", routes: [HTTPRoute(.get, "/api/v1/modules", body: "")],
-      since: nil, requestRules: MessageRules(343), responseRules: MessageRules(344))
+      since: nil, requestRules: MessageRules(344), responseRules: MessageRules(345))
     public static let enableModule = Method(
       path: "/carillon.v1.ModuleService/EnableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.EnableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:enable", body: "*")],
-      since: 1, requestRules: MessageRules(345), responseRules: MessageRules(332))
+      since: 1, requestRules: MessageRules(346), responseRules: MessageRules(333))
     public static let disableModule = Method(
       path: "/carillon.v1.ModuleService/DisableModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DisableModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:disable", body: "*")],
-      since: 1, requestRules: MessageRules(346), responseRules: MessageRules(332))
+      since: 1, requestRules: MessageRules(347), responseRules: MessageRules(333))
     /// Applies the manifest and the bundle of an earlier version again.
     public static let rollbackModule = Method(
       path: "/carillon.v1.ModuleService/RollbackModule", role: .operator,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RollbackModuleRequest", response: "carillon.v1.Module", routes: [HTTPRoute(.post, "/api/v1/modules/{module}:rollback", body: "*")],
-      since: 3, requestRules: MessageRules(347), responseRules: MessageRules(332))
+      since: 3, requestRules: MessageRules(348), responseRules: MessageRules(333))
     public static let deleteModule = Method(
       path: "/carillon.v1.ModuleService/DeleteModule", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteModuleRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/modules/{module}", body: "")],
-      since: 1, requestRules: MessageRules(348), responseRules: MessageRules(0))
+      since: 1, requestRules: MessageRules(349), responseRules: MessageRules(0))
     /// Publishes the event of a module's route, with the body as its payload.
     public static let callHook = Method(
       path: "/carillon.v1.ModuleService/CallHook", role: .publisher,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CallHookRequest", response: "carillon.v1.PublishEventsResponse", routes: [HTTPRoute(.post, "/api/v1/modules/{module}/hooks/{route}", body: "payload")],
-      since: 9, requestRules: MessageRules(352), responseRules: MessageRules(233))
+      since: 9, requestRules: MessageRules(353), responseRules: MessageRules(234))
     public static let validateManifest = Method(
       path: "/carillon.v1.ModuleService/ValidateManifest", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ValidateManifestRequest", response: "carillon.v1.ValidateManifestResponse", routes: [HTTPRoute(.post, "/api/v1/modules:validate", body: "*")],
-      since: nil, requestRules: MessageRules(349), responseRules: MessageRules(350))
+      since: nil, requestRules: MessageRules(350), responseRules: MessageRules(351))
 
     public static let all: [Method] = [uploadBundle, getBundle, downloadBundle, applyModule, getModule, listModules, enableModule, disableModule, rollbackModule, deleteModule, callHook, validateManifest]
   }
@@ -961,58 +961,58 @@ public enum Methods {
       path: "/carillon.v1.NoticeService/GetNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.get, "/api/v1/noticeSettings", body: "")],
-      since: nil, requestRules: MessageRules(356), responseRules: MessageRules(353))
+      since: nil, requestRules: MessageRules(357), responseRules: MessageRules(354))
     /// Messages that wait for their next try are tried at once.
     public static let updateNoticeSettings = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeSettingsRequest", response: "carillon.v1.NoticeSettings", routes: [HTTPRoute(.put, "/api/v1/noticeSettings", body: "settings")],
-      since: 9, requestRules: MessageRules(357), responseRules: MessageRules(353))
+      since: 9, requestRules: MessageRules(358), responseRules: MessageRules(354))
     public static let createNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/CreateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.post, "/api/v1/noticeChannels", body: "channel")],
-      since: 9, requestRules: MessageRules(358), responseRules: MessageRules(354))
+      since: 9, requestRules: MessageRules(359), responseRules: MessageRules(355))
     public static let getNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/GetNoticeChannel", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.get, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: nil, requestRules: MessageRules(359), responseRules: MessageRules(354))
+      since: nil, requestRules: MessageRules(360), responseRules: MessageRules(355))
     public static let listNoticeChannels = Method(
       path: "/carillon.v1.NoticeService/ListNoticeChannels", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticeChannelsRequest", response: "carillon.v1.ListNoticeChannelsResponse", routes: [HTTPRoute(.get, "/api/v1/noticeChannels", body: "")],
-      since: nil, requestRules: MessageRules(360), responseRules: MessageRules(361))
+      since: nil, requestRules: MessageRules(361), responseRules: MessageRules(362))
     public static let updateNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/UpdateNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateNoticeChannelRequest", response: "carillon.v1.NoticeChannel", routes: [HTTPRoute(.put, "/api/v1/noticeChannels/{channel.name}", body: "channel")],
-      since: 9, requestRules: MessageRules(362), responseRules: MessageRules(354))
+      since: 9, requestRules: MessageRules(363), responseRules: MessageRules(355))
     /// Its undelivered notices wait for a new channel of that name, or for DiscardNotices.
     public static let deleteNoticeChannel = Method(
       path: "/carillon.v1.NoticeService/DeleteNoticeChannel", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteNoticeChannelRequest", response: "google.protobuf.Empty", routes: [HTTPRoute(.delete, "/api/v1/noticeChannels/{channel}", body: "")],
-      since: 9, requestRules: MessageRules(363), responseRules: MessageRules(0))
+      since: 9, requestRules: MessageRules(364), responseRules: MessageRules(0))
     /// The undelivered notices and the last 2,000 others, newest first.
     public static let listNotices = Method(
       path: "/carillon.v1.NoticeService/ListNotices", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListNoticesRequest", response: "carillon.v1.ListNoticesResponse", routes: [HTTPRoute(.get, "/api/v1/notices", body: "")],
-      since: nil, requestRules: MessageRules(364), responseRules: MessageRules(365))
+      since: nil, requestRules: MessageRules(365), responseRules: MessageRules(366))
     /// Gives up the undelivered notices of a recipient, such as a mistyped address.
     public static let discardNotices = Method(
       path: "/carillon.v1.NoticeService/DiscardNotices", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DiscardNoticesRequest", response: "carillon.v1.DiscardNoticesResponse", routes: [HTTPRoute(.post, "/api/v1/notices:discard", body: "*")],
-      since: 9, requestRules: MessageRules(366), responseRules: MessageRules(367))
+      since: 9, requestRules: MessageRules(367), responseRules: MessageRules(368))
     /// The leader sends a sample, once, and answers when the receiver has taken it. If it has not, the call
     /// fails with FAILED_PRECONDITION and the reason. Nothing is stored.
     public static let testNotice = Method(
       path: "/carillon.v1.NoticeService/TestNotice", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.TestNoticeRequest", response: "carillon.v1.TestNoticeResponse", routes: [HTTPRoute(.post, "/api/v1/notices:test", body: "*")],
-      since: nil, requestRules: MessageRules(368), responseRules: MessageRules(369))
+      since: nil, requestRules: MessageRules(369), responseRules: MessageRules(370))
 
     public static let all: [Method] = [getNoticeSettings, updateNoticeSettings, createNoticeChannel, getNoticeChannel, listNoticeChannels, updateNoticeChannel, deleteNoticeChannel, listNotices, discardNotices, testNotice]
   }
@@ -1025,45 +1025,45 @@ public enum Methods {
       path: "/carillon.v1.SecretService/CreateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.CreateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.post, "/api/v1/secrets", body: "secret")],
-      since: 9, requestRules: MessageRules(371), responseRules: MessageRules(370))
+      since: 9, requestRules: MessageRules(372), responseRules: MessageRules(371))
     public static let getSecret = Method(
       path: "/carillon.v1.SecretService/GetSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.get, "/api/v1/secrets/{secret=**}", body: "")],
-      since: nil, requestRules: MessageRules(372), responseRules: MessageRules(370))
+      since: nil, requestRules: MessageRules(373), responseRules: MessageRules(371))
     public static let listSecrets = Method(
       path: "/carillon.v1.SecretService/ListSecrets", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSecretsRequest", response: "carillon.v1.ListSecretsResponse", routes: [HTTPRoute(.get, "/api/v1/secrets", body: "")],
-      since: nil, requestRules: MessageRules(373), responseRules: MessageRules(374))
+      since: nil, requestRules: MessageRules(374), responseRules: MessageRules(375))
     public static let updateSecret = Method(
       path: "/carillon.v1.SecretService/UpdateSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSecretRequest", response: "carillon.v1.Secret", routes: [HTTPRoute(.put, "/api/v1/secrets/{secret.name=**}", body: "secret"), HTTPRoute(.patch, "/api/v1/secrets/{secret.name=**}", body: "secret")],
-      since: 9, requestRules: MessageRules(375), responseRules: MessageRules(370))
+      since: 9, requestRules: MessageRules(376), responseRules: MessageRules(371))
     public static let deleteSecret = Method(
       path: "/carillon.v1.SecretService/DeleteSecret", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.DeleteSecretRequest", response: "carillon.v1.DeleteSecretResponse", routes: [HTTPRoute(.delete, "/api/v1/secrets/{secret=**}", body: "")],
-      since: 9, requestRules: MessageRules(376), responseRules: MessageRules(377))
+      since: 9, requestRules: MessageRules(377), responseRules: MessageRules(378))
     /// Which keys the secrets need, and which each node finds in its key file.
     public static let getSecretKeys = Method(
       path: "/carillon.v1.SecretService/GetSecretKeys", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSecretKeysRequest", response: "carillon.v1.SecretKeys", routes: [HTTPRoute(.get, "/api/v1/secretKeys", body: "")],
-      since: nil, requestRules: MessageRules(378), responseRules: MessageRules(379))
+      since: nil, requestRules: MessageRules(379), responseRules: MessageRules(380))
     /// Seals all values with another key of the key file. After an interruption, call it again.
     public static let rotateSecretKey = Method(
       path: "/carillon.v1.SecretService/RotateSecretKey", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.RotateSecretKeyRequest", response: "carillon.v1.RotateSecretKeyResponse", routes: [HTTPRoute(.post, "/api/v1/secretKeys:rotate", body: "*")],
-      since: 9, requestRules: MessageRules(382), responseRules: MessageRules(383))
+      since: 9, requestRules: MessageRules(383), responseRules: MessageRules(384))
     /// The values for a lease that the caller holds. Each call is audited, so it ignores idempotency keys.
     public static let resolveSecrets = Method(
       path: "/carillon.v1.SecretService/ResolveSecrets", role: .worker,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ResolveSecretsRequest", response: "carillon.v1.ResolveSecretsResponse", routes: [HTTPRoute(.post, "/api/v1/sessions/{session}:resolveSecrets", body: "*")],
-      since: 9, requestRules: MessageRules(384), responseRules: MessageRules(385))
+      since: 9, requestRules: MessageRules(385), responseRules: MessageRules(386))
 
     public static let all: [Method] = [createSecret, getSecret, listSecrets, updateSecret, deleteSecret, getSecretKeys, rotateSecretKey, resolveSecrets]
   }
@@ -1076,18 +1076,18 @@ public enum Methods {
       path: "/carillon.v1.SettingsService/GetSettings", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.GetSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.get, "/api/v1/settings", body: "")],
-      since: nil, requestRules: MessageRules(388), responseRules: MessageRules(387))
+      since: nil, requestRules: MessageRules(389), responseRules: MessageRules(388))
     public static let updateSettings = Method(
       path: "/carillon.v1.SettingsService/UpdateSettings", role: .admin,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.UpdateSettingsRequest", response: "carillon.v1.Settings", routes: [HTTPRoute(.put, "/api/v1/settings", body: "settings")],
-      since: 1, requestRules: MessageRules(389), responseRules: MessageRules(387))
+      since: 1, requestRules: MessageRules(390), responseRules: MessageRules(388))
     /// The settings in force, and up to 100 versions before them.
     public static let listSettingsHistory = Method(
       path: "/carillon.v1.SettingsService/ListSettingsHistory", role: .viewer,
       isClientStreaming: false, isServerStreaming: false,
       request: "carillon.v1.ListSettingsHistoryRequest", response: "carillon.v1.ListSettingsHistoryResponse", routes: [HTTPRoute(.get, "/api/v1/settings/history", body: "")],
-      since: nil, requestRules: MessageRules(390), responseRules: MessageRules(391))
+      since: nil, requestRules: MessageRules(391), responseRules: MessageRules(392))
 
     public static let all: [Method] = [getSettings, updateSettings, listSettingsHistory]
   }

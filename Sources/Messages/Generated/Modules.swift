@@ -544,7 +544,7 @@ public struct CallHookRequest: WireMessage {
 extension Bundle: @unsafe Carried {
   typealias Carrier = Carillon__V1__Bundle
   public static var typeName: String { "carillon.v1.Bundle" }
-  public static var rules: MessageRules { MessageRules(326) }
+  public static var rules: MessageRules { MessageRules(327) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle()
   }
@@ -597,7 +597,7 @@ extension Bundle: @unsafe Carried {
 extension UploadBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UploadBundleRequest
   public static var typeName: String { "carillon.v1.UploadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(327) }
+  public static var rules: MessageRules { MessageRules(328) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_request()
   }
@@ -650,7 +650,7 @@ extension UploadBundleRequest: @unsafe Carried {
 extension UploadBundleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__UploadBundleResponse
   public static var typeName: String { "carillon.v1.UploadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(328) }
+  public static var rules: MessageRules { MessageRules(329) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__upload_bundle_response()
   }
@@ -691,7 +691,7 @@ extension UploadBundleResponse: @unsafe Carried {
 extension GetBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetBundleRequest
   public static var typeName: String { "carillon.v1.GetBundleRequest" }
-  public static var rules: MessageRules { MessageRules(329) }
+  public static var rules: MessageRules { MessageRules(330) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_bundle_request()
   }
@@ -730,7 +730,7 @@ extension GetBundleRequest: @unsafe Carried {
 extension DownloadBundleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DownloadBundleRequest
   public static var typeName: String { "carillon.v1.DownloadBundleRequest" }
-  public static var rules: MessageRules { MessageRules(330) }
+  public static var rules: MessageRules { MessageRules(331) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_request()
   }
@@ -772,7 +772,7 @@ extension DownloadBundleRequest: @unsafe Carried {
 extension DownloadBundleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__DownloadBundleResponse
   public static var typeName: String { "carillon.v1.DownloadBundleResponse" }
-  public static var rules: MessageRules { MessageRules(331) }
+  public static var rules: MessageRules { MessageRules(332) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__download_bundle_response()
   }
@@ -820,7 +820,7 @@ extension DownloadBundleResponse: @unsafe Carried {
 extension Module: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module
   public static var typeName: String { "carillon.v1.Module" }
-  public static var rules: MessageRules { MessageRules(332) }
+  public static var rules: MessageRules { MessageRules(333) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module()
   }
@@ -980,7 +980,7 @@ extension Module: @unsafe Carried {
 extension Module.Handler: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Handler
   public static var typeName: String { "carillon.v1.Module.Handler" }
-  public static var rules: MessageRules { MessageRules(333) }
+  public static var rules: MessageRules { MessageRules(334) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__handler()
   }
@@ -1052,7 +1052,7 @@ extension Module.Handler: @unsafe Carried {
 extension Module.Listener: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Listener
   public static var typeName: String { "carillon.v1.Module.Listener" }
-  public static var rules: MessageRules { MessageRules(334) }
+  public static var rules: MessageRules { MessageRules(335) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__listener()
   }
@@ -1112,7 +1112,7 @@ extension Module.Listener: @unsafe Carried {
 extension Module.Emitter: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Emitter
   public static var typeName: String { "carillon.v1.Module.Emitter" }
-  public static var rules: MessageRules { MessageRules(335) }
+  public static var rules: MessageRules { MessageRules(336) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__emitter()
   }
@@ -1161,7 +1161,7 @@ extension Module.Emitter: @unsafe Carried {
 extension Module.Route: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Route
   public static var typeName: String { "carillon.v1.Module.Route" }
-  public static var rules: MessageRules { MessageRules(336) }
+  public static var rules: MessageRules { MessageRules(337) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__route()
   }
@@ -1241,7 +1241,7 @@ extension Module.Route: @unsafe Carried {
 extension Module.Version: @unsafe Carried {
   typealias Carrier = Carillon__V1__Module__Version
   public static var typeName: String { "carillon.v1.Module.Version" }
-  public static var rules: MessageRules { MessageRules(337) }
+  public static var rules: MessageRules { MessageRules(338) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__module__version()
   }
@@ -1295,7 +1295,7 @@ extension Module.Version: @unsafe Carried {
 extension ApplyModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleRequest
   public static var typeName: String { "carillon.v1.ApplyModuleRequest" }
-  public static var rules: MessageRules { MessageRules(338) }
+  public static var rules: MessageRules { MessageRules(339) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_request()
   }
@@ -1360,7 +1360,7 @@ extension ApplyModuleRequest: @unsafe Carried {
 extension BundleFunctions: @unsafe Carried {
   typealias Carrier = Carillon__V1__BundleFunctions
   public static var typeName: String { "carillon.v1.BundleFunctions" }
-  public static var rules: MessageRules { MessageRules(339) }
+  public static var rules: MessageRules { MessageRules(340) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__bundle_functions()
   }
@@ -1402,7 +1402,7 @@ extension BundleFunctions: @unsafe Carried {
 extension ApplyModuleResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse
   public static var typeName: String { "carillon.v1.ApplyModuleResponse" }
-  public static var rules: MessageRules { MessageRules(340) }
+  public static var rules: MessageRules { MessageRules(341) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response()
   }
@@ -1459,7 +1459,7 @@ extension ApplyModuleResponse: @unsafe Carried {
 extension ApplyModuleResponse.Change: @unsafe Carried {
   typealias Carrier = Carillon__V1__ApplyModuleResponse__Change
   public static var typeName: String { "carillon.v1.ApplyModuleResponse.Change" }
-  public static var rules: MessageRules { MessageRules(341) }
+  public static var rules: MessageRules { MessageRules(342) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__apply_module_response__change()
   }
@@ -1537,7 +1537,7 @@ extension ApplyModuleResponse.Change: @unsafe Carried {
 extension GetModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetModuleRequest
   public static var typeName: String { "carillon.v1.GetModuleRequest" }
-  public static var rules: MessageRules { MessageRules(342) }
+  public static var rules: MessageRules { MessageRules(343) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_module_request()
   }
@@ -1576,7 +1576,7 @@ extension GetModuleRequest: @unsafe Carried {
 extension ListModulesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesRequest
   public static var typeName: String { "carillon.v1.ListModulesRequest" }
-  public static var rules: MessageRules { MessageRules(343) }
+  public static var rules: MessageRules { MessageRules(344) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_request()
   }
@@ -1628,7 +1628,7 @@ extension ListModulesRequest: @unsafe Carried {
 extension ListModulesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListModulesResponse
   public static var typeName: String { "carillon.v1.ListModulesResponse" }
-  public static var rules: MessageRules { MessageRules(344) }
+  public static var rules: MessageRules { MessageRules(345) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_modules_response()
   }
@@ -1683,7 +1683,7 @@ extension ListModulesResponse: @unsafe Carried {
 extension EnableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__EnableModuleRequest
   public static var typeName: String { "carillon.v1.EnableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(345) }
+  public static var rules: MessageRules { MessageRules(346) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__enable_module_request()
   }
@@ -1725,7 +1725,7 @@ extension EnableModuleRequest: @unsafe Carried {
 extension DisableModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DisableModuleRequest
   public static var typeName: String { "carillon.v1.DisableModuleRequest" }
-  public static var rules: MessageRules { MessageRules(346) }
+  public static var rules: MessageRules { MessageRules(347) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__disable_module_request()
   }
@@ -1772,7 +1772,7 @@ extension DisableModuleRequest: @unsafe Carried {
 extension RollbackModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__RollbackModuleRequest
   public static var typeName: String { "carillon.v1.RollbackModuleRequest" }
-  public static var rules: MessageRules { MessageRules(347) }
+  public static var rules: MessageRules { MessageRules(348) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__rollback_module_request()
   }
@@ -1822,7 +1822,7 @@ extension RollbackModuleRequest: @unsafe Carried {
 extension DeleteModuleRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteModuleRequest
   public static var typeName: String { "carillon.v1.DeleteModuleRequest" }
-  public static var rules: MessageRules { MessageRules(348) }
+  public static var rules: MessageRules { MessageRules(349) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_module_request()
   }
@@ -1867,7 +1867,7 @@ extension DeleteModuleRequest: @unsafe Carried {
 extension ValidateManifestRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestRequest
   public static var typeName: String { "carillon.v1.ValidateManifestRequest" }
-  public static var rules: MessageRules { MessageRules(349) }
+  public static var rules: MessageRules { MessageRules(350) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_request()
   }
@@ -1911,7 +1911,7 @@ extension ValidateManifestRequest: @unsafe Carried {
 extension ValidateManifestResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse
   public static var typeName: String { "carillon.v1.ValidateManifestResponse" }
-  public static var rules: MessageRules { MessageRules(350) }
+  public static var rules: MessageRules { MessageRules(351) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response()
   }
@@ -1960,7 +1960,7 @@ extension ValidateManifestResponse: @unsafe Carried {
 extension ValidateManifestResponse.Problem: @unsafe Carried {
   typealias Carrier = Carillon__V1__ValidateManifestResponse__Problem
   public static var typeName: String { "carillon.v1.ValidateManifestResponse.Problem" }
-  public static var rules: MessageRules { MessageRules(351) }
+  public static var rules: MessageRules { MessageRules(352) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__validate_manifest_response__problem()
   }
@@ -2018,7 +2018,7 @@ extension ValidateManifestResponse.Problem: @unsafe Carried {
 extension CallHookRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CallHookRequest
   public static var typeName: String { "carillon.v1.CallHookRequest" }
-  public static var rules: MessageRules { MessageRules(352) }
+  public static var rules: MessageRules { MessageRules(353) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__call_hook_request()
   }

@@ -431,7 +431,7 @@ public struct TestNoticeResponse: WireMessage {
 extension NoticeSettings: @unsafe Carried {
   typealias Carrier = Carillon__V1__NoticeSettings
   public static var typeName: String { "carillon.v1.NoticeSettings" }
-  public static var rules: MessageRules { MessageRules(353) }
+  public static var rules: MessageRules { MessageRules(354) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_settings()
   }
@@ -524,7 +524,7 @@ extension NoticeSettings: @unsafe Carried {
 extension NoticeChannel: @unsafe Carried {
   typealias Carrier = Carillon__V1__NoticeChannel
   public static var typeName: String { "carillon.v1.NoticeChannel" }
-  public static var rules: MessageRules { MessageRules(354) }
+  public static var rules: MessageRules { MessageRules(355) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__notice_channel()
   }
@@ -644,7 +644,7 @@ extension NoticeChannel: @unsafe Carried {
 extension JobNotice: @unsafe Carried {
   typealias Carrier = Carillon__V1__JobNotice
   public static var typeName: String { "carillon.v1.JobNotice" }
-  public static var rules: MessageRules { MessageRules(355) }
+  public static var rules: MessageRules { MessageRules(356) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__job_notice()
   }
@@ -791,7 +791,7 @@ extension JobNotice: @unsafe Carried {
 extension GetNoticeSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.GetNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(356) }
+  public static var rules: MessageRules { MessageRules(357) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_settings_request()
   }
@@ -825,7 +825,7 @@ extension GetNoticeSettingsRequest: @unsafe Carried {
 extension UpdateNoticeSettingsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateNoticeSettingsRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeSettingsRequest" }
-  public static var rules: MessageRules { MessageRules(357) }
+  public static var rules: MessageRules { MessageRules(358) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_settings_request()
   }
@@ -877,7 +877,7 @@ extension UpdateNoticeSettingsRequest: @unsafe Carried {
 extension CreateNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__CreateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.CreateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(358) }
+  public static var rules: MessageRules { MessageRules(359) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__create_notice_channel_request()
   }
@@ -921,7 +921,7 @@ extension CreateNoticeChannelRequest: @unsafe Carried {
 extension GetNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetNoticeChannelRequest
   public static var typeName: String { "carillon.v1.GetNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(359) }
+  public static var rules: MessageRules { MessageRules(360) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_notice_channel_request()
   }
@@ -960,7 +960,7 @@ extension GetNoticeChannelRequest: @unsafe Carried {
 extension ListNoticeChannelsRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticeChannelsRequest
   public static var typeName: String { "carillon.v1.ListNoticeChannelsRequest" }
-  public static var rules: MessageRules { MessageRules(360) }
+  public static var rules: MessageRules { MessageRules(361) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_request()
   }
@@ -1002,7 +1002,7 @@ extension ListNoticeChannelsRequest: @unsafe Carried {
 extension ListNoticeChannelsResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticeChannelsResponse
   public static var typeName: String { "carillon.v1.ListNoticeChannelsResponse" }
-  public static var rules: MessageRules { MessageRules(361) }
+  public static var rules: MessageRules { MessageRules(362) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notice_channels_response()
   }
@@ -1049,7 +1049,7 @@ extension ListNoticeChannelsResponse: @unsafe Carried {
 extension UpdateNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__UpdateNoticeChannelRequest
   public static var typeName: String { "carillon.v1.UpdateNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(362) }
+  public static var rules: MessageRules { MessageRules(363) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__update_notice_channel_request()
   }
@@ -1101,7 +1101,7 @@ extension UpdateNoticeChannelRequest: @unsafe Carried {
 extension DeleteNoticeChannelRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DeleteNoticeChannelRequest
   public static var typeName: String { "carillon.v1.DeleteNoticeChannelRequest" }
-  public static var rules: MessageRules { MessageRules(363) }
+  public static var rules: MessageRules { MessageRules(364) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__delete_notice_channel_request()
   }
@@ -1146,7 +1146,7 @@ extension DeleteNoticeChannelRequest: @unsafe Carried {
 extension ListNoticesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticesRequest
   public static var typeName: String { "carillon.v1.ListNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(364) }
+  public static var rules: MessageRules { MessageRules(365) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_request()
   }
@@ -1201,7 +1201,7 @@ extension ListNoticesRequest: @unsafe Carried {
 extension ListNoticesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListNoticesResponse
   public static var typeName: String { "carillon.v1.ListNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(365) }
+  public static var rules: MessageRules { MessageRules(366) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_notices_response()
   }
@@ -1248,7 +1248,7 @@ extension ListNoticesResponse: @unsafe Carried {
 extension DiscardNoticesRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardNoticesRequest
   public static var typeName: String { "carillon.v1.DiscardNoticesRequest" }
-  public static var rules: MessageRules { MessageRules(366) }
+  public static var rules: MessageRules { MessageRules(367) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_request()
   }
@@ -1287,7 +1287,7 @@ extension DiscardNoticesRequest: @unsafe Carried {
 extension DiscardNoticesResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__DiscardNoticesResponse
   public static var typeName: String { "carillon.v1.DiscardNoticesResponse" }
-  public static var rules: MessageRules { MessageRules(367) }
+  public static var rules: MessageRules { MessageRules(368) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__discard_notices_response()
   }
@@ -1324,7 +1324,7 @@ extension DiscardNoticesResponse: @unsafe Carried {
 extension TestNoticeRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__TestNoticeRequest
   public static var typeName: String { "carillon.v1.TestNoticeRequest" }
-  public static var rules: MessageRules { MessageRules(368) }
+  public static var rules: MessageRules { MessageRules(369) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_request()
   }
@@ -1363,7 +1363,7 @@ extension TestNoticeRequest: @unsafe Carried {
 extension TestNoticeResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__TestNoticeResponse
   public static var typeName: String { "carillon.v1.TestNoticeResponse" }
-  public static var rules: MessageRules { MessageRules(369) }
+  public static var rules: MessageRules { MessageRules(370) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__test_notice_response()
   }

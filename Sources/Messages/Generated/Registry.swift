@@ -99,6 +99,7 @@ public enum Registry {
     ConsumeResponse.Result.self,
     Consumer.self,
     Count.self,
+    CrashReport.self,
     CreateBindingRequest.self,
     CreateCalendarRequest.self,
     CreateConsumerRequest.self,

@@ -994,12 +994,75 @@ public struct CloseSessionRequest: WireMessage {
   public var lastGrant: UInt64 = 0
   public var returned: [HeldLease] = []
   public var reason: String = ""
+  /// Set by the successor of a worker that crashed. The session's attempts end as LOST, also those with
+  /// `without_contact`.
+  public var crash: CrashReport?
 
-  public init(session: String = "", lastGrant: UInt64 = 0, returned: [HeldLease] = [], reason: String = "") {
+  public init(session: String = "", lastGrant: UInt64 = 0, returned: [HeldLease] = [], reason: String = "", crash: CrashReport? = nil) {
     self.session = session
     self.lastGrant = lastGrant
     self.returned = returned
     self.reason = reason
+    self.crash = crash
+  }
+
+  public init() {}
+}
+
+/// States that no process of a session's attempts can still run.
+public struct CrashReport: WireMessage {
+  public enum Evidence: WireEnum {
+    case unspecified
+    /// The caller has checked that the worker and the processes of its attempts have ended.
+    case processesGone
+    /// The host has rebooted. A clone of the host would report the same, so the call waits until the session
+    /// has been silent for its `ttl`, and fails with FAILED_PRECONDITION if the session is renewed meanwhile.
+    case rebooted
+    /// A value that this version does not know; it survives as it is.
+    case unrecognized(Int32)
+
+    public init(rawValue: Int32) {
+      switch rawValue {
+      case 0: self = .unspecified
+      case 1: self = .processesGone
+      case 2: self = .rebooted
+      default: self = .unrecognized(rawValue)
+      }
+    }
+
+    public var rawValue: Int32 {
+      switch self {
+      case .unspecified: 0
+      case .processesGone: 1
+      case .rebooted: 2
+      case .unrecognized(let value): value
+      }
+    }
+
+    public var protoName: String? {
+      switch self {
+      case .unspecified: "EVIDENCE_UNSPECIFIED"
+      case .processesGone: "PROCESSES_GONE"
+      case .rebooted: "REBOOTED"
+      case .unrecognized: nil
+      }
+    }
+
+    public static let allCases: [Self] = [.unspecified, .processesGone, .rebooted]
+  }
+
+  public var evidence: CrashReport.Evidence = .unspecified
+  /// As in the `Hello` that opened the session. If they differ, the call succeeds and changes nothing: the id
+  /// belongs to another worker, as it may after a restore.
+  public var name: String = ""
+  public var host: String = ""
+  public var process: UInt32 = 0
+
+  public init(evidence: CrashReport.Evidence = .unspecified, name: String = "", host: String = "", process: UInt32 = 0) {
+    self.evidence = evidence
+    self.name = name
+    self.host = host
+    self.process = process
   }
 
   public init() {}
@@ -1155,7 +1218,7 @@ public struct ListWorkersResponse: WireMessage {
 }
 
 public struct GetWorkerRequest: WireMessage {
-  /// Session id, or name where it is unique.
+  /// A session id or a worker's name. If several sessions have the name, it means the only one that is connected.
   public var worker: String = ""
 
   public init(worker: String = "") {
@@ -4008,6 +4071,9 @@ extension CloseSessionRequest: @unsafe Carried {
       self.returned = try unsafe Reading.messages(c.pointee.n_returned, c.pointee.returned, "returned")
     }
     if unsafe c.pointee.reason.len > 0 { self.reason = try unsafe Reading.text(c.pointee.reason, "reason") }
+    if unsafe c.pointee.crash != nil {
+      self.crash = try unsafe Reading.message(c.pointee.crash, "crash")
+    }
   }
 
   @inline(never)
@@ -4024,6 +4090,9 @@ extension CloseSessionRequest: @unsafe Carried {
     if !reason.isEmpty {
       unsafe c.pointee.reason = Writing.bytes(reason)
     }
+    if let crash {
+      unsafe c.pointee.crash = Writing.message(crash)
+    }
   }
 
   public func write(to writer: inout JSONWriter) {
@@ -4032,6 +4101,57 @@ extension CloseSessionRequest: @unsafe Carried {
     writer.field("lastGrant", lastGrant)
     writer.field("returned", returned)
     writer.field("reason", reason)
+    writer.field("crash", crash)
+    writer.endObject()
+  }
+}
+
+extension CrashReport: @unsafe Carried {
+  typealias Carrier = Carillon__V1__CrashReport
+  public static var typeName: String { "carillon.v1.CrashReport" }
+  public static var rules: MessageRules { MessageRules(175) }
+  static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
+    unsafe carillon_descriptor_of_carillon__v1__crash_report()
+  }
+
+  public init(decoding bytes: ArraySlice<UInt8>) throws(Failure) {
+    self.init()
+    try unsafe Codec.decode(bytes, into: &self)
+  }
+
+  public init(decoding bytes: Bytes) throws(Failure) {
+    try self.init(decoding: bytes[...])
+  }
+
+  public func encoded() -> Bytes { unsafe Codec.encoded(self) }
+
+  @inline(never)
+  mutating func read(_ c: UnsafePointer<Carrier>) throws(MessageError) {
+    self.evidence = CrashReport.Evidence(rawValue: Int32(truncatingIfNeeded: unsafe c.pointee.evidence.rawValue))
+    if unsafe c.pointee.name.len > 0 { self.name = try unsafe Reading.text(c.pointee.name, "name") }
+    if unsafe c.pointee.host.len > 0 { self.host = try unsafe Reading.text(c.pointee.host, "host") }
+    self.process = unsafe c.pointee.process
+  }
+
+  @inline(never)
+  func fill(_ c: UnsafeMutablePointer<Carrier>) {
+    unsafe carillon__v1__crash_report__init(c)
+    unsafe c.pointee.evidence = .init(rawValue: .init(truncatingIfNeeded: evidence.rawValue))
+    if !name.isEmpty {
+      unsafe c.pointee.name = Writing.bytes(name)
+    }
+    if !host.isEmpty {
+      unsafe c.pointee.host = Writing.bytes(host)
+    }
+    unsafe c.pointee.process = process
+  }
+
+  public func write(to writer: inout JSONWriter) {
+    writer.beginObject()
+    writer.field("evidence", evidence)
+    writer.field("name", name)
+    writer.field("host", host)
+    writer.field("process", process)
     writer.endObject()
   }
 }
@@ -4039,7 +4159,7 @@ extension CloseSessionRequest: @unsafe Carried {
 extension Worker: @unsafe Carried {
   typealias Carrier = Carillon__V1__Worker
   public static var typeName: String { "carillon.v1.Worker" }
-  public static var rules: MessageRules { MessageRules(175) }
+  public static var rules: MessageRules { MessageRules(176) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__worker()
   }
@@ -4202,7 +4322,7 @@ extension Worker: @unsafe Carried {
 extension ListWorkersRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersRequest
   public static var typeName: String { "carillon.v1.ListWorkersRequest" }
-  public static var rules: MessageRules { MessageRules(176) }
+  public static var rules: MessageRules { MessageRules(177) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_request()
   }
@@ -4254,7 +4374,7 @@ extension ListWorkersRequest: @unsafe Carried {
 extension ListWorkersResponse: @unsafe Carried {
   typealias Carrier = Carillon__V1__ListWorkersResponse
   public static var typeName: String { "carillon.v1.ListWorkersResponse" }
-  public static var rules: MessageRules { MessageRules(177) }
+  public static var rules: MessageRules { MessageRules(178) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__list_workers_response()
   }
@@ -4316,7 +4436,7 @@ extension ListWorkersResponse: @unsafe Carried {
 extension GetWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__GetWorkerRequest
   public static var typeName: String { "carillon.v1.GetWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(178) }
+  public static var rules: MessageRules { MessageRules(179) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__get_worker_request()
   }
@@ -4355,7 +4475,7 @@ extension GetWorkerRequest: @unsafe Carried {
 extension DrainWorkerRequest: @unsafe Carried {
   typealias Carrier = Carillon__V1__DrainWorkerRequest
   public static var typeName: String { "carillon.v1.DrainWorkerRequest" }
-  public static var rules: MessageRules { MessageRules(179) }
+  public static var rules: MessageRules { MessageRules(180) }
   static var descriptor: UnsafePointer<ProtobufCMessageDescriptor> {
     unsafe carillon_descriptor_of_carillon__v1__drain_worker_request()
   }

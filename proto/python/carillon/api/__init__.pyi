@@ -393,6 +393,9 @@ class Token(_Message):
     subject: _b.str
     previous_expire_time: _timestamp.Timestamp
     parent: _b.str
+    fixed_expiry: _b.bool
+    renewable: _b.bool
+    renew_time: _timestamp.Timestamp
     create_time: _timestamp.Timestamp
     creator: _b.str
     def __init__(_self, *,
@@ -402,6 +405,9 @@ class Token(_Message):
         subject: _b.str | None = ...,
         previous_expire_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         parent: _b.str | None = ...,
+        fixed_expiry: _b.bool | None = ...,
+        renewable: _b.bool | None = ...,
+        renew_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         create_time: _timestamp.Timestamp | _b.dict[_b.str, _t.Any] | None = ...,
         creator: _b.str | None = ...,
     ) -> None: ...
@@ -2529,11 +2535,28 @@ class CloseSessionRequest(_Message):
     last_grant: _b.int
     returned: _containers.RepeatedCompositeFieldContainer[_api.HeldLease]
     reason: _b.str
+    crash: _api.CrashReport
     def __init__(_self, *,
         session: _b.str | None = ...,
         last_grant: _b.int | None = ...,
         returned: _t.Iterable[_api.HeldLease | _b.dict[_b.str, _t.Any]] | None = ...,
         reason: _b.str | None = ...,
+        crash: _api.CrashReport | _b.dict[_b.str, _t.Any] | None = ...,
+    ) -> None: ...
+class CrashReport(_Message):
+    Evidence: _Enum
+    EVIDENCE_UNSPECIFIED: _b.int
+    PROCESSES_GONE: _b.int
+    REBOOTED: _b.int
+    evidence: _b.int
+    name: _b.str
+    host: _b.str
+    process: _b.int
+    def __init__(_self, *,
+        evidence: _b.int | _b.str | None = ...,
+        name: _b.str | None = ...,
+        host: _b.str | None = ...,
+        process: _b.int | None = ...,
     ) -> None: ...
 class Worker(_Message):
     State: _Enum

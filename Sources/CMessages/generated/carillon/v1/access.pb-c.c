@@ -244,7 +244,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__labels_entry__descriptor =
   (ProtobufCMessageInit) carillon__v1__token__labels_entry__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[15] =
+static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[18] =
 {
   {
     "name",
@@ -379,6 +379,42 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[15]
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
   {
+    "fixed_expiry",
+    12,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, fixed_expiry),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "renewable",
+    13,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BOOL,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, renewable),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "renew_time",
+    14,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__Token, renew_time),
+    &google__protobuf__timestamp__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
     "create_time",
     16,
     PROTOBUF_C_LABEL_NONE,
@@ -428,27 +464,30 @@ static const ProtobufCFieldDescriptor carillon__v1__token__field_descriptors[15]
   },
 };
 static const unsigned carillon__v1__token__field_indices_by_name[] = {
-  11,   /* field[11] = create_time */
-  14,   /* field[14] = creator */
+  14,   /* field[14] = create_time */
+  17,   /* field[17] = creator */
   5,   /* field[5] = expire_time */
+  11,   /* field[11] = fixed_expiry */
   1,   /* field[1] = id */
-  13,   /* field[13] = labels */
+  16,   /* field[16] = labels */
   0,   /* field[0] = name */
   10,   /* field[10] = parent */
   9,   /* field[9] = previous_expire_time */
   3,   /* field[3] = principal */
+  13,   /* field[13] = renew_time */
+  12,   /* field[12] = renewable */
   7,   /* field[7] = revoked */
   4,   /* field[4] = role */
   8,   /* field[8] = subject */
-  12,   /* field[12] = update_time */
+  15,   /* field[15] = update_time */
   6,   /* field[6] = use_time */
   2,   /* field[2] = version */
 };
 static const ProtobufCIntRange carillon__v1__token__number_ranges[2 + 1] =
 {
   { 1, 0 },
-  { 16, 11 },
-  { 0, 15 }
+  { 16, 14 },
+  { 0, 18 }
 };
 const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
 {
@@ -458,7 +497,7 @@ const ProtobufCMessageDescriptor carillon__v1__token__descriptor =
   "Carillon__V1__Token",
   "carillon.v1",
   sizeof(Carillon__V1__Token),
-  15,
+  18,
   carillon__v1__token__field_descriptors,
   carillon__v1__token__field_indices_by_name,
   2,  carillon__v1__token__number_ranges,

@@ -301,6 +301,12 @@ void   carillon__v1__close_session_request__init
   static const Carillon__V1__CloseSessionRequest init_value = CARILLON__V1__CLOSE_SESSION_REQUEST__INIT;
   *message = init_value;
 }
+void   carillon__v1__crash_report__init
+                     (Carillon__V1__CrashReport         *message)
+{
+  static const Carillon__V1__CrashReport init_value = CARILLON__V1__CRASH_REPORT__INIT;
+  *message = init_value;
+}
 void   carillon__v1__worker__labels_entry__init
                      (Carillon__V1__Worker__LabelsEntry         *message)
 {
@@ -4709,7 +4715,7 @@ const ProtobufCMessageDescriptor carillon__v1__report_progress_response__descrip
   (ProtobufCMessageInit) carillon__v1__report_progress_response__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
-static const ProtobufCFieldDescriptor carillon__v1__close_session_request__field_descriptors[4] =
+static const ProtobufCFieldDescriptor carillon__v1__close_session_request__field_descriptors[5] =
 {
   {
     "session",
@@ -4759,8 +4765,21 @@ static const ProtobufCFieldDescriptor carillon__v1__close_session_request__field
     0,             /* flags */
     0,NULL,NULL    /* reserved1,reserved2, etc */
   },
+  {
+    "crash",
+    5,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_MESSAGE,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CloseSessionRequest, crash),
+    &carillon__v1__crash_report__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
 };
 static const unsigned carillon__v1__close_session_request__field_indices_by_name[] = {
+  4,   /* field[4] = crash */
   1,   /* field[1] = last_grant */
   3,   /* field[3] = reason */
   2,   /* field[2] = returned */
@@ -4769,7 +4788,7 @@ static const unsigned carillon__v1__close_session_request__field_indices_by_name
 static const ProtobufCIntRange carillon__v1__close_session_request__number_ranges[1 + 1] =
 {
   { 1, 0 },
-  { 0, 4 }
+  { 0, 5 }
 };
 const ProtobufCMessageDescriptor carillon__v1__close_session_request__descriptor =
 {
@@ -4779,11 +4798,118 @@ const ProtobufCMessageDescriptor carillon__v1__close_session_request__descriptor
   "Carillon__V1__CloseSessionRequest",
   "carillon.v1",
   sizeof(Carillon__V1__CloseSessionRequest),
-  4,
+  5,
   carillon__v1__close_session_request__field_descriptors,
   carillon__v1__close_session_request__field_indices_by_name,
   1,  carillon__v1__close_session_request__number_ranges,
   (ProtobufCMessageInit) carillon__v1__close_session_request__init,
+  NULL,NULL,NULL    /* reserved[123] */
+};
+static const ProtobufCEnumValue carillon__v1__crash_report__evidence__enum_values_by_number[3] =
+{
+  { "EVIDENCE_UNSPECIFIED", "CARILLON__V1__CRASH_REPORT__EVIDENCE__EVIDENCE_UNSPECIFIED", 0 },
+  { "PROCESSES_GONE", "CARILLON__V1__CRASH_REPORT__EVIDENCE__PROCESSES_GONE", 1 },
+  { "REBOOTED", "CARILLON__V1__CRASH_REPORT__EVIDENCE__REBOOTED", 2 },
+};
+static const ProtobufCIntRange carillon__v1__crash_report__evidence__value_ranges[] = {
+{0, 0},{0, 3}
+};
+static const ProtobufCEnumValueIndex carillon__v1__crash_report__evidence__enum_values_by_name[3] =
+{
+  { "EVIDENCE_UNSPECIFIED", 0 },
+  { "PROCESSES_GONE", 1 },
+  { "REBOOTED", 2 },
+};
+const ProtobufCEnumDescriptor carillon__v1__crash_report__evidence__descriptor =
+{
+  PROTOBUF_C__ENUM_DESCRIPTOR_MAGIC,
+  "carillon.v1.CrashReport.Evidence",
+  "Evidence",
+  "Carillon__V1__CrashReport__Evidence",
+  "carillon.v1",
+  3,
+  carillon__v1__crash_report__evidence__enum_values_by_number,
+  3,
+  carillon__v1__crash_report__evidence__enum_values_by_name,
+  1,
+  carillon__v1__crash_report__evidence__value_ranges,
+  NULL,NULL,NULL,NULL   /* reserved[1234] */
+};
+static const ProtobufCFieldDescriptor carillon__v1__crash_report__field_descriptors[4] =
+{
+  {
+    "evidence",
+    1,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_ENUM,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CrashReport, evidence),
+    &carillon__v1__crash_report__evidence__descriptor,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "name",
+    2,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CrashReport, name),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "host",
+    3,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_BYTES,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CrashReport, host),
+    NULL,
+    &protobuf_c_empty_string,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+  {
+    "process",
+    4,
+    PROTOBUF_C_LABEL_NONE,
+    PROTOBUF_C_TYPE_UINT32,
+    0,   /* quantifier_offset */
+    offsetof(Carillon__V1__CrashReport, process),
+    NULL,
+    NULL,
+    0,             /* flags */
+    0,NULL,NULL    /* reserved1,reserved2, etc */
+  },
+};
+static const unsigned carillon__v1__crash_report__field_indices_by_name[] = {
+  0,   /* field[0] = evidence */
+  2,   /* field[2] = host */
+  1,   /* field[1] = name */
+  3,   /* field[3] = process */
+};
+static const ProtobufCIntRange carillon__v1__crash_report__number_ranges[1 + 1] =
+{
+  { 1, 0 },
+  { 0, 4 }
+};
+const ProtobufCMessageDescriptor carillon__v1__crash_report__descriptor =
+{
+  PROTOBUF_C__MESSAGE_DESCRIPTOR_MAGIC,
+  "carillon.v1.CrashReport",
+  "CrashReport",
+  "Carillon__V1__CrashReport",
+  "carillon.v1",
+  sizeof(Carillon__V1__CrashReport),
+  4,
+  carillon__v1__crash_report__field_descriptors,
+  carillon__v1__crash_report__field_indices_by_name,
+  1,  carillon__v1__crash_report__number_ranges,
+  (ProtobufCMessageInit) carillon__v1__crash_report__init,
   NULL,NULL,NULL    /* reserved[123] */
 };
 static const ProtobufCFieldDescriptor carillon__v1__worker__labels_entry__field_descriptors[2] =

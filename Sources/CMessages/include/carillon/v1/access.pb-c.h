@@ -83,6 +83,9 @@ struct  Carillon__V1__Token
   ProtobufCBinaryData subject;
   Google__Protobuf__Timestamp *previous_expire_time;
   ProtobufCBinaryData parent;
+  protobuf_c_boolean fixed_expiry;
+  protobuf_c_boolean renewable;
+  Google__Protobuf__Timestamp *renew_time;
   Google__Protobuf__Timestamp *create_time;
   Google__Protobuf__Timestamp *update_time;
   size_t n_labels;
@@ -91,7 +94,7 @@ struct  Carillon__V1__Token
 };
 #define CARILLON__V1__TOKEN__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__token__descriptor) \
-    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, NULL, NULL, 0,NULL, {0,NULL} }
+    , {0,NULL}, {0,NULL}, 0, {0,NULL}, CARILLON__V1__ACCESS__ROLE__ROLE_UNSPECIFIED, NULL, NULL, 0, {0,NULL}, NULL, {0,NULL}, 0, 0, NULL, NULL, NULL, 0,NULL, {0,NULL} }
 
 
 struct  Carillon__V1__CreateTokenRequest

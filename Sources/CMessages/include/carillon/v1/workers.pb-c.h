@@ -70,6 +70,7 @@ typedef struct Carillon__V1__AppendLogsResponse Carillon__V1__AppendLogsResponse
 typedef struct Carillon__V1__ReportProgressRequest Carillon__V1__ReportProgressRequest;
 typedef struct Carillon__V1__ReportProgressResponse Carillon__V1__ReportProgressResponse;
 typedef struct Carillon__V1__CloseSessionRequest Carillon__V1__CloseSessionRequest;
+typedef struct Carillon__V1__CrashReport Carillon__V1__CrashReport;
 typedef struct Carillon__V1__Worker Carillon__V1__Worker;
 typedef struct Carillon__V1__Worker__LabelsEntry Carillon__V1__Worker__LabelsEntry;
 typedef struct Carillon__V1__ListWorkersRequest Carillon__V1__ListWorkersRequest;
@@ -94,6 +95,12 @@ typedef enum _Carillon__V1__LogChunk__Compression {
   CARILLON__V1__LOG_CHUNK__COMPRESSION__ZLIB = 2
     PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__LOG_CHUNK__COMPRESSION)
 } Carillon__V1__LogChunk__Compression;
+typedef enum _Carillon__V1__CrashReport__Evidence {
+  CARILLON__V1__CRASH_REPORT__EVIDENCE__EVIDENCE_UNSPECIFIED = 0,
+  CARILLON__V1__CRASH_REPORT__EVIDENCE__PROCESSES_GONE = 1,
+  CARILLON__V1__CRASH_REPORT__EVIDENCE__REBOOTED = 2
+    PROTOBUF_C__FORCE_ENUM_TO_BE_INT_SIZE(CARILLON__V1__CRASH_REPORT__EVIDENCE)
+} Carillon__V1__CrashReport__Evidence;
 typedef enum _Carillon__V1__Worker__State {
   CARILLON__V1__WORKER__STATE__STATE_UNSPECIFIED = 0,
   CARILLON__V1__WORKER__STATE__ACTIVE = 1,
@@ -872,10 +879,24 @@ struct  Carillon__V1__CloseSessionRequest
   size_t n_returned;
   Carillon__V1__HeldLease **returned;
   ProtobufCBinaryData reason;
+  Carillon__V1__CrashReport *crash;
 };
 #define CARILLON__V1__CLOSE_SESSION_REQUEST__INIT \
  { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__close_session_request__descriptor) \
-    , {0,NULL}, 0, 0,NULL, {0,NULL} }
+    , {0,NULL}, 0, 0,NULL, {0,NULL}, NULL }
+
+
+struct  Carillon__V1__CrashReport
+{
+  ProtobufCMessage base;
+  Carillon__V1__CrashReport__Evidence evidence;
+  ProtobufCBinaryData name;
+  ProtobufCBinaryData host;
+  uint32_t process;
+};
+#define CARILLON__V1__CRASH_REPORT__INIT \
+ { PROTOBUF_C_MESSAGE_INIT (&carillon__v1__crash_report__descriptor) \
+    , CARILLON__V1__CRASH_REPORT__EVIDENCE__EVIDENCE_UNSPECIFIED, {0,NULL}, {0,NULL}, 0 }
 
 
 struct  Carillon__V1__Worker__LabelsEntry
@@ -1125,6 +1146,9 @@ void   carillon__v1__report_progress_response__init
 /* Carillon__V1__CloseSessionRequest methods */
 void   carillon__v1__close_session_request__init
                      (Carillon__V1__CloseSessionRequest         *message);
+/* Carillon__V1__CrashReport methods */
+void   carillon__v1__crash_report__init
+                     (Carillon__V1__CrashReport         *message);
 /* Carillon__V1__Worker__LabelsEntry methods */
 void   carillon__v1__worker__labels_entry__init
                      (Carillon__V1__Worker__LabelsEntry         *message);
@@ -1292,6 +1316,9 @@ typedef void (*Carillon__V1__ReportProgressResponse_Closure)
 typedef void (*Carillon__V1__CloseSessionRequest_Closure)
                  (const Carillon__V1__CloseSessionRequest *message,
                   void *closure_data);
+typedef void (*Carillon__V1__CrashReport_Closure)
+                 (const Carillon__V1__CrashReport *message,
+                  void *closure_data);
 typedef void (*Carillon__V1__Worker__LabelsEntry_Closure)
                  (const Carillon__V1__Worker__LabelsEntry *message,
                   void *closure_data);
@@ -1367,6 +1394,8 @@ extern const ProtobufCMessageDescriptor carillon__v1__append_logs_response__desc
 extern const ProtobufCMessageDescriptor carillon__v1__report_progress_request__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__report_progress_response__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__close_session_request__descriptor;
+extern const ProtobufCMessageDescriptor carillon__v1__crash_report__descriptor;
+extern const ProtobufCEnumDescriptor    carillon__v1__crash_report__evidence__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__worker__descriptor;
 extern const ProtobufCMessageDescriptor carillon__v1__worker__labels_entry__descriptor;
 extern const ProtobufCEnumDescriptor    carillon__v1__worker__state__descriptor;
